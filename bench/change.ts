@@ -2,7 +2,7 @@
 // FULL. Sixteen people make changes at once and share commits; then one person makes them one after another.
 import {closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync} from 'node:fs'
 import {join} from 'node:path'
-import {buildAbility, console as consoleActor, inWork, migrate, openDatabase} from '#core'
+import {buildAbility, console as consoleActor, migrate, openDatabase, transact} from '#core'
 import {newId, systemClock} from '#lib'
 import {median, report} from './ratio.ts'
 
@@ -35,13 +35,13 @@ try {
     .execute()
 
   const change = (n: number) =>
-    inWork(deps, caller, async (work) => {
-      await work.db
+    transact(deps, caller, async (tx) => {
+      await tx.db
         .updateTable('account')
         .set({name: `bench ${n}`})
         .where('id', '=', accountId)
         .execute()
-      work.record({type: 'bench', subject: 'Account', subjectId: accountId, after: {name: `bench ${n}`}})
+      tx.record({type: 'bench', subject: 'Account', subjectId: accountId, after: {name: `bench ${n}`}})
     })
 
   const file = openSync(join(folder, 'bare'), 'w')

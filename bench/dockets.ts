@@ -88,7 +88,7 @@ for (const [name, who] of Object.entries({head, officer, governor, investigator}
   }
 }
 const renamed = [{type: 'identity.account.renamed', subject: 'Account', subjectId: governor.accountId}]
-const seconds = (await timeOf(() => bySystem((work) => followChanges(work, renamed)))) / 1000
+const seconds = (await timeOf(() => bySystem((tx) => followChanges(tx, renamed)))) / 1000
 report({
   name: 'all dockets after a change of office, s',
   ratio: seconds,

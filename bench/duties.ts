@@ -19,12 +19,12 @@ list(
   Array.from({length: 500}, (_, at) => item(at)),
 )
 const {id: dutyId, address} = await year('ethics')
-await bySystem(async (work) => {
-  const ids = (await itemsOf(work.db, dutyId)).map(({id}) => id)
-  await assignItems(work, dutyId, ids, hr.accountId)
-  const live = {dutyId, form: 'page', title: 'รายงาน', page: 'hr-report', fiscalYear: 2570, onDay: work.today} as const
+await bySystem(async (tx) => {
+  const ids = (await itemsOf(tx.db, dutyId)).map(({id}) => id)
+  await assignItems(tx, dutyId, ids, hr.accountId)
+  const live = {dutyId, form: 'page', title: 'รายงาน', page: 'hr-report', fiscalYear: 2570, onDay: tx.today} as const
   await evidence.addAll(
-    work,
+    tx,
     ids.map((itemId) => ({...live, itemId})),
     'evidenced',
   )

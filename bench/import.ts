@@ -7,7 +7,7 @@ import {join} from 'node:path'
 import {read, utils} from '@e965/xlsx'
 import {type Kysely, sql} from 'kysely'
 import {withDeps} from '#app/cli/command.ts'
-import {inBatches, inWork, openDatabase} from '#core'
+import {inBatches, openDatabase, transact} from '#core'
 import {parseSheets} from '#lib/sheets/parse'
 import {asking} from '#lib/tables/asking.ts'
 import {partsOf} from '#lib/tables/parts.ts'
@@ -96,7 +96,7 @@ type Place = {name: string; fresh(): Promise<Record<string, string>>}
 /** A database that holds only the units of the example province. */
 async function seeded(settings: Record<string, string>): Promise<void> {
   Object.assign(process.env, settings)
-  await withDeps((deps, caller) => inWork(deps, caller, (work) => seedUnits(work, units)))
+  await withDeps((deps, caller) => transact(deps, caller, (tx) => seedUnits(tx, units)))
 }
 
 async function embedded(folder: string): Promise<Place> {

@@ -1,6 +1,6 @@
 // Sends 5,000 mails (or as many as are named) over TLS to a server in another process, while somebody opens pages.
 import {setTimeout as pause} from 'node:timers/promises'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {queueMail, sendDue} from '#services/mail'
 import {apartMs} from '#services/mail/keep-sending.ts'
 import {serve, testDeps} from '../test/support/app.ts'
@@ -28,8 +28,8 @@ const pagesDuring = async (act: Promise<unknown>) => {
 await pagesDuring(pause(5000))
 const before = await pagesDuring(pause(3000))
 const words = {subject: 'งานที่รอท่านวันนี้', text: 'มีเรื่องรอท่านพิจารณา\n'.repeat(20)}
-await inWork(deps, caller, async (work) => {
-  for (let at = 0; at < count; at++) await queueMail(work, deps, {to: {address: `n${at}@example.go.th`}, ...words})
+await transact(deps, caller, async (tx) => {
+  for (let at = 0; at < count; at++) await queueMail(tx, deps, {to: {address: `n${at}@example.go.th`}, ...words})
 })
 const start = performance.now()
 const sending = sendDue(deps, {apartMs})

@@ -7,7 +7,7 @@ import {lockRow} from './db/dialect.ts'
 import {type Ability, type Action, canSome, type Subject} from './permissions/ability.ts'
 import {visible} from './permissions/visible.ts'
 import type {RecordKind} from './record-kind.ts'
-import type {Work} from './transaction.ts'
+import type {Tx} from './transaction.ts'
 import {
   anyTable,
   assertUnchanged,
@@ -87,10 +87,10 @@ export function noun<T extends Table, S extends Subject>(table: T, about: About<
     one: async (db: Reader, ability: Ability, id: string) => (await oneFor(ability)(db, {id}))[0] as Row | undefined,
 
     /** Locks a record for a change. @throws Refusal not-found; forbidden; conflict: changed since `version` */
-    async held(work: Work, id: string, action: Action<S>, version: number | null) {
-      const row = (await lockRow(work.db, withId(work.db, work.ability, id)).executeTakeFirst()) as Row | undefined
+    async held(tx: Tx, id: string, action: Action<S>, version: number | null) {
+      const row = (await lockRow(tx.db, withId(tx.db, tx.ability, id)).executeTakeFirst()) as Row | undefined
       if (!row) throw notFound()
-      work.require(action, about.subject, row)
+      tx.require(action, about.subject, row)
       if (version !== null) assertUnchanged(row, version)
       return row
     },
@@ -99,9 +99,9 @@ export function noun<T extends Table, S extends Subject>(table: T, about: About<
      * @param action null where it follows from another that was allowed
      * @returns the id of the new record. @throws Refusal forbidden
      */
-    add(work: Work, action: Action<S> | null, given: Given<T>, verb?: string, more?: More): Promise<string> {
-      if (action !== null) work.require(action, about.subject, given)
-      return rows.add(work, given, verb, more)
+    add(tx: Tx, action: Action<S> | null, given: Given<T>, verb?: string, more?: More): Promise<string> {
+      if (action !== null) tx.require(action, about.subject, given)
+      return rows.add(tx, given, verb, more)
     },
 
     /** Its entry in the slice's `records`: whoever may see a record may read its history and its files. */

@@ -78,7 +78,7 @@ export {actorWords} from './trail/actor-name.ts'
 export type {Happening} from './trail/event.ts'
 export type {EventTable} from './trail/tables.ts'
 export {hashPayload, historyOf, latestEvents, newestEvent, type Payload} from './trail/trail.store.ts'
-export {type Caller, type Hearing, heardBy, inWork, type Listener, type Recorded, type Work} from './transaction.ts'
+export {type Caller, type Hearing, heardBy, type Listener, type Recorded, type Tx, transact} from './transaction.ts'
 export {
   anyTable,
   assertUnchanged,

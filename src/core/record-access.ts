@@ -2,7 +2,7 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import {Refusal} from '#lib'
 import type {Deps} from './module.ts'
-import {type Caller, inWork, type Work} from './transaction.ts'
+import {type Caller, type Tx, transact} from './transaction.ts'
 
 /** What takes longer is written after the page was sent. */
 const patienceMs = 200
@@ -16,7 +16,7 @@ const unwritten = new Set<Promise<void>>()
 export const allRecorded = async (): Promise<void> => void (await Promise.allSettled(unwritten))
 
 /** @throws what keeps it from being recorded, if that is known at once */
-export const recordSeen = (deps: Deps, caller: Caller, act: (work: Work) => Promise<unknown>): Promise<void> =>
+export const recordSeen = (deps: Deps, caller: Caller, act: (tx: Tx) => Promise<unknown>): Promise<void> =>
   soon(deps, untilWritten(deps, caller, act))
 
 /** Waits for a small write that a page makes by the way, but not long. @throws its error, if it fails by then */
@@ -34,10 +34,10 @@ export async function soon({log}: Pick<Deps, 'log'>, write: Promise<void>): Prom
   })
 }
 
-async function untilWritten(deps: Deps, caller: Caller, act: (work: Work) => Promise<unknown>): Promise<void> {
+async function untilWritten(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<unknown>): Promise<void> {
   for (const until = Date.now() + triedForMs; ; ) {
     try {
-      return void (await inWork(deps, caller, act))
+      return void (await transact(deps, caller, act))
     } catch (error) {
       if (!(error instanceof Refusal && error.kind === 'busy') || Date.now() > until) throw error
     }

@@ -30,7 +30,7 @@ export type Caller = {
   submission?: string | null
 }
 
-export type Work = {
+export type Tx = {
   db: Writer
   caller: Caller
   actor: Actor
@@ -46,7 +46,7 @@ export type Work = {
 }
 
 /** Runs in the same transaction after events were recorded, for instance to plan a check. */
-export type Listener = Hearing & {listen(work: Work, events: readonly Recorded[]): Promise<void> | void}
+export type Listener = Hearing & {listen(tx: Tx, events: readonly Recorded[]): Promise<void> | void}
 
 /** Whose events somebody hears, by their subjects; for others none of his code runs or is loaded. Left out: all. */
 export type Hearing = {hears?: readonly string[]}
@@ -64,12 +64,12 @@ export type TxDeps = {db: Kysely<Database>; clock: Clock; listeners: Listener[]}
  * is tried again.
  * @throws Refusal as thrown by `act`, or busy after some seconds; Error when something was written and nothing recorded
  */
-export const inWork = <T>(deps: TxDeps, caller: Caller, act: (work: Work) => Promise<T>): Promise<T> =>
-  tryAgain(() => deps.db.transaction().execute((db) => attemptWork(deps, caller, db, act))).catch((error) => {
+export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> =>
+  tryAgain(() => deps.db.transaction().execute((db) => attempt(deps, caller, db, act))).catch((error) => {
     throw isBusy(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
   })
 
-async function attemptWork<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (work: Work) => Promise<T>): Promise<T> {
+async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: Tx) => Promise<T>): Promise<T> {
   let happenings: Happening[] = []
   const events: Recorded[] = []
   const written = new Set<string>()
@@ -83,7 +83,7 @@ async function attemptWork<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (w
     address: caller.address,
     requestId: caller.requestId,
   }
-  const work: Work = {
+  const tx: Tx = {
     db,
     caller,
     actor,
@@ -106,12 +106,12 @@ async function attemptWork<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (w
       for (const {type, subject, subjectId} of some) events.push({type, subject, subjectId})
     },
   }
-  if (caller.submission) await claim(db, work, caller.submission)
-  const result = await act(work)
+  if (caller.submission) await claim(db, tx, caller.submission)
+  const result = await act(tx)
   if (written.size > 0 && happenings.length + events.length === 0)
     throw new Error(`written without a trail record: ${[...written].join(', ')}`)
-  await work.flush()
-  await tellListeners(deps.listeners, work, events)
+  await tx.flush()
+  await tellListeners(deps.listeners, tx, events)
   if (caller.submission && typeof result === 'string')
     await db.updateTable('submission').set({location: result}).where('id', '=', caller.submission).execute()
   return result
@@ -120,13 +120,13 @@ async function attemptWork<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (w
 const mostRounds = 10
 
 /** What a listener records and flushes is heard in turn. */
-async function tellListeners(listeners: readonly Listener[], work: Work, events: Recorded[]): Promise<void> {
+async function tellListeners(listeners: readonly Listener[], tx: Tx, events: Recorded[]): Promise<void> {
   for (let round = 0; events.length > 0; round += 1) {
     if (round === mostRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
     const fresh = events.splice(0)
     for (const listener of listeners) {
       const heard = heardBy(listener, fresh)
-      if (heard.length > 0) await listener.listen(work, heard)
+      if (heard.length > 0) await listener.listen(tx, heard)
     }
   }
 }
@@ -192,11 +192,11 @@ const named = (node: OperationNode | undefined): string =>
   node && TableNode.is(node) ? node.table.identifier.name : 'a table'
 
 /** The first request with a submission id acts; a second one is sent to where the first one led. */
-async function claim(db: Writer, work: Work, submission: string): Promise<void> {
+async function claim(db: Writer, tx: Tx, submission: string): Promise<void> {
   try {
     await db
       .insertInto('submission')
-      .values({id: submission, accountId: work.actor.accountId, at: work.now, location: null})
+      .values({id: submission, accountId: tx.actor.accountId, at: tx.now, location: null})
       .execute()
   } catch (error) {
     if (!isDuplicate(error)) throw error
@@ -205,7 +205,7 @@ async function claim(db: Writer, work: Work, submission: string): Promise<void> 
       .select(['location', 'accountId'])
       .where('id', '=', submission)
       .executeTakeFirst()
-    const mine = first?.accountId === work.actor.accountId
+    const mine = first?.accountId === tx.actor.accountId
     throw conflict('refusal.sentTwice', {location: mine ? (first?.location ?? null) : null})
   }
 }

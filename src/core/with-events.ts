@@ -5,7 +5,7 @@ import {insertMany} from './db/cached-insert.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
 import type {Happening} from './trail/event.ts'
-import type {Work} from './transaction.ts'
+import type {Tx} from './transaction.ts'
 
 export type Table = keyof Database & string
 export type RowOf<T extends Table> = Database[T] & {id: string}
@@ -105,13 +105,13 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     return {before: fieldsOf(was, columns), after: {...told, ...fieldsOf(is, columns)}}
   }
 
-  function record(work: Work, verb: string, row: Fields, said: More, more: More): void {
+  function record(tx: Tx, verb: string, row: Fields, said: More, more: More): void {
     /** What the action adds stands first: often it is the name of whoever the row is about. */
     const all = (side: 'before' | 'after') => {
       const fields = {...more[side], ...said[side], ...more[side]}
       return Object.keys(fields).length > 0 ? {[side]: fields} : {}
     }
-    work.record({
+    tx.record({
       type: `${event}.${verb}`,
       subject,
       subjectId: String(row[of]),
@@ -122,17 +122,17 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     })
   }
 
-  function signed(work: Work): Fields {
-    const all: Fields = {recordedAt: work.now, recordedByName: work.actor.name, version: 1}
+  function signed(tx: Tx): Fields {
+    const all: Fields = {recordedAt: tx.now, recordedByName: tx.actor.name, version: 1}
     return Object.fromEntries(own.map((name) => [name, all[name]]))
   }
   /** Whatever row `given` was copied from, the new one has an id of its own. */
-  const newRow = (work: Work, given: Given<T>, id = newId()): Fields => ({...given, id, ...signed(work)})
+  const newRow = (tx: Tx, given: Given<T>, id = newId()): Fields => ({...given, id, ...signed(tx)})
 
   /** Writes a row whose fields stand in the event of another one: pass what is returned as `said` to that event. */
-  async function insert(work: Work, given: Given<T>, id?: string): Promise<{id: string; said: More}> {
-    const row = newRow(work, given, id)
-    await anyTable(work.db)
+  async function insert(tx: Tx, given: Given<T>, id?: string): Promise<{id: string; said: More}> {
+    const row = newRow(tx, given, id)
+    await anyTable(tx.db)
       .insertInto(table as 'any')
       .values(row)
       .execute()
@@ -140,17 +140,17 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
   }
 
   /** The same for many rows. @returns their ids */
-  async function insertAll(work: Work, given: readonly Given<T>[]): Promise<string[]> {
-    const rows = given.map((each) => newRow(work, each))
+  async function insertAll(tx: Tx, given: readonly Given<T>[]): Promise<string[]> {
+    const rows = given.map((each) => newRow(tx, each))
     const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
     const even = rows.map((row) => Object.fromEntries(columns.map((name) => [name, row[name] ?? null])))
-    await insertMany(work.db, table, even as never)
+    await insertMany(tx.db, table, even as never)
     return rows.map(({id}) => String(id))
   }
 
   /** Changes a locked row; what changed stands in the event of another one. */
-  async function update(work: Work, row: Row, changes: Partial<Database[T]>): Promise<More> {
-    await anyTable(work.db)
+  async function update(tx: Tx, row: Row, changes: Partial<Database[T]>): Promise<More> {
+    await anyTable(tx.db)
       .updateTable(table as 'any')
       .set({...changes, ...('version' in row ? {version: Number(row.version) + 1} : {})})
       .where('id', '=', row.id)
@@ -159,21 +159,21 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
   }
 
   /** @param own its id, if the row itself has to know it @returns the id of the new row */
-  async function add(work: Work, given: Given<T>, verb = 'added', more: More = {}, own?: string): Promise<string> {
-    const {id, said} = await insert(work, given, own)
-    record(work, verb, {...given, id}, said, more)
+  async function add(tx: Tx, given: Given<T>, verb = 'added', more: More = {}, own?: string): Promise<string> {
+    const {id, said} = await insert(tx, given, own)
+    record(tx, verb, {...given, id}, said, more)
     return id
   }
 
   /** Changes a locked row, and says which columns are others now. */
   async function change(
-    work: Work,
+    tx: Tx,
     row: Row,
     changes: Partial<Database[T]>,
     verb = 'changed',
     more: More = {},
   ): Promise<void> {
-    record(work, verb, {...row, ...changes}, await update(work, row, changes), more)
+    record(tx, verb, {...row, ...changes}, await update(tx, row, changes), more)
   }
 
   return {
@@ -187,18 +187,18 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     changed,
 
     /** An event that is about more than one row, or about none. */
-    tell: (work: Work, row: object, verb: string, more: More = {}) => record(work, verb, row as Fields, {}, more),
+    tell: (tx: Tx, row: object, verb: string, more: More = {}) => record(tx, verb, row as Fields, {}, more),
 
     /**
      * Locks a row that the actor was found to be allowed to change. `within`: what it has to belong to.
      * @throws Refusal not-found; conflict: changed since `version`
      */
-    async locked(work: Work, id: string, version: number | null, within: Partial<Database[T]> = {}): Promise<Row> {
-      const query = anyTable(work.db)
+    async locked(tx: Tx, id: string, version: number | null, within: Partial<Database[T]> = {}): Promise<Row> {
+      const query = anyTable(tx.db)
         .selectFrom(table as 'any')
         .selectAll()
         .where((where) => where.and({...(within as Fields), id}))
-      const row = await lockRow(work.db, query).executeTakeFirst()
+      const row = await lockRow(tx.db, query).executeTakeFirst()
       if (!row) throw notFound()
       if (version !== null) assertUnchanged(row, version)
       return row as unknown as Row
@@ -207,30 +207,30 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     add,
 
     /** Many rows, each with its event. @returns their ids */
-    async addAll(work: Work, given: readonly Given<T>[], verb = 'added', more: More = {}): Promise<string[]> {
-      const ids = await insertAll(work, given)
+    async addAll(tx: Tx, given: readonly Given<T>[], verb = 'added', more: More = {}): Promise<string[]> {
+      const ids = await insertAll(tx, given)
       for (const [index, each] of given.entries())
-        record(work, verb, {...each, id: ids[index]}, {after: filled(each)}, more)
+        record(tx, verb, {...each, id: ids[index]}, {after: filled(each)}, more)
       return ids
     },
 
     change,
 
     /** Changes the locked row and signs it anew, or adds it where there is none. @returns its id */
-    async put(work: Work, there: Row | undefined, given: Given<T>, verb: string, more?: More): Promise<string> {
-      if (!there) return add(work, given, verb, more)
-      const {version: _, ...by} = signed(work)
-      await change(work, there, {...given, ...by} as unknown as Partial<Database[T]>, verb, more)
+    async put(tx: Tx, there: Row | undefined, given: Given<T>, verb: string, more?: More): Promise<string> {
+      if (!there) return add(tx, given, verb, more)
+      const {version: _, ...by} = signed(tx)
+      await change(tx, there, {...given, ...by} as unknown as Partial<Database[T]>, verb, more)
       return there.id
     },
 
     /** Deletes a row that was written by mistake. The trail keeps what stood in it. */
-    async remove(work: Work, row: Row, verb = 'removed', more: More = {}): Promise<void> {
-      await anyTable(work.db)
+    async remove(tx: Tx, row: Row, verb = 'removed', more: More = {}): Promise<void> {
+      await anyTable(tx.db)
         .deleteFrom(table as 'any')
         .where('id', '=', row.id)
         .execute()
-      record(work, verb, row, {before: filled(row)}, more)
+      record(tx, verb, row, {before: filled(row)}, more)
     },
   }
 }

@@ -1,4 +1,4 @@
-import {type Deps, inWork, system} from '#core'
+import {type Deps, system, transact} from '#core'
 import {putAddress, withoutAddress} from '#services/mail'
 
 /** Left without an address, to try setting one, and so that the administrator's page has somebody to show. */
@@ -7,12 +7,12 @@ const without = 'official'
 /** The people of the example, whichever slice made them, get addresses at a domain that cannot exist. */
 export async function giveAddresses(deps: Deps): Promise<void> {
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
-  await inWork(deps, caller, async (work) => {
-    for (const {id, accountName} of (await withoutAddress(work.db, '', 100)).rows) {
+  await transact(deps, caller, async (tx) => {
+    for (const {id, accountName} of (await withoutAddress(tx.db, '', 100)).rows) {
       if (accountName === without) continue
       const email = `${accountName}@mukdahan.example`
-      await putAddress(work.db, id, email, work.now)
-      work.record({type: 'identity.account.mail-confirmed', subject: 'Account', subjectId: id, after: {email}})
+      await putAddress(tx.db, id, email, tx.now)
+      tx.record({type: 'identity.account.mail-confirmed', subject: 'Account', subjectId: id, after: {email}})
     }
   })
 }

@@ -1,5 +1,5 @@
 import {readFileSync} from 'node:fs'
-import {type Caller, console as consoleActor, type Deps, inWork, type Work} from '#core'
+import {type Caller, console as consoleActor, type Deps, type Tx, transact} from '#core'
 import {importOfficials, officialOf, readUnits, seedUnits, unitNamed} from '#modules/personnel'
 import {actorNamed, confirmGrant, grantRole, makeAccount, scopeKindOf} from '#services/accounts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -10,7 +10,7 @@ const data = (name: string) => readFileSync(new URL(`data/${name}`, import.meta.
 /** Builds the example province the way an office would: units, the personnel workbook, accounts with their roles. */
 export async function seedProvince(deps: Deps): Promise<void> {
   const installer = await callerOf(deps, consoleActor('demo'))
-  await inWork(deps, installer, async (work) => seedUnits(work, await readUnits(data('units-mukdahan.csv'))))
+  await transact(deps, installer, async (tx) => seedUnits(tx, await readUnits(data('units-mukdahan.csv'))))
   await importOfficials(deps, installer, data('officials-mukdahan.xlsx'), {fileName: 'officials-mukdahan.xlsx'})
   // the governor comes first: nobody could confirm that role yet, and he confirms every other powerful one
   for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(deps, installer, person)
@@ -19,7 +19,7 @@ export async function seedProvince(deps: Deps): Promise<void> {
 const first = ({role}: DemoPerson) => Number(role === 'governor')
 
 async function settle(deps: Deps, installer: Caller, person: DemoPerson): Promise<void> {
-  const grant = await inWork(deps, installer, (work) => makePerson(deps, work, person))
+  const grant = await transact(deps, installer, (tx) => makePerson(deps, tx, person))
   if (!grant || person.role === 'governor') return
   const governor = await callerOf(deps, await actorNamed(deps, 'governor'))
   const waiting = await deps.db
@@ -27,15 +27,15 @@ async function settle(deps: Deps, installer: Caller, person: DemoPerson): Promis
     .select(['version', 'awaitsSecond'])
     .where('id', '=', grant)
     .executeTakeFirstOrThrow()
-  if (waiting.awaitsSecond) await inWork(deps, governor, (work) => confirmGrant(work, grant, waiting))
+  if (waiting.awaitsSecond) await transact(deps, governor, (tx) => confirmGrant(tx, grant, waiting))
 }
 
 /** The example people have held their posts for some years, so that what they did before is on record too. */
 const inOfficeSince = (today: string) => addMonths(fiscalYearStart(fiscalYearOf(today) - 2), -3)
 
 /** Creates an account with its role. @returns the grant's id, or null for a person without a role */
-async function makePerson(deps: Deps, work: Work, {account, called, role, unit, nationalId}: DemoPerson) {
-  const official = nationalId ? await officialOf(work.db, deps.keys, nationalId) : null
+async function makePerson(deps: Deps, tx: Tx, {account, called, role, unit, nationalId}: DemoPerson) {
+  const official = nationalId ? await officialOf(tx.db, deps.keys, nationalId) : null
   if (nationalId && !official) throw new Error(`the example workbook has no official for ${account}`)
   const made = {
     accountName: account,
@@ -43,11 +43,11 @@ async function makePerson(deps: Deps, work: Work, {account, called, role, unit, 
     officialId: official?.id ?? null,
     lang: 'th' as const,
   }
-  const id = await makeAccount(work, made)
+  const id = await makeAccount(tx, made)
   if (!role) return null
   const scopeKind = scopeKindOf(role)
-  const scopeId = unit ? ((await unitNamed(work.db, unit))?.id ?? null) : null
-  return grantRole(work, id, {role, scopeKind, scopeId, fromDay: inOfficeSince(work.today), toDay: null, reason: null})
+  const scopeId = unit ? ((await unitNamed(tx.db, unit))?.id ?? null) : null
+  return grantRole(tx, id, {role, scopeKind, scopeId, fromDay: inOfficeSince(tx.today), toDay: null, reason: null})
 }
 
 async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Caller> {

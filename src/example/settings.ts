@@ -1,4 +1,4 @@
-import {console as consoleActor, type Deps, inWork} from '#core'
+import {console as consoleActor, type Deps, transact} from '#core'
 import {clockOn} from '#lib'
 import {changeSetting} from '#services/settings'
 import {addYears} from '#thai'
@@ -12,5 +12,5 @@ export async function demo(deps: Deps): Promise<void> {
   const name = {...settled, value: 'สำนักงานจังหวัดมุกดาหาร', reason: 'ชื่อเต็มของสำนักงาน'}
   // before the oldest of the example's papers, which bear it
   const then = {...deps, clock: clockOn(addYears(deps.clock.today(), -10))}
-  await inWork(then, caller, (work) => changeSetting(work, 'office.name', name))
+  await transact(then, caller, (tx) => changeSetting(tx, 'office.name', name))
 }

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
@@ -29,9 +29,9 @@ const entry = {
 test.serial('a consumer’s case goes from the sheet to the sub-committee, on a phone', async (t) => {
   const {as, deps, url} = house()
   const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
-  const id = await inWork(deps, await consoleCaller(deps), async (work) => {
-    const {matter} = await beginMatter(work, deps, {unitId, ...entry}, {identity: villager})
-    await matters.change(work, matter, {state: 'ours'})
+  const id = await transact(deps, await consoleCaller(deps), async (tx) => {
+    const {matter} = await beginMatter(tx, deps, {unitId, ...entry}, {identity: villager})
+    await matters.change(tx, matter, {state: 'ours'})
     return matter.id
   })
   const name = 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัด'

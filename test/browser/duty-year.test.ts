@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {clockOn} from '#lib'
 import {itemsOf} from '#modules/duties'
 import {waiveItem} from '#modules/duties/item/item.actions.ts'
@@ -29,9 +29,9 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
   }
   /** What the year has left over is given up beside the page. */
   async function close(address: string) {
-    await inWork(deps, await consoleCaller(deps), async (work) => {
-      const left = (await itemsOf(work.db, address.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')
-      for (const {id} of left) await waiveItem(work, id, null, 'ไม่มีในปีนี้')
+    await transact(deps, await consoleCaller(deps), async (tx) => {
+      const left = (await itemsOf(tx.db, address.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')
+      for (const {id} of left) await waiveItem(tx, id, null, 'ไม่มีในปีนี้')
     })
     await page.goto(address)
     await page.locator('#next').getByRole('link', {name: 'ปิดปี'}).click()

@@ -161,14 +161,14 @@ async function delegate(deps: Deps): Promise<void> {
   const act = actingOn(deps, deps.clock.today())
   const accountId = (await accountIdOf(deps.db, 'deputy-governor')) ?? ''
   const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
-  const mandate = await act('front-office', (work, then) =>
-    recordMandate(work, then, {
+  const mandate = await act('front-office', (tx, then) =>
+    recordMandate(tx, then, {
       ...{kind: 'delegated', office: 'governor', unitId, accountId, position: 'รองผู้ว่าราชการจังหวัดมุกดาหาร'},
       ...{matters: ['annual-audit-plan'], limit: null, agencies: [], orderNumber: 'คำสั่งจังหวัด ที่ 12/2570'},
       ...{orderedOn: '2027-01-15', fromDay: '2027-01-15', toDay: null},
     }),
   )
-  await act('governor', (work) => confirmMandate(work, mandate, {version: 1}))
+  await act('governor', (tx) => confirmMandate(tx, mandate, {version: 1}))
 }
 
 test.serial(

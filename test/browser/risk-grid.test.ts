@@ -24,7 +24,7 @@ const typedIn = async (page: Page, at: number) => {
 test.serial('two auditors score 13 subjects at once, each with one key for a score and no click', async (t) => {
   const {as, deps} = house()
   const unitId = await unit()
-  await actingOn(deps, deps.clock.today())('auditor', (work) => copyFromLastYear(work, unitId, 2571))
+  await actingOn(deps, deps.clock.today())('auditor', (tx) => copyFromLastYear(tx, unitId, 2571))
   await manyThings(deps, unitId, 1, () => ({}))
   const [chief, auditor] = [await as('chief-auditor'), await as('auditor')]
   const score = async (page: Page, keys: string) => {

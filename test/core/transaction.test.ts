@@ -1,5 +1,5 @@
 import test from 'ava'
-import {historyOf, inWork} from '#core'
+import {historyOf, transact} from '#core'
 import {newId, Refusal} from '#lib'
 import {testDeps} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
@@ -15,9 +15,9 @@ const renamed = (id: string, name: string) => ({
 test('a change and its trail record are committed together', async (t) => {
   const deps = await testDeps(t, {slices: []})
   const {caller, accountId} = await person(deps)
-  await inWork(deps, caller, async (work) => {
-    await work.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
-    work.record(renamed(accountId, 'ใหม่'))
+  await transact(deps, caller, async (tx) => {
+    await tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
+    tx.record(renamed(accountId, 'ใหม่'))
   })
   const [event] = await historyOf(deps.db, 'Account', accountId)
   t.is(event?.type, 'identity.account.renamed')
@@ -27,8 +27,8 @@ test('a change and its trail record are committed together', async (t) => {
 test('a change that nobody recorded is not committed', async (t) => {
   const deps = await testDeps(t, {slices: []})
   const {caller, accountId} = await person(deps, {name: 'เดิม'})
-  const write = inWork(deps, caller, (work) =>
-    work.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute(),
+  const write = transact(deps, caller, (tx) =>
+    tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute(),
   )
   await t.throwsAsync(write, {message: /without a trail record: account/})
   const row = await deps.db.selectFrom('account').select('name').where('id', '=', accountId).executeTakeFirstOrThrow()
@@ -49,9 +49,9 @@ test('events about other records than those somebody hears of do not reach him',
   })
   const {caller, accountId} = await person(deps)
   const said = (subject: string) => ({type: 'test.thing.done', subject, subjectId: accountId})
-  await inWork(deps, caller, async (work) => work.record(said('Other')))
+  await transact(deps, caller, async (tx) => tx.record(said('Other')))
   t.deepEqual(heard, [])
-  await inWork(deps, caller, async (work) => work.record(said('Other'), said('Thing')))
+  await transact(deps, caller, async (tx) => tx.record(said('Other'), said('Thing')))
   t.deepEqual(heard, ['Thing'])
 })
 
@@ -73,18 +73,18 @@ test('what was said before the end stands in the trail with the rest, and listen
   })
   const {caller, accountId} = await person(deps)
   const said = (verb: string) => ({type: `test.thing.${verb}`, subject: 'Thing', subjectId: accountId})
-  await inWork(deps, caller, async (work) => {
-    work.record(said('begun'))
-    await work.flush()
-    await work.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
-    await work.flush()
-    work.record(said('done'))
+  await transact(deps, caller, async (tx) => {
+    tx.record(said('begun'))
+    await tx.flush()
+    await tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
+    await tx.flush()
+    tx.record(said('done'))
   })
   t.deepEqual(heard, ['test.thing.begun', 'test.thing.done'])
   t.is((await historyOf(deps.db, 'Thing', accountId)).length, 2)
-  const broken = inWork(deps, caller, async (work) => {
-    work.record(said('begun'))
-    await work.flush()
+  const broken = transact(deps, caller, async (tx) => {
+    tx.record(said('begun'))
+    await tx.flush()
     throw new Error('broken off')
   })
   await t.throwsAsync(broken, {message: 'broken off'})
@@ -94,7 +94,7 @@ test('what was said before the end stands in the trail with the rest, and listen
 test('the trail refuses to be changed, shortened or replaced', async (t) => {
   const deps = await testDeps(t, {slices: []})
   const {caller, accountId} = await person(deps)
-  await inWork(deps, caller, async (work) => work.record(renamed(accountId, 'ก')))
+  await transact(deps, caller, async (tx) => tx.record(renamed(accountId, 'ก')))
   const event = await deps.db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
   await t.throwsAsync(deps.db.updateTable('event').set({type: 'other'}).execute(), {message: /append-only/})
   await t.throwsAsync(deps.db.deleteFrom('event').execute(), {message: /append-only/})
@@ -107,8 +107,8 @@ test('the same form sent twice has one effect, and the second is told where the 
   const {caller, accountId} = await person(deps)
   const sent = {...caller, submission: newId()}
   const rename = () =>
-    inWork(deps, sent, async (work) => {
-      work.record(renamed(accountId, 'ข'))
+    transact(deps, sent, async (tx) => {
+      tx.record(renamed(accountId, 'ข'))
       return '/there'
     })
   const both = await Promise.allSettled([rename(), rename()])

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {agencies} from '#modules/audit/agencies.ts'
 import {countYear} from '#modules/audit/audit-year.store.ts'
 import type {AuditableTable} from '#modules/audit/tables.ts'
@@ -64,10 +64,10 @@ export async function manyThings(
       ...row,
     }
   })
-  return inWork(deps, caller, async (work) => {
-    const ids = await auditables.insertAll(work, rows)
-    for (const year of new Set(rows.map(({fiscalYear}) => fiscalYear))) await countYear(work.db, unitId, year)
-    work.record({type: 'test.things.made', subject: 'AuditUnit', subjectId: unitId})
+  return transact(deps, caller, async (tx) => {
+    const ids = await auditables.insertAll(tx, rows)
+    for (const year of new Set(rows.map(({fiscalYear}) => fiscalYear))) await countYear(tx.db, unitId, year)
+    tx.record({type: 'test.things.made', subject: 'AuditUnit', subjectId: unitId})
     return ids
   })
 }

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {inWork, type Role, type Work} from '#core'
+import {type Role, type Tx, transact} from '#core'
 import {beginMatter, type Entry} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {matterAddress} from '#modules/damrongtham/matter/matter.ts'
@@ -33,7 +33,7 @@ export async function centreOffice(t: ExecutionContext) {
   const {named} = await seededUnits(deps)
   const [province, district] = [named('จังหวัดมุกดาหาร').id, named('ที่ทำการปกครองอำเภอดอนตาล').id]
   const nobody = await serve(t, deps)
-  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(deps, await consoleCaller(deps), act)
+  const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
   const as = async (role: Role, unitId = province) => nobody.as((await person(deps, {roles: [role], unitId})).cookie)
   const [head, officer, chief, governor] = [
     await as('centre-head'),
@@ -45,8 +45,8 @@ export async function centreOffice(t: ExecutionContext) {
 
   /** Registers a matter without its form. */
   async function matter(entry: Partial<Entry> = {}, identity: Identity | null = villager) {
-    const {matter: row, code} = await bySystem((work) =>
-      beginMatter(work, deps, {unitId: province, ...usual, ...entry}, {identity}),
+    const {matter: row, code} = await bySystem((tx) =>
+      beginMatter(tx, deps, {unitId: province, ...usual, ...entry}, {identity}),
     )
     const address = matterAddress(row.id)
     return {
@@ -56,7 +56,7 @@ export async function centreOffice(t: ExecutionContext) {
       page: async (who: Client = officer) => (await who.getJson(address)).json(),
       /** Changes it without a form. */
       put: (changes: Partial<MatterTable>) =>
-        bySystem(async (work) => matters.change(work, await matters.locked(work, row.id, null), changes)),
+        bySystem(async (tx) => matters.change(tx, await matters.locked(tx, row.id, null), changes)),
     }
   }
   return {deps, named, province, district, nobody, bySystem, as, head, officer, chief, governor, contact, matter}

@@ -20,7 +20,7 @@ export async function openOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, bySystem, nobody} = office
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
-  await bySystem((work) => changeSetting(work, 'report.open', change))
+  await bySystem((tx) => changeSetting(tx, 'report.open', change))
   // sessions were opened by the real clock, and must not run out
   let now = Date.now()
   deps.clock.now = () => new Date(now).toISOString()

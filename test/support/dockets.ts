@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {inWork, type Role, type Work} from '#core'
+import {type Role, type Tx, transact} from '#core'
 import type {Details, StepName} from '#modules/integrity/docket/details.ts'
 import {beginDocket, type Entry} from '#modules/integrity/docket/docket.actions.ts'
 import {docketAddress, newStepAddress} from '#modules/integrity/docket/docket.ts'
@@ -28,7 +28,7 @@ export async function docketOffice(t: ExecutionContext) {
   const {named} = await seededUnits(deps)
   const [province, treasury] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
   const nobody = await serve(t, deps)
-  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(deps, await consoleCaller(deps), act)
+  const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
 
   async function colleague(called: string, roles: Role[] = [], more: Partial<OfficialRead> = {}): Promise<Colleague> {
     const [firstName = '', surname = ''] = called.split(' ')
@@ -46,13 +46,13 @@ export async function docketOffice(t: ExecutionContext) {
   /** Begins a docket without its form, in the charge of the officer. */
   async function docket(entry: Partial<Entry> = {}, against: Pick<Colleague, 'officialId'>[] = [accused]) {
     const ids = against.map(({officialId}) => officialId)
-    const {docket, accused: rows} = await bySystem(async (work) => {
+    const {docket, accused: rows} = await bySystem(async (tx) => {
       const usual = {kind: 'complaint', channel: 'letter', category: 'corruption', anonymous: 0} as const
       const written = {title: 'เรียกรับเงินจากผู้รับจ้าง', what: 'ขอเงินก่อนเบิกจ่าย', receivedOn: '2026-10-01'}
-      const held = await postsHeldOn(work.db, ids, work.today)
+      const held = await postsHeldOn(tx.db, ids, tx.today)
       const people = held.map((who) => ({...who, administration: who.administration ?? 'provincial'}))
-      const begun = await beginDocket(work, {unitId: province, ...usual, ...written, ...entry}, {accused: people})
-      await giveDuty(work, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
+      const begun = await beginDocket(tx, {unitId: province, ...usual, ...written, ...entry}, {accused: people})
+      await giveDuty(tx, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
       return begun
     })
     const {id, reference} = docket
@@ -64,9 +64,7 @@ export async function docketOffice(t: ExecutionContext) {
 
     /** Writes a step as done, without its form and without what follows from it. */
     const write = <K extends StepName>(step: NewStep<K>, accusedId: string | null = null) =>
-      bySystem(
-        async (work) => (await writeStep(work, atWork(work, deps, await lockDocket(work, id), accusedId), step)).id,
-      )
+      bySystem(async (tx) => (await writeStep(tx, atWork(tx, deps, await lockDocket(tx, id), accusedId), step)).id)
     const put = <K extends StepName>(kind: K, details: Details[K], onDay?: string, accusedId: string | null = null) =>
       write({kind, details, ...(onDay && {onDay})} as never, accusedId)
 

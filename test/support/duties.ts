@@ -2,7 +2,7 @@ import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import type {ExecutionContext} from 'ava'
-import {inWork, type Role, type Work} from '#core'
+import {type Role, type Tx, transact} from '#core'
 import {type DutyKind, dutyAddress, itemsOf} from '#modules/duties'
 import {itemAddress} from '#modules/duties/duty.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
@@ -20,7 +20,7 @@ export async function dutyOffice(t: ExecutionContext) {
   const {named} = await seededUnits(deps)
   const [province, agency] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
   const nobody = await serve(t, deps)
-  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(deps, await consoleCaller(deps), act)
+  const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
   async function as(role: Role, unitId = province) {
     const who = await person(deps, {roles: [role], unitId})
     return Object.assign(nobody.as(who.cookie), who)
@@ -34,7 +34,7 @@ export async function dutyOffice(t: ExecutionContext) {
 
   /** Opens a year without its form. */
   async function year(kind: DutyKind, fiscalYear = 2570, copy = false) {
-    const id = await bySystem((work) => openDuty(work, deps, {unitId: province, kind, fiscalYear, copy}))
+    const id = await bySystem((tx) => openDuty(tx, deps, {unitId: province, kind, fiscalYear, copy}))
     async function item(code: string) {
       const row = (await itemsOf(deps.db, id)).find((each) => each.code === code)
       if (!row) throw new Error(`no item ${code}`)

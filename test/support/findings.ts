@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {type Deps, inWork, type Work, type Writer} from '#core'
+import {type Deps, type Tx, transact, type Writer} from '#core'
 import {newId} from '#lib'
 import {openSpecial} from '#modules/audit/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
@@ -31,10 +31,10 @@ export const finding = (agencyId: string, more: Record<string, string | string[]
 })
 
 /** Writes rows directly, without the pages, to bring an engagement into a state that a test needs. */
-export const past = async (deps: Deps, act: (db: Writer, work: Work) => Promise<unknown>): Promise<void> =>
-  inWork(deps, await consoleCaller(deps), async (work) => {
-    await act(work.db, work)
-    work.record({type: 'test.rows.made', subject: 'Unit', subjectId: newId()})
+export const past = async (deps: Deps, act: (db: Writer, tx: Tx) => Promise<unknown>): Promise<void> =>
+  transact(deps, await consoleCaller(deps), async (tx) => {
+    await act(tx.db, tx)
+    tx.record({type: 'test.rows.made', subject: 'Unit', subjectId: newId()})
   })
 
 /** An audit unit of two, with the auditor on the team of an engagement; in fieldwork unless `state` says otherwise. */
@@ -46,11 +46,11 @@ export async function audited(
   const {deps, chief, auditor, id, unit} = office
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const given = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, specialReason: 'สั่งตรวจ', personDays: 20}
-  const engagementId = await inWork(deps, chief.caller, (work) =>
-    openSpecial(work, unit, {...given, kind: kind as 'compliance', specialLetter: null}),
+  const engagementId = await transact(deps, chief.caller, (tx) =>
+    openSpecial(tx, unit, {...given, kind: kind as 'compliance', specialLetter: null}),
   )
-  await past(deps, async (db, work) => {
-    await engagements.update(work, await engagements.locked(work, engagementId, null), {
+  await past(deps, async (db, tx) => {
+    await engagements.update(tx, await engagements.locked(tx, engagementId, null), {
       state: 'fieldwork',
       scope: 'ปีงบประมาณ 2569',
       notifiedOn: '2026-11-02',
@@ -83,7 +83,7 @@ export async function audited(
   const engagement = () =>
     deps.db.selectFrom('engagement').selectAll().where('id', '=', engagementId).executeTakeFirstOrThrow()
   const bring = (more: Partial<EngagementTable>) =>
-    past(deps, async (_, work) => engagements.update(work, await engagement(), more))
+    past(deps, async (_, tx) => engagements.update(tx, await engagement(), more))
   return {...office, agency, engagementId, address, add, rowOf, engagement, bring}
 }
 

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {issueFindings} from '#modules/audit/finding/draft/draft.actions.ts'
 import {send} from './audit-plans.ts'
 import {audited} from './findings.ts'
@@ -15,7 +15,7 @@ export async function auditedAgency(t: ExecutionContext, options: Parameters<typ
   const issued = async (more: Record<string, string | string[]> = {}): Promise<string> => {
     const address = await office.add(more)
     const row = await engagement()
-    await inWork(deps, chief.caller, (work) => issueFindings(work, row, '2027-01-10'))
+    await transact(deps, chief.caller, (tx) => issueFindings(tx, row, '2027-01-10'))
     await bring({state: 'response', draftIssuedOn: '2027-01-10', responseDueOn: '2027-02-10'})
     return address.split('/').at(-1) ?? ''
   }

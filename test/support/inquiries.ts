@@ -43,7 +43,7 @@ export async function inquiryOffice(t: ExecutionContext) {
     await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
     for (const who of grounds ? accusedIds : [])
       await put('grounds-decided', {grounds: grounds ?? 'minor', corruption: grounds === 'serious'}, '2026-11-02', who)
-    const dossier = () => bySystem((work) => lockDocket(work, id))
+    const dossier = () => bySystem((tx) => lockDocket(tx, id))
     const members = async (): Promise<Member[]> => membersOf(await dossier(), deps.clock.today())
     const keysOf = async (...people: Colleague[]) => {
       const all = await members()

@@ -1,15 +1,15 @@
 // Begins a job, reports when it has written something, and then hangs until it is killed.
 import {createDeps} from '#app/deps.ts'
-import {inWork, readConfig} from '#core'
+import {readConfig, transact} from '#core'
 import {type JobRunner, jobs, runJobs} from '#services/jobs'
 
 const key = Buffer.alloc(32)
 
 const neverEnds: JobRunner = (deps, {caller}) =>
-  inWork(deps, caller, async (work) => {
-    const row = {id: work.now.replace(/\D/g, '').padEnd(26, '0'), accountId: null, at: work.now, location: null}
-    await work.db.insertInto('submission').values(row).execute()
-    work.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'before'})
+  transact(deps, caller, async (tx) => {
+    const row = {id: tx.now.replace(/\D/g, '').padEnd(26, '0'), accountId: null, at: tx.now, location: null}
+    await tx.db.insertInto('submission').values(row).execute()
+    tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'before'})
     process.stdout.write('in the middle\n')
     await new Promise((resolve) => setTimeout(resolve, 600_000))
     return {}

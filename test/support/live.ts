@@ -1,4 +1,4 @@
-import {type Deps, inWork, translator} from '#core'
+import {type Deps, transact, translator} from '#core'
 import {livePagesOf} from '#services/live-pages'
 import {changeSetting, type RecordSource} from '#services/settings'
 import {consoleCaller} from './console.ts'
@@ -19,5 +19,5 @@ export async function linesOf(of: {deps: Deps; province: string}, name: string, 
 /** Sets the day from which the office has all these records. */
 export async function recordsBegin(deps: Deps, setting: RecordSource['setting'], value: string): Promise<void> {
   const change = {value, from: null, to: null, reason: 'บันทึกย้อนหลังครบแล้ว', version: 0}
-  await inWork(deps, await consoleCaller(deps), (work) => changeSetting(work, setting, change))
+  await transact(deps, await consoleCaller(deps), (tx) => changeSetting(tx, setting, change))
 }

@@ -68,6 +68,6 @@ export async function withMatrix(t: ExecutionContext, options: Parameters<typeof
       await send(t, reviewer, `${base}/review`, {content: hidden[0].value, note: ''})
     },
     bring: (more: Partial<EngagementTable>, id = engagement) =>
-      set(deps, async (work) => engagements.update(work, await engagements.locked(work, id, null), more)),
+      set(deps, async (tx) => engagements.update(tx, await engagements.locked(tx, id, null), more)),
   }
 }

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {type Client, serve, testDeps} from './app.ts'
 import {committeeIn, memberOf} from './committees.ts'
@@ -41,8 +41,8 @@ export async function seat(
   const {accountId, cookie} = who ?? (await person(deps, {name}))
   const grantId = newId()
   const now = deps.clock.now()
-  await inWork(deps, await consoleCaller(deps), async (work) => {
-    await work.db
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await tx.db
       .insertInto('roleGrant')
       .values({
         id: grantId,
@@ -63,7 +63,7 @@ export async function seat(
         version: 1,
       })
       .execute()
-    work.record({type: 'test.member.made', subject: 'Committee', subjectId: committeeId, unitId})
+    tx.record({type: 'test.member.made', subject: 'Committee', subjectId: committeeId, unitId})
   })
   const id = await memberOf(deps, committeeId, {capacity, name, accountId, grantId})
   return {id, accountId, name, client: client.as(cookie)}

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {type Body, readOfficialForm} from '#modules/personnel/official/change/form.ts'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
@@ -37,9 +37,9 @@ export const filledForm = (number: number, unitId: string, more: Fields = {}): F
 export async function officialIn(deps: Deps, number: number, unitId: string, more: Fields = {}): Promise<OfficialRow> {
   const {values} = readOfficialForm(filledForm(number, unitId, more) as Body, deps.clock.today(), true)
   const row = newRow(deps.keys, newId(), values as OfficialRead, deps.clock.now())
-  await inWork(deps, await consoleCaller(deps), async (work) => {
-    await insertOfficials(work.db, [row], work)
-    work.record({type: 'test.official.made', subject: 'Official', subjectId: row.id})
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await insertOfficials(tx.db, [row], tx)
+    tx.record({type: 'test.official.made', subject: 'Official', subjectId: row.id})
   })
   return row
 }

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {newRow} from '#modules/personnel/official/official-row.ts'
@@ -33,9 +33,9 @@ export async function officialIn(deps: Deps, unitId: string, more: Partial<Offic
     ...more,
   }
   const id = newId()
-  await inWork(deps, await consoleCaller(deps), async (work) => {
-    await insertOfficials(work.db, [newRow(deps.keys, id, official, work.now)], work)
-    work.record({type: 'test.official.made', subject: 'Official', subjectId: id, unitId})
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await insertOfficials(tx.db, [newRow(deps.keys, id, official, tx.now)], tx)
+    tx.record({type: 'test.official.made', subject: 'Official', subjectId: id, unitId})
   })
   return id
 }

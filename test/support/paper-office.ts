@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {slices} from '#app/modules.ts'
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {demo as nameOffice} from '#example/settings.ts'
 import {actorOfAccount} from '#services/accounts'
 import {propose} from '#services/approvals'
@@ -30,18 +30,18 @@ export async function paperOffice(t: ExecutionContext, options: {today?: string}
     async proposed({by = clerk, route = 'governor', matter = 'purchase', unit = home, amount = null}: Proposed = {}) {
       const subjectId = bought.make(unit, amount)
       const caller = await callerNow(deps, by)
-      const made = await inWork(deps, caller, (work) =>
-        propose(work, deps, {matter, subjectId, route, note: 'โปรดพิจารณาภายในสัปดาห์นี้'}),
+      const made = await transact(deps, caller, (tx) =>
+        propose(tx, deps, {matter, subjectId, route, note: 'โปรดพิจารณาภายในสัปดาห์นี้'}),
       )
       return `/decisions/${made}`
     },
     /** A mandate recorded by the governor, or by `by`; in force unless it must be confirmed. Returns its id. */
     async mandate(whom: Staff, given: Partial<NewMandate> = {}, by: Staff = office.governor): Promise<string> {
       const caller = await callerNow(deps, by)
-      return inWork(deps, caller, (work) => recordMandate(work, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), given)))
+      return transact(deps, caller, (tx) => recordMandate(tx, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), given)))
     },
     async confirmed(mandateId: string, by: Staff = office.governor) {
-      await inWork(deps, await callerNow(deps, by), (work) => confirmMandate(work, mandateId, {version: 1}))
+      await transact(deps, await callerNow(deps, by), (tx) => confirmMandate(tx, mandateId, {version: 1}))
     },
   }
 }

@@ -1,4 +1,4 @@
-import {type Ability, type Deps, inWork, type RecordKind, type Slice, visible, type Work} from '#core'
+import {type Ability, type Deps, type RecordKind, type Slice, type Tx, transact, visible} from '#core'
 import {newId} from '#lib'
 import type {TestPerson} from './people.ts'
 
@@ -51,10 +51,10 @@ export async function makePapers(deps: Deps, {accountId}: TestPerson, count = 1,
   return rows.map(({id}) => id)
 }
 
-type Happening = Parameters<Work['record']>[0]
+type Happening = Parameters<Tx['record']>[0]
 
 /** Records that something happened to each of these records. */
 export const happen = (deps: Deps, {caller}: TestPerson, ids: string[], more: Partial<Happening> = {}) =>
-  inWork(deps, caller, async (work) => {
-    for (const subjectId of ids) work.record({type: 'settings.setting.changed', subject: 'Paper', subjectId, ...more})
+  transact(deps, caller, async (tx) => {
+    for (const subjectId of ids) tx.record({type: 'settings.setting.changed', subject: 'Paper', subjectId, ...more})
   })

@@ -11,7 +11,7 @@ type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'deps' | 'bySystem'
 /** Opens both public pages, and gives the means to send and follow matters and to fill in their forms. */
 export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, officer}: Centre) {
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
-  for (const key of ['centre.open', 'report.open'] as const) await bySystem((work) => changeSetting(work, key, change))
+  for (const key of ['centre.open', 'report.open'] as const) await bySystem((tx) => changeSetting(tx, key, change))
   const visitorOf = (answer: Answer) => nobody.as(answer.headers.getSetCookie()[0]?.split(';')[0] ?? null)
   const rowOf = (id: string) => deps.db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 

@@ -32,7 +32,7 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
   async function answer(code: string, met: number[], more: Fields = {}) {
     const {id, address} = await year.item(code)
     const link = {form: 'link', title: `หลักฐาน ${code}`, url: 'https://example.org/a'} as const
-    const evidenceId = await bySystem((work) => addEvidence(work, deps, id, link))
+    const evidenceId = await bySystem((tx) => addEvidence(tx, deps, id, link))
     const {fields, version} = await formOf(hr, `${address}/pmqa/answer`)
     const points = Object.keys(fields).filter((name) => name.startsWith('point-'))
     const claims = Object.fromEntries(met.map((at) => [points[at], evidenceId]))

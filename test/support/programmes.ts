@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {type Caller, type Deps, inWork, type Role, type Work} from '#core'
+import {type Caller, type Deps, type Role, type Tx, transact} from '#core'
 import {newId} from '#lib'
 import {addObjective, openSpecial, planEngagement} from '#modules/audit/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
@@ -32,13 +32,13 @@ export const meeting = (more: Record<string, string> = {}): Record<string, strin
   ...more,
 })
 
-const recorded = (work: Work) => ({recordedAt: work.now, recordedByName: work.actor.name})
+const recorded = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name})
 
 /** Writes what a test needs without using the pages, with an event in the trail as for every write. */
-export const set = async (deps: Deps, act: (work: Work) => Promise<unknown>) => {
-  await inWork(deps, await consoleCaller(deps), async (work) => {
-    await act(work)
-    work.record({type: 'test.engagement.set', subject: 'Engagement', subjectId: newId(), unitId: null})
+export const set = async (deps: Deps, act: (tx: Tx) => Promise<unknown>) => {
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await act(tx)
+    tx.record({type: 'test.engagement.set', subject: 'Engagement', subjectId: newId(), unitId: null})
   })
 }
 
@@ -50,8 +50,8 @@ export const join = (
   role: 'lead' | 'member',
   from = '2027-01-01',
 ) =>
-  set(deps, (work) =>
-    work.db
+  set(deps, (tx) =>
+    tx.db
       .insertInto('engagementMember')
       .values({
         id: newId(),
@@ -61,7 +61,7 @@ export const join = (
         fromDay: from,
         toDay: null,
         reason: null,
-        ...recorded(work),
+        ...recorded(tx),
         version: 1,
       })
       .execute(),
@@ -70,8 +70,8 @@ export const join = (
 /** An auditor from outside, asked to review one engagement. */
 export async function peerOf(deps: Deps, client: Client, engagementId: string) {
   const made = await person(deps, {name: 'ผู้สอบทานจากนครพนม'})
-  await set(deps, async (work) => {
-    await work.db
+  await set(deps, async (tx) => {
+    await tx.db
       .insertInto('roleGrant')
       .values({
         id: newId(),
@@ -82,7 +82,7 @@ export async function peerOf(deps: Deps, client: Client, engagementId: string) {
         fromDay: '2027-01-01',
         toDay: null,
         grantedBy: null,
-        grantedAt: work.now,
+        grantedAt: tx.now,
         awaitsSecond: 0,
         confirmedBy: null,
         confirmedAt: null,
@@ -92,7 +92,7 @@ export async function peerOf(deps: Deps, client: Client, engagementId: string) {
         version: 1,
       })
       .execute()
-    await work.db
+    await tx.db
       .insertInto('engagementPeer')
       .values({
         id: newId(),
@@ -102,7 +102,7 @@ export async function peerOf(deps: Deps, client: Client, engagementId: string) {
         office: 'จังหวัดนครพนม',
         fromDay: '2027-01-01',
         toDay: null,
-        ...recorded(work),
+        ...recorded(tx),
         version: 1,
       })
       .execute()
@@ -112,8 +112,8 @@ export async function peerOf(deps: Deps, client: Client, engagementId: string) {
 
 /** An engagement at the treasury office, opened by the chief auditor and fully planned except for its programme. */
 export async function opened(deps: Deps, caller: Caller, unitId: string, agencyId: string, title = 'ตรวจการจัดซื้อ') {
-  return inWork(deps, caller, async (work) => {
-    const id = await openSpecial(work, unitId, {
+  return transact(deps, caller, async (tx) => {
+    const id = await openSpecial(tx, unitId, {
       title,
       agencyId,
       kind: 'compliance',
@@ -121,8 +121,8 @@ export async function opened(deps: Deps, caller: Caller, unitId: string, agencyI
       specialLetter: null,
       personDays: 20,
     })
-    await addObjective(work, id, {objective: 'ให้มั่นใจว่าจัดซื้อถูกต้อง'})
-    await planEngagement(work, id, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ', version: 1})
+    await addObjective(tx, id, {objective: 'ให้มั่นใจว่าจัดซื้อถูกต้อง'})
+    await planEngagement(tx, id, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ', version: 1})
     return id
   })
 }
@@ -151,9 +151,9 @@ export async function programmed(t: ExecutionContext, {today, alone = false}: Op
   const address = `/audit/engagements/${engagement}`
   /** Sends the notice. */
   const notify = () =>
-    inWork(deps, head.caller, async (work) => {
-      const row = await engagements.locked(work, engagement, null)
-      await comeInto(work, row, 'notified', work.today, {notifiedOn: work.today, noticeLetter: 'มห 1'})
+    transact(deps, head.caller, async (tx) => {
+      const row = await engagements.locked(tx, engagement, null)
+      await comeInto(tx, row, 'notified', tx.today, {notifiedOn: tx.today, noticeLetter: 'มห 1'})
     })
   const state = async () =>
     (await deps.db.selectFrom('engagement').select('state').where('id', '=', engagement).executeTakeFirstOrThrow())

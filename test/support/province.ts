@@ -1,5 +1,5 @@
 import {readFileSync} from 'node:fs'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {insertUnits} from '#modules/personnel/unit/unit.store.ts'
 import type {Unit} from '#modules/personnel/unit/unit.ts'
@@ -31,9 +31,9 @@ export async function province(deps: Deps): Promise<Province> {
       version: 1,
     })
   }
-  await inWork(deps, await consoleCaller(deps), async (work) => {
-    await insertUnits(work.db, units, work.now)
-    work.record({type: 'test.units.made', subject: 'Unit', subjectId: units[0]?.id ?? ''})
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await insertUnits(tx.db, units, tx.now)
+    tx.record({type: 'test.units.made', subject: 'Unit', subjectId: units[0]?.id ?? ''})
   })
   return {units, id: (name) => units.find((unit) => unit.name === name)?.id ?? ''}
 }

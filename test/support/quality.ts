@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {grantOverRecord} from '#services/accounts'
 import {auditOffice} from './audit-office.ts'
 import {idIn, send} from './audit-plans.ts'
@@ -24,8 +24,8 @@ export async function assessed(t: ExecutionContext, options: {today?: string} = 
   await send(t, chief, `${assessment}/start`)
   const assessor = await staff(null, 'ผู้ประเมินจากนครพนม')
   const grant = {role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: idIn(assessment)} as const
-  await inWork(deps, await consoleCaller(deps), (work) =>
-    grantOverRecord(work, assessor.accountId, {...grant, fromDay: '2026-10-01', toDay: null, reason: null}, unit),
+  await transact(deps, await consoleCaller(deps), (tx) =>
+    grantOverRecord(tx, assessor.accountId, {...grant, fromDay: '2026-10-01', toDay: null, reason: null}, unit),
   )
   return {...office, assessment, assessor}
 }

@@ -22,13 +22,13 @@ export async function subcommitteeOffice(t: ExecutionContext) {
     } as const
     const made = {id: grantId, accountId, grantedAt: deps.clock.now(), awaitsSecond: 0, version: 1}
     const memberId = await memberOf(deps, committeeId, {capacity, name, accountId, officialId, grantId})
-    await office.bySystem(async (work) => {
-      await work.db
+    await office.bySystem(async (tx) => {
+      await tx.db
         .insertInto('roleGrant')
         .values({...scope, ...made} as never)
         .execute()
-      await work.db.updateTable('account').set({accessVersion: 1000}).where('id', '=', accountId).execute()
-      work.record({type: 'test.member.made', subject: 'Committee', subjectId: committeeId, unitId: province})
+      await tx.db.updateTable('account').set({accessVersion: 1000}).where('id', '=', accountId).execute()
+      tx.record({type: 'test.member.made', subject: 'Committee', subjectId: committeeId, unitId: province})
     })
     return {...who, memberId}
   }

@@ -1,5 +1,5 @@
 import {readFileSync} from 'node:fs'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {readUnits, seedUnits} from '#modules/personnel'
 import {allUnits} from '#modules/personnel/unit/unit.store.ts'
 import type {Unit} from '#modules/personnel/unit/unit.ts'
@@ -13,7 +13,7 @@ const shipped = new URL('../../src/modules/personnel/unit/units-mukdahan.csv', i
 export async function seededUnits(deps: Deps, table?: string): Promise<SeededUnits> {
   const caller = await consoleCaller(deps)
   const bytes = table === undefined ? readFileSync(shipped) : Buffer.from(table)
-  await inWork(deps, caller, async (work) => seedUnits(work, await readUnits(bytes)))
+  await transact(deps, caller, async (tx) => seedUnits(tx, await readUnits(bytes)))
   const units = await allUnits(deps.db)
   const named = (name: string, parent?: string) => {
     const above = parent === undefined ? undefined : units.find((unit) => unit.name === parent)?.id

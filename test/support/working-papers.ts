@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {openSpecial} from '#modules/audit/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
@@ -51,8 +51,8 @@ export const engagementAt = async (
   agencyId: string,
   state: EngagementTable['state'],
 ): Promise<string> =>
-  inWork(deps, await consoleCaller(deps), async (work) => {
-    const id = await openSpecial(work, unitId, {
+  transact(deps, await consoleCaller(deps), async (tx) => {
+    const id = await openSpecial(tx, unitId, {
       title: 'ตรวจสอบการเงินและบัญชี',
       agencyId,
       kind: 'financial',
@@ -60,14 +60,14 @@ export const engagementAt = async (
       specialLetter: null,
       personDays: 20,
     })
-    await engagements.update(work, await engagements.locked(work, id, null), {state, startedOn: work.today})
+    await engagements.update(tx, await engagements.locked(tx, id, null), {state, startedOn: tx.today})
     return id
   })
 
 export const comeTo = async (deps: Deps, id: string, state: EngagementTable['state']) =>
-  inWork(deps, await consoleCaller(deps), async (work) => {
-    await engagements.update(work, await engagements.locked(work, id, null), {state})
-    work.record({type: 'test.engagement.moved', subject: 'Engagement', subjectId: id})
+  transact(deps, await consoleCaller(deps), async (tx) => {
+    await engagements.update(tx, await engagements.locked(tx, id, null), {state})
+    tx.record({type: 'test.engagement.moved', subject: 'Engagement', subjectId: id})
   })
 
 export const join = (deps: Deps, engagementId: string, officialId: string) =>

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {inWork, type Role, roles} from '#core'
+import {type Role, roles, transact} from '#core'
 import {unitNamed} from '#modules/personnel'
 import {accountIdOf, grantRole, linkFor, makeAccount, newAccount, resetFactor, scopeKindOf} from '#services/accounts'
 import {readForm, requiredText} from '#web/fields'
@@ -29,7 +29,7 @@ function add(args: string[]): Promise<Exit> {
     officialId: '',
   })
   return withDeps<Exit>(async (deps, caller) => {
-    const link = await inWork(deps, caller, async (work) => linkFor(work, await makeAccount(work, given)))
+    const link = await transact(deps, caller, async (tx) => linkFor(tx, await makeAccount(tx, given)))
     const address = `${deps.config.publicUrl ?? `http://${deps.config.host}:${deps.config.port}`}/links/${link.token}`
     answer(values.json, {account: given.accountName, link: address, expiresAt: link.expiresAt}, () => [address])
     return 0
@@ -58,7 +58,7 @@ function grant(args: string[]): Promise<Exit> {
       toDay,
       reason: values.why ?? null,
     }
-    const id = await inWork(deps, caller, (work) => grantRole(work, accountId, given))
+    const id = await transact(deps, caller, (tx) => grantRole(tx, accountId, given))
     answer(values.json, {grant: id, account: name, role, unit: unit?.name ?? null}, () => [
       `${name}: ${role} ${unit?.name ?? ''}`,
     ])
@@ -75,7 +75,7 @@ function reset(args: string[]): Promise<Exit> {
   return withDeps<Exit>(async (deps, caller) => {
     const accountId = await accountIdOf(deps.db, name)
     if (!accountId) throw new WrongUse('noAccount', {name})
-    const {waits} = await inWork(deps, caller, (work) => resetFactor(deps, work, accountId, why))
+    const {waits} = await transact(deps, caller, (tx) => resetFactor(deps, tx, accountId, why))
     answer(values.json, {account: name, waits}, () => [words(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
     return 0
   })

@@ -1,4 +1,4 @@
-import {inWork} from '#core'
+import {transact} from '#core'
 import {accountIdOf} from '#services/accounts'
 import {areasOf, makeToken, tokenInput, usualLastDay} from '#services/api'
 import {readForm} from '#web/fields'
@@ -22,7 +22,7 @@ export const token: Command = {
       const [accountId, today] = [await accountIdOf(deps.db, account), deps.clock.today()]
       if (!accountId) throw new WrongUse('noAccount', {name: account})
       const given = readForm(tokenInput(known, today), {...asked, lastDay: until ?? usualLastDay(today)})
-      const {id, secret} = await inWork(deps, caller, (work) => makeToken(work, deps, accountId, given))
+      const {id, secret} = await transact(deps, caller, (tx) => makeToken(tx, deps, accountId, given))
       tell(words('token.ownerIsTold', {account}))
       answer(values.json, {token: secret, id, account, ...given}, () => [secret])
       return 0

@@ -1,6 +1,6 @@
 // The heads of three audited agencies. The demo accounts do not include any, and somebody has to answer for them.
 
-import {console as consoleActor, type Deps, inWork} from '#core'
+import {console as consoleActor, type Deps, transact} from '#core'
 import {unitNamed} from '#modules/personnel'
 import {confirmGrant, grantRole, makeAccount} from '#services/accounts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -28,16 +28,16 @@ export async function agencyHeads(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const fromDay = addMonths(fiscalYearStart(fiscalYearOf(today) - 2), -3)
   for (const {account, called, unit} of heads) {
-    const grant = await inWork(deps, caller, async (work) => {
-      const id = await makeAccount(work, {accountName: account, name: called, officialId: null, lang: 'th'})
-      const scopeId = (await unitNamed(work.db, unit))?.id ?? null
-      return grantRole(work, id, {role: 'unit-head', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: null})
+    const grant = await transact(deps, caller, async (tx) => {
+      const id = await makeAccount(tx, {accountName: account, name: called, officialId: null, lang: 'th'})
+      const scopeId = (await unitNamed(tx.db, unit))?.id ?? null
+      return grantRole(tx, id, {role: 'unit-head', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: null})
     })
     const waiting = await deps.db
       .selectFrom('roleGrant')
       .select(['version', 'awaitsSecond'])
       .where('id', '=', grant)
       .executeTakeFirstOrThrow()
-    if (waiting.awaitsSecond) await actingOn(deps, today)('governor', (work) => confirmGrant(work, grant, waiting))
+    if (waiting.awaitsSecond) await actingOn(deps, today)('governor', (tx) => confirmGrant(tx, grant, waiting))
   }
 }

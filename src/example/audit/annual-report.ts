@@ -19,15 +19,15 @@ export function annualReport(deps: Deps, year: number): Deed[] {
   if (decided > deps.clock.today()) return []
   let paper = ''
   const propose = () =>
-    actingOn(deps, sent)('chief-auditor', async (work, then) => {
-      const [unit] = await auditUnits(work.db)
-      const id = await beginAnnualReport(work, unit?.id ?? '', year)
-      await writeAnnualReport(work, id, {...words, version: 1})
-      paper = await proposeAnnualReport(work, then, id, {route: 'governor', note: null})
+    actingOn(deps, sent)('chief-auditor', async (tx, then) => {
+      const [unit] = await auditUnits(tx.db)
+      const id = await beginAnnualReport(tx, unit?.id ?? '', year)
+      await writeAnnualReport(tx, id, {...words, version: 1})
+      paper = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
     })
   const note = () =>
-    actingOn(deps, decided)('governor', (work, then) =>
-      sign(work, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
+    actingOn(deps, decided)('governor', (tx, then) =>
+      sign(tx, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
   return [
     {on: sent, does: propose},

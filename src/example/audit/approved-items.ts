@@ -1,11 +1,11 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {auditUnits} from '#modules/audit'
 import {audits, things} from './things.ts'
 
 /** The lineages of the items in a year's approved plan, by the position of the audited item. */
-export async function approvedItemsOf(work: Work, year: number): Promise<Record<number, string>> {
-  const [unit] = await auditUnits(work.db)
-  const rows = await work.db
+export async function approvedItemsOf(tx: Tx, year: number): Promise<Record<number, string>> {
+  const [unit] = await auditUnits(tx.db)
+  const rows = await tx.db
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')

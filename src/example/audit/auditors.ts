@@ -1,6 +1,6 @@
 // The example audit unit's own records: its independence is confirmed, and one auditor has a duty she may not have.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {auditUnits} from '#modules/audit'
 import {agencies} from '#modules/audit/agencies.ts'
 import {
@@ -18,28 +18,28 @@ import {agencies as audited} from './audited-agencies.ts'
 export async function auditors(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const act = actingOn(deps, today)
-  const as = (account: string, deed: (work: Work, self: string) => Promise<void>) =>
-    act(account, (work, _parts, self) => deed(work, self))
+  const as = (account: string, deed: (tx: Tx, self: string) => Promise<void>) =>
+    act(account, (tx, _parts, self) => deed(tx, self))
   const ids = new Map<string, string>()
   for (const account of ['chief-auditor', 'auditor', 'auditor-2'])
     ids.set(account, (await actorNamed(deps, account)).officialId ?? '')
   const heldOn = addDays(fiscalYearStart(fiscalYearOf(today)), 45)
   const past = heldOn < today ? heldOn : today
   const lastYear = addDays(fiscalYearStart(fiscalYearOf(today) - 1), 120)
-  await as('chief-auditor', async (work, self) => {
-    const office = (await agencies(work.db, work.ability)).find(({name}) => name === audited.office)?.id ?? null
-    for (const unit of await auditUnits(work.db)) await confirmIndependence(work, unit.id, {limits: null})
-    await acknowledgeEthics(work, self)
-    await recordTraining(work, self, {topic: 'การประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ', heldOn: past, hours: 42})
-    await recordTraining(work, self, {topic: 'การบริหารงานตรวจสอบภายในภาครัฐ', heldOn: lastYear, hours: 24})
-    await recordDuty(work, ids.get('auditor-2') ?? '', {
+  await as('chief-auditor', async (tx, self) => {
+    const office = (await agencies(tx.db, tx.ability)).find(({name}) => name === audited.office)?.id ?? null
+    for (const unit of await auditUnits(tx.db)) await confirmIndependence(tx, unit.id, {limits: null})
+    await acknowledgeEthics(tx, self)
+    await recordTraining(tx, self, {topic: 'การประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ', heldOn: past, hours: 42})
+    await recordTraining(tx, self, {topic: 'การบริหารงานตรวจสอบภายในภาครัฐ', heldOn: lastYear, hours: 24})
+    await recordDuty(tx, ids.get('auditor-2') ?? '', {
       kind: 'procurement',
       what: 'เจ้าหน้าที่พัสดุของสำนักงานจังหวัด',
       agencyId: office,
       fromDay: addMonths(today, -3),
       toDay: null,
     })
-    await recordDuty(work, ids.get('auditor') ?? '', {
+    await recordDuty(tx, ids.get('auditor') ?? '', {
       kind: 'committee',
       what: 'กรรมการตรวจรับพัสดุ โครงการปรับปรุงอาคารศาลากลางจังหวัด',
       agencyId: office,
@@ -47,10 +47,10 @@ export async function auditors(deps: Deps): Promise<void> {
       toDay: addMonths(today, -5),
     })
   })
-  await as('auditor', async (work, self) => {
-    await acknowledgeEthics(work, self)
-    await recordTraining(work, self, {topic: 'การตรวจสอบการจัดซื้อจัดจ้างภาครัฐ', heldOn: past, hours: 18})
-    await recordTraining(work, self, {topic: 'การเขียนรายงานผลการตรวจสอบ', heldOn: lastYear, hours: 30})
+  await as('auditor', async (tx, self) => {
+    await acknowledgeEthics(tx, self)
+    await recordTraining(tx, self, {topic: 'การตรวจสอบการจัดซื้อจัดจ้างภาครัฐ', heldOn: past, hours: 18})
+    await recordTraining(tx, self, {topic: 'การเขียนรายงานผลการตรวจสอบ', heldOn: lastYear, hours: 30})
   })
   const april = addDays(fiscalYearStart(fiscalYearOf(today)), 187)
   const away = [
@@ -59,10 +59,10 @@ export async function auditors(deps: Deps): Promise<void> {
     {account: 'chief-auditor', kind: 'vacation', from: 22, to: 26, note: null},
   ] as const
   for (const {account, kind, from, to, note} of away)
-    await as(account, (work, officialId) =>
-      recordLeave(work, {officialId, kind, fromDay: addDays(april, from), toDay: addDays(april, to), note}),
+    await as(account, (tx, officialId) =>
+      recordLeave(tx, {officialId, kind, fromDay: addDays(april, from), toDay: addDays(april, to), note}),
     )
-  await as('auditor-2', async (work, self) => {
-    await recordTraining(work, self, {topic: 'การตรวจสอบระบบสารสนเทศเบื้องต้น', heldOn: lastYear, hours: 12})
+  await as('auditor-2', async (tx, self) => {
+    await recordTraining(tx, self, {topic: 'การตรวจสอบระบบสารสนเทศเบื้องต้น', heldOn: lastYear, hours: 12})
   })
 }

@@ -30,28 +30,28 @@ export function begin(told: Telling): void {
 
 function opened(told: Telling): void {
   const {story, ids, kit, officials, put} = told
-  put(-25, 'chief-auditor', async (work) => {
-    ids.agency = (await agencies(work.db, work.ability)).find(({name}) => name === story.agency)?.id ?? ''
-    if (story.ordered) ids.engagement = await ordered(told, work)
+  put(-25, 'chief-auditor', async (tx) => {
+    ids.agency = (await agencies(tx.db, tx.ability)).find(({name}) => name === story.agency)?.id ?? ''
+    if (story.ordered) ids.engagement = await ordered(told, tx)
     else {
-      const items = await approvedItemsOf(work, story.year)
-      ids.engagement = await openPlanned(work, items[story.planned ?? 0] ?? '')
+      const items = await approvedItemsOf(tx, story.year)
+      ids.engagement = await openPlanned(tx, items[story.planned ?? 0] ?? '')
     }
-    const fromDay = work.today
-    await assignMember(work, ids.engagement, {officialId: officials.auditor, role: 'lead', fromDay})
-    await assignMember(work, ids.engagement, {officialId: officials.chief, role: 'member', fromDay})
+    const fromDay = tx.today
+    await assignMember(tx, ids.engagement, {officialId: officials.auditor, role: 'lead', fromDay})
+    await assignMember(tx, ids.engagement, {officialId: officials.chief, role: 'member', fromDay})
   })
-  put(-24, 'auditor', async (work) => {
+  put(-24, 'auditor', async (tx) => {
     const {scope, criteria, risks} = kit
-    await planEngagement(work, ids.engagement, {scope, criteria, risks, version: (await standing(work, told)).version})
+    await planEngagement(tx, ids.engagement, {scope, criteria, risks, version: (await standing(tx, told)).version})
     if (kindOf(story) !== 'consulting') return
-    const {version} = await standing(work, told)
+    const {version} = await standing(tx, told)
     const askedBy = 'พัฒนาการจังหวัดมุกดาหาร'
-    await agreeAdvice(work, ids.engagement, {askedBy, askedOn: work.today, scope, version})
+    await agreeAdvice(tx, ids.engagement, {askedBy, askedOn: tx.today, scope, version})
   })
 }
 
-async function ordered({story, ids}: Telling, work: Parameters<typeof openSpecial>[0]): Promise<string> {
+async function ordered({story, ids}: Telling, tx: Parameters<typeof openSpecial>[0]): Promise<string> {
   const {title, kind, reason, letter, days} = story.ordered ?? {
     title: '',
     kind: 'special' as AuditKind,
@@ -59,8 +59,8 @@ async function ordered({story, ids}: Telling, work: Parameters<typeof openSpecia
     letter: '',
     days: 1,
   }
-  const [unit] = await auditUnits(work.db)
-  const id = await openSpecial(work, unit?.id ?? '', {
+  const [unit] = await auditUnits(tx.db)
+  const id = await openSpecial(tx, unit?.id ?? '', {
     title,
     agencyId: ids.agency,
     kind,
@@ -72,23 +72,23 @@ async function ordered({story, ids}: Telling, work: Parameters<typeof openSpecia
     kind === 'consulting'
       ? 'ให้หน่วยงานมีแนวทางควบคุมลูกหนี้ที่นำไปใช้ได้จริง'
       : `ให้มั่นใจว่า${title.replace(/^ตรวจสอบ/, '')}ถูกต้องตามระเบียบ`
-  await addObjective(work, id, {objective})
+  await addObjective(tx, id, {objective})
   return id
 }
 
 const notified = (told: Telling): void =>
-  told.put(-20, 'chief-auditor', async (work, deps) => {
-    const {version} = await standing(work, told)
-    await issueNotice(work, deps, told.ids.engagement, {onDay: work.today, letter: told.letter, version})
+  told.put(-20, 'chief-auditor', async (tx, deps) => {
+    const {version} = await standing(tx, told)
+    await issueNotice(tx, deps, told.ids.engagement, {onDay: tx.today, letter: told.letter, version})
   })
 
 /** The auditor drafts the programme and the chief auditor approves it, because authors never do. */
 function programme(told: Telling): void {
   const {ids, kit, officials, put, at} = told
-  put(-15, 'auditor', async (work) => {
+  put(-15, 'auditor', async (tx) => {
     for (const [index, {subject, purpose, what, population, sample}] of kit.procedures.entries())
       ids.procedures.push(
-        await addProcedure(work, ids.engagement, {
+        await addProcedure(tx, ids.engagement, {
           subject,
           purpose,
           what,
@@ -99,13 +99,13 @@ function programme(told: Telling): void {
           version: 0,
         }),
       )
-    await matrixPlanned(work, told)
-    await submitProgramme(work, ids.engagement)
+    await matrixPlanned(tx, told)
+    await submitProgramme(tx, ids.engagement)
   })
   if (told.reaches('programme-approved'))
-    put(-12, 'chief-auditor', async (work) => {
-      const file = await readEngagementFile(work.db, await standing(work, told), work.today)
+    put(-12, 'chief-auditor', async (tx) => {
+      const file = await readEngagementFile(tx.db, await standing(tx, told), tx.today)
       const note = 'ครอบคลุมวัตถุประสงค์และความเสี่ยงที่สำคัญแล้ว'
-      await reviewProgramme(work, ids.engagement, {note, checks: [], content: fingerprint(file)})
+      await reviewProgramme(tx, ids.engagement, {note, checks: [], content: fingerprint(file)})
     })
 }

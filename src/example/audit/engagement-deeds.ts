@@ -1,5 +1,5 @@
 // Tells the story of an engagement as dated actions, each in a transaction of its own, as on the pages.
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
 import {pathOf} from '#modules/audit/engagement/engagement.ts'
 import type {EngagementState, EngagementTable} from '#modules/audit/engagement/tables.ts'
@@ -9,7 +9,7 @@ import {kits} from './engagement-kits.ts'
 import type {Story} from './engagement-story.ts'
 
 export type Deed = {on: Day; does: () => Promise<unknown>}
-export type Act = (work: Work, deps: Deps, self: string) => Promise<unknown>
+export type Act = (tx: Tx, deps: Deps, self: string) => Promise<unknown>
 
 /** Who answers for an agency: the account of its head and, if there is one, that of its contact. */
 export type Desk = {head: string; contact: string}
@@ -70,5 +70,5 @@ export function telling(
 }
 
 /** The present engagement, for its version. */
-export const standing = (work: Work, {ids}: Telling): Promise<EngagementTable> =>
-  engagements.locked(work, ids.engagement, null)
+export const standing = (tx: Tx, {ids}: Telling): Promise<EngagementTable> =>
+  engagements.locked(tx, ids.engagement, null)

@@ -1,6 +1,6 @@
 // The findings of an example engagement: written, reported at once if serious, issued and answered.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {confirmResponse, giveResponse} from '#modules/audit/auditee/response.actions.ts'
 import {issueDraft} from '#modules/audit/engagement/step.actions.ts'
 import {addFinding} from '#modules/audit/finding/draft/draft.actions.ts'
@@ -23,14 +23,14 @@ export function drafted(told: Telling): void {
   const {story, ids, put} = told
   for (const [at, finding] of story.findings.entries()) {
     const day = told.reaches('draft-report') ? 20 : 9
-    put(day, 'auditor', async (work) => {
-      ids.findings[at] = await written(work, told, finding)
+    put(day, 'auditor', async (tx) => {
+      ids.findings[at] = await written(tx, told, finding)
     })
     if (finding.severity === 0 && told.reaches('draft-report'))
-      put(day + 2, 'auditor', async (work, deps) => {
-        const version = (await findings.locked(work, ids.findings[at] ?? '', null)).version
-        await reportUrgently(work, deps, ids.findings[at] ?? '', {
-          reportedOn: work.today,
+      put(day + 2, 'auditor', async (tx, deps) => {
+        const version = (await findings.locked(tx, ids.findings[at] ?? '', null)).version
+        await reportUrgently(tx, deps, ids.findings[at] ?? '', {
+          reportedOn: tx.today,
           letter: `${told.letter} ลับ`,
           version,
         })
@@ -40,11 +40,11 @@ export function drafted(told: Telling): void {
 
 const satang = (baht: number | undefined): number | null => (baht === undefined ? null : baht * 100)
 
-async function written(work: Work, told: Telling, finding: DemoFinding): Promise<string> {
+async function written(tx: Tx, told: Telling, finding: DemoFinding): Promise<string> {
   const {title, severity, criteria, found, cause, effect, advice, owner, paper, dueIn, damage, toReturn} = finding
   const {ids} = told
-  const severities = await severitiesOn(work.db, work.today)
-  return addFinding(work, ids.engagement, {
+  const severities = await severitiesOn(tx.db, tx.today)
+  return addFinding(tx, ids.engagement, {
     title,
     severity: severities[severity] ?? '',
     seriousNotedOn: null,
@@ -67,20 +67,20 @@ async function written(work: Work, told: Telling, finding: DemoFinding): Promise
 
 export function issued(told: Telling): void {
   const {ids, put, story, letter} = told
-  put(draftAt - 2, 'auditor', (work) =>
-    recordMeeting(work, ids.engagement, {
+  put(draftAt - 2, 'auditor', (tx) =>
+    recordMeeting(tx, ids.engagement, {
       kind: 'closing',
-      heldOn: work.today,
+      heldOn: tx.today,
       place: `ห้องประชุม${story.agency}`,
       attendees: 'หัวหน้าหน่วยรับตรวจและผู้เกี่ยวข้อง\nคณะผู้ตรวจสอบภายในจังหวัด',
       minutes: 'ชี้แจงข้อตรวจพบและข้อเสนอแนะ หน่วยรับตรวจรับทราบและจะชี้แจงเป็นหนังสือ',
       version: 0,
     }),
   )
-  put(draftAt, 'chief-auditor', async (work, deps) => {
-    const {version} = await standing(work, told)
-    const responseDueOn = addDays(work.today, 22)
-    await issueDraft(work, deps, ids.engagement, {onDay: work.today, letter: `${letter}.1`, responseDueOn, version})
+  put(draftAt, 'chief-auditor', async (tx, deps) => {
+    const {version} = await standing(tx, told)
+    const responseDueOn = addDays(tx.today, 22)
+    await issueDraft(tx, deps, ids.engagement, {onDay: tx.today, letter: `${letter}.1`, responseDueOn, version})
   })
   for (const at of story.findings.keys()) {
     revised(told, at, draftAt + 3)
@@ -101,17 +101,17 @@ function answered(told: Telling, at: number): void {
     action,
     owner: action === null ? null : finding.owner,
   }
-  put(day, desk.contact || desk.head, (work) => {
-    const actionDueOn = action === null ? null : addDays(work.today, Math.max(10, finding.dueIn - 20))
+  put(day, desk.contact || desk.head, (tx) => {
+    const actionDueOn = action === null ? null : addDays(tx.today, Math.max(10, finding.dueIn - 20))
     const confirm = !desk.contact
     const files = file ? [textFile(file, reasons ?? '')] : []
-    return giveResponse(work, ids.findings[at] ?? '', {...given, actionDueOn, confirm, version: 0}, files)
+    return giveResponse(tx, ids.findings[at] ?? '', {...given, actionDueOn, confirm, version: 0}, files)
   })
   if (desk.contact && waits) return
   if (desk.contact)
-    put(day + 2, desk.head, async (work) => {
-      const version = (await responsesOf(work.db, ids.findings[at] ?? '')).at(-1)?.version ?? 0
-      await confirmResponse(work, ids.findings[at] ?? '', {version})
+    put(day + 2, desk.head, async (tx) => {
+      const version = (await responsesOf(tx.db, ids.findings[at] ?? '')).at(-1)?.version ?? 0
+      await confirmResponse(tx, ids.findings[at] ?? '', {version})
     })
   if (reaches('final-report')) replied(told, at, day + 4)
 }

@@ -16,14 +16,14 @@ import {textFile} from './text-file.ts'
 
 export function inTheField(told: Telling): void {
   const {ids, kit, put, story} = told
-  put(0, 'chief-auditor', async (work) => {
-    const {version} = await standing(work, told)
-    await startFieldwork(work, ids.engagement, {onDay: work.today, version})
+  put(0, 'chief-auditor', async (tx) => {
+    const {version} = await standing(tx, told)
+    await startFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
-  put(0, 'auditor', (work) =>
-    recordMeeting(work, ids.engagement, {
+  put(0, 'auditor', (tx) =>
+    recordMeeting(tx, ids.engagement, {
       kind: 'opening',
-      heldOn: work.today,
+      heldOn: tx.today,
       place: `ห้องประชุม${story.agency}`,
       attendees: 'หัวหน้าหน่วยรับตรวจและผู้เกี่ยวข้อง\nคณะผู้ตรวจสอบภายในจังหวัด',
       minutes: 'ชี้แจงวัตถุประสงค์ ขอบเขต ระยะเวลา และผู้ประสานงาน หน่วยรับตรวจไม่มีข้อขัดข้อง',
@@ -39,9 +39,9 @@ export function inTheField(told: Telling): void {
   drafted(told)
   matrixTested(told)
   if (!done) return
-  put(30, 'chief-auditor', async (work) => {
-    const {version} = await standing(work, told)
-    await endFieldwork(work, ids.engagement, {onDay: work.today, version})
+  put(30, 'chief-auditor', async (tx) => {
+    const {version} = await standing(tx, told)
+    await endFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
 }
 
@@ -55,26 +55,26 @@ const usualRequests: DemoRequest[] = [
 
 function request(told: Telling, {what, on, dueOn, deliveredOn}: DemoRequest): void {
   const {ids, put, letter, desk} = told
-  put(on, 'auditor', (work) => {
+  put(on, 'auditor', (tx) => {
     const day = told.later(dueOn)
-    const due = day < work.today ? work.today : day
-    return askForDocuments(work, ids.engagement, {what, letter, askedOn: work.today, dueOn: due})
+    const due = day < tx.today ? tx.today : day
+    return askForDocuments(tx, ids.engagement, {what, letter, askedOn: tx.today, dueOn: due})
   })
   if (deliveredOn === null) return
   const row = async (work: Parameters<typeof requestsOf>[0], ability: Parameters<typeof requestsOf>[1]) =>
     (await requestsOf(work, ability, ids.engagement)).find((each) => each.what === what)
   if (desk.contact)
-    put(deliveredOn, desk.contact, async (work) => {
-      const found = await row(work.db, work.ability)
-      await deliver(work, found?.id ?? '', {note: 'ส่งเอกสารตามที่ขอ'}, [textFile('เอกสารที่ขอ.txt', what)])
+    put(deliveredOn, desk.contact, async (tx) => {
+      const found = await row(tx.db, tx.ability)
+      await deliver(tx, found?.id ?? '', {note: 'ส่งเอกสารตามที่ขอ'}, [textFile('เอกสารที่ขอ.txt', what)])
     })
   else
-    put(deliveredOn, 'auditor', async (work) => {
-      const found = await row(work.db, work.ability)
+    put(deliveredOn, 'auditor', async (tx) => {
+      const found = await row(tx.db, tx.ability)
       const deliveredByName = 'เจ้าหน้าที่ผู้รับผิดชอบของหน่วยรับตรวจ'
       const version = found?.version ?? 0
-      await recordDelivery(work, ids.engagement, found?.id ?? '', {
-        deliveredOn: work.today,
+      await recordDelivery(tx, ids.engagement, found?.id ?? '', {
+        deliveredOn: tx.today,
         deliveredByName,
         note: null,
         version,
@@ -90,10 +90,10 @@ function hours({ids, put, kit, story}: Telling): void {
     ['auditor-2', second],
   ] as const)
     for (const day of days)
-      put(day, account, (work) =>
-        recordHours(work, ids.engagement, {
+      put(day, account, (tx) =>
+        recordHours(tx, ids.engagement, {
           officialId: null,
-          workedOn: work.today,
+          workedOn: tx.today,
           // in minutes; several engagements may share a day
           hours: account === 'chief-auditor' ? 60 : 120,
           what: kit.procedures[day % Math.max(1, kit.procedures.length)]?.subject ?? 'ให้คำปรึกษา',

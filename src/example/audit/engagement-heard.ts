@@ -1,5 +1,5 @@
 // What the auditors of an example engagement do about answers: they reply, amend and withdraw.
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {replyToAnswer} from '#modules/audit/finding/answer/answer.actions.ts'
 import {issueEdition, proposeAmendment, proposeWithdrawal} from '#modules/audit/finding/edition/edition.actions.ts'
 import {type Amendment, wordingOf} from '#modules/audit/finding/edition/edition.ts'
@@ -16,10 +16,10 @@ const usualReply = 'ผู้ตรวจสอบพิจารณาคำช
 export function replied({story, ids, put}: Telling, at: number, day: number): void {
   const {stance, reply = usualReply} = story.findings[at]?.answer ?? {}
   if (stance === 'agree') return
-  put(day, 'auditor', async (work) => {
+  put(day, 'auditor', async (tx) => {
     const id = ids.findings[at] ?? ''
-    const answer = (await responsesOf(work.db, id)).at(-1)
-    await replyToAnswer(work, id, {reply, answer: answer?.id ?? '', version: answer?.version ?? 0})
+    const answer = (await responsesOf(tx.db, id)).at(-1)
+    await replyToAnswer(tx, id, {reply, answer: answer?.id ?? '', version: answer?.version ?? 0})
   })
 }
 
@@ -30,21 +30,21 @@ export function revised(told: Telling, at: number, day: number): void {
   if (!revision) return
   const {reason, found} = revision
   let edition = ''
-  put(day, 'auditor', async (work) => {
-    const row = await findings.locked(work, ids.findings[at] ?? '', null)
+  put(day, 'auditor', async (tx) => {
+    const row = await findings.locked(tx, ids.findings[at] ?? '', null)
     const given = {reason, version: row.version}
     const amendment = {...wordingOf(row), ...given, conditionFound: found, answerDays: 15} as Amendment
-    edition = await (found ? proposeAmendment(work, row.id, amendment) : proposeWithdrawal(work, row.id, given))
+    edition = await (found ? proposeAmendment(tx, row.id, amendment) : proposeWithdrawal(tx, row.id, given))
   })
-  put(day + 1, 'chief-auditor', (work, deps) =>
-    issueEdition(work, deps, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
+  put(day + 1, 'chief-auditor', (tx, deps) =>
+    issueEdition(tx, deps, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
   )
-  if (!found) put(day + 1, 'auditor', (work) => judgedAgain(work, told))
+  if (!found) put(day + 1, 'auditor', (tx) => judgedAgain(tx, told))
 }
 
 /** What the agency has delivered so far becomes evidence of the paper. */
-export async function restOnDelivery(work: Work, told: Telling, paperId: string): Promise<void> {
-  const engagement = await standing(work, told)
-  const [file] = await sentFiles(work.db, engagement, {most: 1})
-  if (file?.engagementId === engagement.id) await useAsEvidence(work, engagement.id, paperId, [file.id])
+export async function restOnDelivery(tx: Tx, told: Telling, paperId: string): Promise<void> {
+  const engagement = await standing(tx, told)
+  const [file] = await sentFiles(tx.db, engagement, {most: 1})
+  if (file?.engagementId === engagement.id) await useAsEvidence(tx, engagement.id, paperId, [file.id])
 }

@@ -1,6 +1,6 @@
 // The register of purchase orders of an example engagement: its file, its tests and a sample.
 import {hash} from 'node:crypto'
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {newId} from '#lib'
 import {mediaTypes, writeWorkbook} from '#lib/sheets'
 import {keepResult} from '#modules/audit/analysis/analysis.actions.ts'
@@ -47,9 +47,9 @@ function ordersOf(year: number): Order[] {
   return orders
 }
 
-async function ledgerOf(work: Work, told: Telling): Promise<LedgerTable> {
+async function ledgerOf(tx: Tx, told: Telling): Promise<LedgerTable> {
   const year = told.story.year - 1
-  const {id: engagementId, unitId} = await standing(work, told)
+  const {id: engagementId, unitId} = await standing(tx, told)
   const [id, orders] = [newId(), ordersOf(year)]
   const [title, fileName] = [`ใบสั่งซื้อยา ปีงบประมาณ ${year}`, 'ทะเบียนใบสั่งซื้อยา.xlsx']
   const bytes = await writeWorkbook({
@@ -78,9 +78,9 @@ async function ledgerOf(work: Work, told: Telling): Promise<LedgerTable> {
     tallied.add({place: at + 2, ...order, partyNo: vendors.indexOf(order.party) + 1, ...none}),
   )
   const read = {...tallied.figures(), fileHash: hash('sha256', bytes), sheets: '["ทะเบียน"]', state: 'read'} as const
-  const {said} = await ledgers.insert(work, {engagementId, unitId, kind: 'contracts', title, fileName, ...read}, id)
-  ledgers.tell(work, {id, unitId}, 'read', said)
-  await storeFile(work, {
+  const {said} = await ledgers.insert(tx, {engagementId, unitId, kind: 'contracts', title, fileName, ...read}, id)
+  ledgers.tell(tx, {id, unitId}, 'read', said)
+  await storeFile(tx, {
     id,
     name: fileName,
     bytes,
@@ -89,10 +89,10 @@ async function ledgerOf(work: Work, told: Telling): Promise<LedgerTable> {
     subjectId: id,
     unitId,
   })
-  await insertRows(work.db, rows)
+  await insertRows(tx.db, rows)
   const control = {controlTotal: read.total, controlCount: rows.length, controlSource: 'รายงานการจัดซื้อยาประจำปี'}
-  await confirmLedger(work, await ledgers.locked(work, id, null), {...control, differenceReason: null, version: 1})
-  return ledgers.locked(work, id, null)
+  await confirmLedger(tx, await ledgers.locked(tx, id, null), {...control, differenceReason: null, version: 1})
+  return ledgers.locked(tx, id, null)
 }
 
 const limit = 500_000_00
@@ -107,11 +107,11 @@ const asked: Asked[] = [
 
 /** The split purchase goes into the first paper, before that is signed. */
 export function testedOrders(told: Telling): void {
-  told.put(3, 'auditor', async (work) => {
-    const ledger = await ledgerOf(work, told)
+  told.put(3, 'auditor', async (tx) => {
+    const ledger = await ledgerOf(tx, told)
     const ids: string[] = []
-    for (const [at, outcome] of (await outcomesOf(work.db, ledger, asked)).entries())
-      ids.push(await keepResult(work, ledger, asked[at] as Asked, outcome))
-    await putInPaper(work, ledger, ids.slice(0, 1), told.ids.papers[0] ?? null)
+    for (const [at, outcome] of (await outcomesOf(tx.db, ledger, asked)).entries())
+      ids.push(await keepResult(tx, ledger, asked[at] as Asked, outcome))
+    await putInPaper(tx, ledger, ids.slice(0, 1), told.ids.papers[0] ?? null)
   })
 }

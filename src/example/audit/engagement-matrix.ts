@@ -1,5 +1,5 @@
 // The matrix of an example engagement: starting rows of the library, tested by the procedures of its kit.
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {findingsInFile} from '#modules/audit/engagement/engagement-file.store.ts'
 import {startingRows} from '#modules/audit/matrix/library/library.ts'
 import {addRow, recordResult} from '#modules/audit/matrix/matrix.actions.ts'
@@ -56,37 +56,37 @@ const matrices: Record<KitName, readonly Told[]> = {
 const noControl = {control: null, controlOwner: null, frequency: null, controlKind: null}
 const untested = 'ยังไม่มีสัญญาที่พ้นระยะเวลารับประกันความชำรุดบกพร่องในช่วงที่ตรวจ'
 
-export async function matrixPlanned(work: Work, {story, ids}: Telling): Promise<void> {
+export async function matrixPlanned(tx: Tx, {story, ids}: Telling): Promise<void> {
   for (const [at, [starting, result]] of matrices[story.kit].entries()) {
     const row = startingRows().find(({id}) => id === starting)
     if (!row) throw new Error(`No starting row ${starting}`)
     const words = {...wordsOf(row), ...(result === 'none' && noControl)}
     const procedures = ids.procedures.slice(at, at + 1)
-    ids.risks.push(await addRow(work, ids.engagement, {...words, procedures, version: 0}))
+    ids.risks.push(await addRow(tx, ids.engagement, {...words, procedures, version: 0}))
   }
 }
 
 /** The control of a withdrawn finding has failed all the same: another finding on it stands. */
-export async function judgedAgain(work: Work, {ids}: Telling): Promise<void> {
-  const findings = await findingsInFile(work.db, ids.engagement)
-  for (const row of await matrixOf(work.db, ids.engagement))
+export async function judgedAgain(tx: Tx, {ids}: Telling): Promise<void> {
+  const findings = await findingsInFile(tx.db, ids.engagement)
+  for (const row of await matrixOf(tx.db, ids.engagement))
     if (isInDoubt(row, findings)) {
       const {resultNote, version} = row
-      await recordResult(work, ids.engagement, row.id, {result: 'failed', resultNote: resultNote ?? '', version})
+      await recordResult(tx, ids.engagement, row.id, {result: 'failed', resultNote: resultNote ?? '', version})
     }
 }
 
 /** During fieldwork, only the first control has been tested. */
 export function matrixTested({story, ids, kit, put, reaches}: Telling): void {
   const done = reaches('draft-report')
-  put(done ? 21 : 9, 'auditor', async (work) => {
-    const rows = await matrixOf(work.db, ids.engagement)
+  put(done ? 21 : 9, 'auditor', async (tx) => {
+    const rows = await matrixOf(tx.db, ids.engagement)
     for (const [at, [, result]] of matrices[story.kit].slice(0, done ? undefined : 1).entries()) {
       const {id = '', version = 0} = rows.find((row) => row.id === ids.risks[at]) ?? {}
       const resultNote = kit.procedures[at]?.result.replace(' รายละเอียดตามข้อตรวจพบ', '') ?? untested
-      if (result !== 'none') await recordResult(work, ids.engagement, id, {result, resultNote, version})
+      if (result !== 'none') await recordResult(tx, ids.engagement, id, {result, resultNote, version})
     }
     for (const [at, {paper}] of story.findings.entries())
-      await linkFinding(work, ids.engagement, {rowId: ids.risks[paper] ?? '', findingId: ids.findings[at] ?? ''})
+      await linkFinding(tx, ids.engagement, {rowId: ids.risks[paper] ?? '', findingId: ids.findings[at] ?? ''})
   })
 }

@@ -1,6 +1,6 @@
 // Writes a working paper of the example and takes it to its present stage.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {addEvidence} from '#modules/audit/paper/evidence.actions.ts'
 import {reviewPaper, signPaper} from '#modules/audit/paper/paper-sign-off.actions.ts'
 import {addNote, answerNote, clearNote} from '#modules/audit/paper/review-note.actions.ts'
@@ -23,22 +23,22 @@ export function paper(told: Telling, {at, procedure, until}: PaperTold): void {
   const last = told.story.slots?.some(({who}) => who === 'second') ? 'auditor-2' : 'chief-auditor'
   const [preparer, reviewer] = at < 2 ? ['auditor', 'chief-auditor'] : [last, 'auditor']
   const day = until === 'reviewed' ? 2 + at * 4 : 2 + at * 2
-  put(day, preparer, (work) => written(work, told, at, procedure))
+  put(day, preparer, (tx) => written(tx, told, at, procedure))
   if (until === 'draft' || until === undefined) return
-  const here = async (work: Work) => (await papers.locked(work, ids.papers[at] ?? '', null)).version
+  const here = async (tx: Tx) => (await papers.locked(tx, ids.papers[at] ?? '', null)).version
   const id = () => ids.papers[at] ?? ''
-  put(day + 2, preparer, async (work) => signPaper(work, ids.engagement, id(), {version: await here(work)}))
+  put(day + 2, preparer, async (tx) => signPaper(tx, ids.engagement, id(), {version: await here(tx)}))
   if (at === 1) noted(told, id, {day: day + 3, preparer, reviewer, clears: until === 'reviewed'})
   if (until === 'reviewed')
-    put(day + 6, reviewer, async (work) =>
-      reviewPaper(work, ids.engagement, id(), {version: await here(work), note: null, checklist: []}),
+    put(day + 6, reviewer, async (tx) =>
+      reviewPaper(tx, ids.engagement, id(), {version: await here(tx), note: null, checklist: []}),
     )
 }
 
-async function written(work: Work, told: Telling, at: number, procedure: DemoProcedure): Promise<void> {
+async function written(tx: Tx, told: Telling, at: number, procedure: DemoProcedure): Promise<void> {
   const {ids} = told
   const {subject, purpose, source, what, result, conclusion, drawn} = procedure
-  const id = await openPaper(work, ids.engagement, {
+  const id = await openPaper(tx, ids.engagement, {
     reference: `A-${at + 1}`,
     title: `กระดาษทำการ${subject}`,
     procedureId: ids.procedures[at] ?? null,
@@ -52,9 +52,9 @@ async function written(work: Work, told: Telling, at: number, procedure: DemoPro
   ids.papers[at] = id
   if (drawn) {
     const [size, count] = drawn
-    const seed = `${work.today.replaceAll('-', '')}${at + 1}`
-    const {version} = await papers.locked(work, id, null)
-    await samplePaper(work, ids.engagement, id, {
+    const seed = `${tx.today.replaceAll('-', '')}${at + 1}`
+    const {version} = await papers.locked(tx, id, null)
+    await samplePaper(tx, ids.engagement, id, {
       count,
       size,
       method: 'random',
@@ -65,27 +65,27 @@ async function written(work: Work, told: Telling, at: number, procedure: DemoPro
       version,
     })
   }
-  await addEvidence(work, ids.engagement, id, textFile(`สรุปผล ${subject}.txt`, `${subject}\n${what}\n${result}`))
-  if (at === 0) await restOnDelivery(work, told, id)
+  await addEvidence(tx, ids.engagement, id, textFile(`สรุปผล ${subject}.txt`, `${subject}\n${what}\n${result}`))
+  if (at === 0) await restOnDelivery(tx, told, id)
 }
 
 type Noted = {day: number; preparer: string; reviewer: string; clears: boolean}
 
 function noted({ids, put}: Telling, id: () => string, {day, preparer, reviewer, clears}: Noted): void {
   const note = 'ขอให้ระบุจำนวนรายการที่พบความคลาดเคลื่อนและอ้างหลักฐานให้ชัดเจน'
-  put(day, reviewer, (work) => addNote(work, ids.engagement, id(), {note}))
+  put(day, reviewer, (tx) => addNote(tx, ids.engagement, id(), {note}))
   if (!clears) return
-  const open = async (work: Work) => {
-    const [found] = await notesOf(work.db, id())
+  const open = async (tx: Tx) => {
+    const [found] = await notesOf(tx.db, id())
     return {noteId: found?.id ?? '', version: found?.version ?? 0}
   }
-  put(day + 1, preparer, async (work) => {
-    const {noteId, version} = await open(work)
+  put(day + 1, preparer, async (tx) => {
+    const {noteId, version} = await open(tx)
     const answer = 'ระบุไว้ในผลการตรวจสอบและแฟ้มหลักฐานแล้ว'
-    await answerNote(work, ids.engagement, id(), noteId, {answer, version})
+    await answerNote(tx, ids.engagement, id(), noteId, {answer, version})
   })
-  put(day + 2, reviewer, async (work) => {
-    const {noteId, version} = await open(work)
-    await clearNote(work, ids.engagement, id(), noteId, {version})
+  put(day + 2, reviewer, async (tx) => {
+    const {noteId, version} = await open(tx)
+    await clearNote(tx, ids.engagement, id(), noteId, {version})
   })
 }

@@ -1,6 +1,6 @@
 // The follow-up of an example engagement's findings.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {askExtension, reportProgress} from '#modules/audit/auditee/progress.actions.ts'
 import {findings} from '#modules/audit/finding/finding.store.ts'
 import {
@@ -19,9 +19,9 @@ import {textFile} from './text-file.ts'
 export function remedied({story, ids, put, desk}: Telling): void {
   for (const [at, {steps}] of story.findings.entries())
     for (const step of steps ?? [])
-      put(draftAt + step.on, doerOf(step, desk.head), async (work) => {
-        const finding = await findings.locked(work, ids.findings[at] ?? '', null)
-        if (finding) await take(work, finding, step)
+      put(draftAt + step.on, doerOf(step, desk.head), async (tx) => {
+        const finding = await findings.locked(tx, ids.findings[at] ?? '', null)
+        if (finding) await take(tx, finding, step)
       })
 }
 
@@ -30,17 +30,17 @@ const doerOf = ({does}: FindingStep, head: string): string => {
   return does === 'close' || does === 'reopen' ? 'chief-auditor' : 'auditor'
 }
 
-function take(work: Work, {id, version, dueOn}: FindingTable, step: FindingStep): Promise<unknown> {
+function take(tx: Tx, {id, version, dueOn}: FindingTable, step: FindingStep): Promise<unknown> {
   const {does, words, percent} = step
-  const seen = {onDay: work.today, words, returned: step.returned === undefined ? null : step.returned * 100, version}
+  const seen = {onDay: tx.today, words, returned: step.returned === undefined ? null : step.returned * 100, version}
   const evidence = [textFile('หลักฐานการแก้ไข.txt', words)]
   if (does === 'progress')
-    return reportProgress(work, id, {words, percent: percent ?? 0}, percent === 100 ? evidence : [])
+    return reportProgress(tx, id, {words, percent: percent ?? 0}, percent === 100 ? evidence : [])
   if (does === 'extension') {
-    const since = dueOn !== null && dueOn > work.today ? dueOn : work.today
-    return askExtension(work, id, {newDueOn: addDays(since, 45), words})
+    const since = dueOn !== null && dueOn > tx.today ? dueOn : tx.today
+    return askExtension(tx, id, {newDueOn: addDays(since, 45), words})
   }
-  if (does === 'seen') return recordFollowUp(work, id, seen)
-  if (does === 'verified' || does === 'not-verified') return verifyFinding(work, id, {...seen, outcome: does}, evidence)
-  return (does === 'close' ? closeFinding : reopenFinding)(work, id, {words, version})
+  if (does === 'seen') return recordFollowUp(tx, id, seen)
+  if (does === 'verified' || does === 'not-verified') return verifyFinding(tx, id, {...seen, outcome: does}, evidence)
+  return (does === 'close' ? closeFinding : reopenFinding)(tx, id, {words, version})
 }

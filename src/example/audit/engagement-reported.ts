@@ -14,62 +14,57 @@ const proposedAt = 68
 /** Consulting has advice instead of findings. */
 export function advised(told: Telling): void {
   const {ids, put} = told
-  put(0, 'chief-auditor', async (work) => {
-    const {version} = await standing(work, told)
-    await startFieldwork(work, ids.engagement, {onDay: work.today, version})
+  put(0, 'chief-auditor', async (tx) => {
+    const {version} = await standing(tx, told)
+    await startFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
-  put(30, 'auditor', async (work) => {
-    const {version} = await standing(work, told)
+  put(30, 'auditor', async (tx) => {
+    const {version} = await standing(tx, told)
     const answer = told.story.conclusion ?? ''
-    await giveAdvice(work, ids.engagement, {answer, version})
+    await giveAdvice(tx, ids.engagement, {answer, version})
   })
 }
 
 export function reported(told: Telling): void {
   const {story, ids, put} = told
   const consulting = kindOf(story) === 'consulting'
-  put(proposedAt - 4, 'auditor', async (work) => {
+  put(proposedAt - 4, 'auditor', async (tx) => {
     if (!consulting) {
-      for (const {id, version} of await objectivesOf(work.db, ids.engagement))
-        await changeObjective(work, ids.engagement, id, {conclusion: story.conclusion ?? '', version})
-      const {version} = await standing(work, told)
-      await concludeEngagement(work, ids.engagement, {conclusion: story.conclusion ?? '', version})
+      for (const {id, version} of await objectivesOf(tx.db, ids.engagement))
+        await changeObjective(tx, ids.engagement, id, {conclusion: story.conclusion ?? '', version})
+      const {version} = await standing(tx, told)
+      await concludeEngagement(tx, ids.engagement, {conclusion: story.conclusion ?? '', version})
     }
-    await writeReport(work, ids.engagement, {summary: story.conclusion ?? '', rating: story.rating ?? null, version: 0})
+    await writeReport(tx, ids.engagement, {summary: story.conclusion ?? '', rating: story.rating ?? null, version: 0})
     if (story.order)
-      await putOrder(
-        work,
-        ids.engagement,
-        {agencyId: ids.agency, what: story.order, byWhen: addDays(work.today, 60)},
-        null,
-      )
+      await putOrder(tx, ids.engagement, {agencyId: ids.agency, what: story.order, byWhen: addDays(tx.today, 60)}, null)
   })
-  put(proposedAt, 'chief-auditor', async (work, deps) => {
-    ids.report = await proposeReport(work, deps, ids.engagement, {route: 'governor', note: null})
+  put(proposedAt, 'chief-auditor', async (tx, deps) => {
+    ids.report = await proposeReport(tx, deps, ids.engagement, {route: 'governor', note: null})
   })
   if (!consulting && !told.reaches('follow-up')) return
-  put(proposedAt + 5, 'governor', (work, deps) =>
-    sign(work, deps, ids.report, {outcome: story.order ? 'order' : 'note', words: null, returnTo: null, version: 1}),
+  put(proposedAt + 5, 'governor', (tx, deps) =>
+    sign(tx, deps, ids.report, {outcome: story.order ? 'order' : 'note', words: null, returnTo: null, version: 1}),
   )
-  put(proposedAt + 9, 'auditor', (work) =>
-    distribute(work, ids.engagement, 'report', {
+  put(proposedAt + 9, 'auditor', (tx) =>
+    distribute(tx, ids.engagement, 'report', {
       recipients: ['ผู้ว่าราชการจังหวัดมุกดาหาร', story.agency],
       others: null,
       letter: `${told.letter}.2`,
-      sentOn: work.today,
+      sentOn: tx.today,
       way: 'letter',
     }),
   )
 }
 
 export const closed = (told: Telling): void =>
-  told.put(told.story.closesOn ?? 180, 'chief-auditor', async (work) => {
-    const {version} = await standing(work, told)
-    await closeEngagement(work, told.ids.engagement, {onDay: work.today, version})
+  told.put(told.story.closesOn ?? 180, 'chief-auditor', async (tx) => {
+    const {version} = await standing(tx, told)
+    await closeEngagement(tx, told.ids.engagement, {onDay: tx.today, version})
   })
 
 export const cancelled = (told: Telling, reason: string): void =>
-  told.put(-10, 'chief-auditor', async (work) => {
-    const {version} = await standing(work, told)
-    await cancelEngagement(work, told.ids.engagement, {reason, version})
+  told.put(-10, 'chief-auditor', async (tx) => {
+    const {version} = await standing(tx, told)
+    await cancelEngagement(tx, told.ids.engagement, {reason, version})
   })

@@ -15,10 +15,10 @@ function withinYear(day: Day, year: number): Day {
 /** Depending on today's date, there may be more warnings. The chief auditor accepts them all with the same reason. */
 export function placed({story, ids, officials, put, later}: Telling): void {
   for (const {who, from, to, days, inYear} of story.slots ?? [])
-    put(-24, 'chief-auditor', (work) => {
+    put(-24, 'chief-auditor', (tx) => {
       const on = (day: number) =>
         withinYear(inYear ? addDays(fiscalYearStart(story.year), day) : later(day), story.year)
-      return placeSlot(work, {
+      return placeSlot(tx, {
         what: `engagement.${ids.engagement}`,
         officialId: officials[who],
         fromDay: on(from),

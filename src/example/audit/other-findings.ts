@@ -44,15 +44,15 @@ const found = [
 
 export async function otherFindings(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  await actingOn(deps, today)('chief-auditor', async (work) => {
-    const [unit] = await auditUnits(work.db)
-    const known = new Map((await agencies(work.db, work.ability)).map(({id, name}) => [name, id]))
-    const severities = await severitiesOn(work.db, today)
-    const subjects = await subjectsSince(work.db, work.ability, 0)
+  await actingOn(deps, today)('chief-auditor', async (tx) => {
+    const [unit] = await auditUnits(tx.db)
+    const known = new Map((await agencies(tx.db, tx.ability)).map(({id, name}) => [name, id]))
+    const severities = await severitiesOn(tx.db, today)
+    const subjects = await subjectsSince(tx.db, tx.ability, 0)
     for (const {agency, subject, replied, ago, dueIn, severity, ...said} of found) {
       const scan = textFile('หนังสือแจ้งผลการตรวจสอบ.txt', `${said.sourceLetter}\n${said.conditionFound}`)
       const id = await registerFinding(
-        work,
+        tx,
         unit?.id ?? '',
         {
           auditableId: subjects.find(({name}) => name === subject)?.id ?? null,
@@ -73,16 +73,16 @@ export async function otherFindings(deps: Deps): Promise<void> {
       )
       if (replied === null) continue
       const sent = {letter: replied, sentOn: addDays(today, 55 - ago), nextDueOn: addDays(today, 10)}
-      await recordReply(work, id, {...sent, words: 'แจ้งว่าได้แต่งตั้งคณะกรรมการสอบข้อเท็จจริงแล้ว', also: [], version: 1}, [])
+      await recordReply(tx, id, {...sent, words: 'แจ้งว่าได้แต่งตั้งคณะกรรมการสอบข้อเท็จจริงแล้ว', also: [], version: 1}, [])
     }
   })
 }
 
 /** @param day when the unit started its library */
 export const library = (deps: Deps, day: string): Promise<void> =>
-  actingOn(deps, day)('auditor', async (work) => {
-    const [unit] = await auditUnits(work.db)
+  actingOn(deps, day)('auditor', async (tx) => {
+    const [unit] = await auditUnits(tx.db)
     for (const {procedures} of Object.values(kits))
       for (const {subject, purpose, what, sample} of procedures)
-        await addTemplate(work, unit?.id ?? '', {subject, purpose, what, population: null, sample})
+        await addTemplate(tx, unit?.id ?? '', {subject, purpose, what, population: null, sample})
   })

@@ -1,7 +1,7 @@
 // Three years of planning: one plan was decided on paper by a deputy, one was sent back once, and one was approved
 // late.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {agencies} from '#modules/audit/agencies.ts'
 import {visibleAuditors} from '#modules/audit/auditor/auditor.store.ts'
 import {
@@ -49,48 +49,46 @@ export async function planning(deps: Deps): Promise<void> {
 async function charter(deps: Deps, year: number): Promise<void> {
   const drafted = addDays(fiscalYearStart(year - 1), 60)
   const act = actingOn(deps, drafted)
-  const id = await act('chief-auditor', async (work) => draftCharter(work, await unitOf(work), {text: charterText}))
-  const paper = await act('chief-auditor', (work, then) =>
-    proposeCharter(work, then, id, {route: 'governor', note: null}),
-  )
-  await actingOn(deps, addDays(drafted, 5))('governor', (work, then) => sign(work, then, paper, approve))
+  const id = await act('chief-auditor', async (tx) => draftCharter(tx, await unitOf(tx), {text: charterText}))
+  const paper = await act('chief-auditor', (tx, then) => proposeCharter(tx, then, id, {route: 'governor', note: null}))
+  await actingOn(deps, addDays(drafted, 5))('governor', (tx, then) => sign(tx, then, paper, approve))
   const published = addDays(drafted, 10)
-  await actingOn(deps, published)('chief-auditor', (work) =>
-    publishCharter(work, id, {publishedOn: published, publishedLetter: 'มห 0017.6/ว 2210', version: 3}),
+  await actingOn(deps, published)('chief-auditor', (tx) =>
+    publishCharter(tx, id, {publishedOn: published, publishedLetter: 'มห 0017.6/ว 2210', version: 3}),
   )
   const reviewed = addDays(drafted, 30)
-  await actingOn(deps, reviewed)('chief-auditor', (work) =>
-    reviewCharter(work, id, {reviewedOn: reviewed, result: 'fit', note: 'ยังสอดคล้องกับหลักเกณฑ์กระทรวงการคลัง', version: 4}),
+  await actingOn(deps, reviewed)('chief-auditor', (tx) =>
+    reviewCharter(tx, id, {reviewedOn: reviewed, result: 'fit', note: 'ยังสอดคล้องกับหลักเกณฑ์กระทรวงการคลัง', version: 4}),
   )
 }
 
 async function longTerm(deps: Deps, year: number): Promise<void> {
   const day = addDays(fiscalYearStart(year - 2), -40)
   const act = actingOn(deps, day)
-  const paper = await act('chief-auditor', async (work, then) => {
+  const paper = await act('chief-auditor', async (tx, then) => {
     const [fromYear, toYear] = [year - 2, year + 1]
     const strategy = 'ตรวจสอบโครงการวงเงินสูงและเงินนอกงบประมาณให้ครบทุกหน่วยรับตรวจภายในสี่ปี'
-    const id = await draftLongTermPlan(work, await unitOf(work), {fromYear, toYear, strategy})
-    const known = await agencies(work.db, work.ability)
+    const id = await draftLongTermPlan(tx, await unitOf(tx), {fromYear, toYear, strategy})
+    const known = await agencies(tx.db, tx.ability)
     for (const {thing, kind} of audits) {
       const {agency, name, reason} = things[thing] ?? {agency: '', name: '', reason: ''}
       const agencyId = known.find((each) => each.name === agency)?.id ?? ''
       const years = [fromYear + (thing % 2), fromYear + 2 + (thing % 2)]
-      await addLongTermItem(work, id, {what: name, agencyId, auditableId: null, kind, years, why: reason})
+      await addLongTermItem(tx, id, {what: name, agencyId, auditableId: null, kind, years, why: reason})
     }
-    return proposeLongTermPlan(work, then, id, {route: 'governor', note: null})
+    return proposeLongTermPlan(tx, then, id, {route: 'governor', note: null})
   })
-  await actingOn(deps, addDays(day, 6))('governor', (work, then) => sign(work, then, paper, approve))
+  await actingOn(deps, addDays(day, 6))('governor', (tx, then) => sign(tx, then, paper, approve))
 }
 
 /** The first year's universe is typed. Each later one starts as a copy of the year before. */
 async function gather(act: Acting, year: number, how: 'typed' | 'copied'): Promise<void> {
-  await act('chief-auditor', async (work) => {
-    const unitId = await unitOf(work)
-    if (how === 'copied') return void (await copyFromLastYear(work, unitId, year))
-    const known = new Map((await agencies(work.db, work.ability)).map(({id, name}) => [name, id]))
+  await act('chief-auditor', async (tx) => {
+    const unitId = await unitOf(tx)
+    if (how === 'copied') return void (await copyFromLastYear(tx, unitId, year))
+    const known = new Map((await agencies(tx.db, tx.ability)).map(({id, name}) => [name, id]))
     for (const {agency, kind, name, source, budget, lastAuditedOn} of things)
-      await addAuditable(work, unitId, year, {
+      await addAuditable(tx, unitId, year, {
         agencyId: known.get(agency) ?? '',
         kind,
         name,
@@ -107,15 +105,15 @@ async function gather(act: Acting, year: number, how: 'typed' | 'copied'): Promi
 
 /** A plan with its items. High risks that it leaves out are explained, except one in the latest year. */
 async function draft(act: Acting, year: number, explains: boolean): Promise<string> {
-  return act('chief-auditor', async (work) => {
-    const unitId = await unitOf(work)
-    const planId = await makePlan(work, unitId, year)
-    const rows = await auditablesOfYear(work.db, unitId, year)
+  return act('chief-auditor', async (tx) => {
+    const unitId = await unitOf(tx)
+    const planId = await makePlan(tx, unitId, year)
+    const rows = await auditablesOfYear(tx.db, unitId, year)
     const rowOf = (thing: number) => rows.find(({name}) => name === things[thing]?.name)
     for (const [at, {thing, kind, objective, months, personDays, budget}] of audits.entries()) {
       const row = rowOf(thing)
       if (!row || (!explains && at === 3)) continue
-      await addItem(work, planId, {
+      await addItem(tx, planId, {
         what: `ตรวจสอบ${row.name}`,
         agencyId: row.agencyId,
         auditableId: row.id,
@@ -124,7 +122,7 @@ async function draft(act: Acting, year: number, explains: boolean): Promise<stri
         why: things[thing]?.reason ?? null,
         months: [...months],
         times: 1,
-        auditors: await auditorsAtHand(work),
+        auditors: await auditorsAtHand(tx),
         personDays,
         budget: budget * 100,
         orderedBy: null,
@@ -136,17 +134,17 @@ async function draft(act: Acting, year: number, explains: boolean): Promise<stri
     if (explains)
       for (const row of rows.filter(({risk, withinRemit}) => withinRemit === 1 && (risk ?? 0) >= 230))
         if (!audits.some(({thing}) => rowOf(thing)?.id === row.id))
-          await leaveOut(work, planId, row.id, {reason: 'สำนักงานการตรวจเงินแผ่นดินตรวจในปีนี้'})
+          await leaveOut(tx, planId, row.id, {reason: 'สำนักงานการตรวจเงินแผ่นดินตรวจในปีนี้'})
     return planId
   })
 }
 
-const auditorsAtHand = async ({db, ability}: Work): Promise<string[]> =>
+const auditorsAtHand = async ({db, ability}: Tx): Promise<string[]> =>
   (await visibleAuditors(db, ability)).slice(0, 2).map(({id}) => id)
 
 async function publish(deps: Deps, planId: string, day: Day, letter: string): Promise<void> {
-  await actingOn(deps, day)('chief-auditor', (work) =>
-    publishPlan(work, planId, {publishedOn: day, publishedLetter: letter}),
+  await actingOn(deps, day)('chief-auditor', (tx) =>
+    publishPlan(tx, planId, {publishedOn: day, publishedLetter: letter}),
   )
 }
 
@@ -156,8 +154,8 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
   const deputy = (await accountIdOf(deps.db, 'deputy-governor')) ?? ''
   const province = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
   const ordered = addDays(day, -20)
-  const mandate = await actingOn(deps, ordered)('front-office', (work, then) =>
-    recordMandate(work, then, {
+  const mandate = await actingOn(deps, ordered)('front-office', (tx, then) =>
+    recordMandate(tx, then, {
       kind: 'delegated',
       office: 'governor',
       unitId: province,
@@ -172,15 +170,15 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
       toDay: addDays(ordered, 90),
     }),
   )
-  await actingOn(deps, ordered)('governor', (work) => confirmMandate(work, mandate, {version: 1}))
+  await actingOn(deps, ordered)('governor', (tx) => confirmMandate(tx, mandate, {version: 1}))
   const planId = await draft(actingOn(deps, addDays(day, -6)), year, true)
-  const paper = await actingOn(deps, addDays(day, -4))('chief-auditor', (work, then) =>
-    proposePlan(work, then, planId, {route: 'governor', note: null}),
+  const paper = await actingOn(deps, addDays(day, -4))('chief-auditor', (tx, then) =>
+    proposePlan(tx, then, planId, {route: 'governor', note: null}),
   )
-  await act('front-office', async (work, then) => {
+  await act('front-office', async (tx, then) => {
     const given = {...approve, signer: deputy, signedOn: day}
-    const {unitId} = await recordOnPaper(work, then, paper, given)
-    await storeFile(work, {
+    const {unitId} = await recordOnPaper(tx, then, paper, given)
+    await storeFile(tx, {
       name: 'ใบสั่งการ.pdf',
       bytes: signedSlip,
       subject: 'Decision',
@@ -195,10 +193,10 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
 async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
   const planId = await draft(actingOn(deps, addDays(day, -3)), year, true)
   const send = (on: Day, note: string | null) =>
-    actingOn(deps, on)('chief-auditor', (work, then) => proposePlan(work, then, planId, {route: 'governor', note}))
+    actingOn(deps, on)('chief-auditor', (tx, then) => proposePlan(tx, then, planId, {route: 'governor', note}))
   const first = await send(day, null)
-  await actingOn(deps, addDays(day, 2))('governor', (work, then) =>
-    sign(work, then, first, {
+  await actingOn(deps, addDays(day, 2))('governor', (tx, then) =>
+    sign(tx, then, first, {
       outcome: 'return',
       words: 'ขอให้เพิ่มเหตุผลของเรื่องที่มีความเสี่ยงสูงแต่ไม่ได้ตรวจ',
       returnTo: '0',
@@ -206,7 +204,7 @@ async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
     }),
   )
   const second = await send(addDays(day, 6), 'เพิ่มเหตุผลตามที่สั่งการแล้ว')
-  await actingOn(deps, addDays(day, 9))('governor', (work, then) => sign(work, then, second, approve))
+  await actingOn(deps, addDays(day, 9))('governor', (tx, then) => sign(tx, then, second, approve))
   await publish(deps, planId, addDays(day, 30), 'มห 0017.6/ว 1992')
 }
 
@@ -214,9 +212,9 @@ async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
 async function late(deps: Deps, year: number): Promise<void> {
   const due = addDays(fiscalYearStart(year), -1)
   const planId = await draft(actingOn(deps, addDays(due, -5)), year, false)
-  const paper = await actingOn(deps, addDays(due, -2))('chief-auditor', (work, then) =>
-    proposePlan(work, then, planId, {route: 'governor', note: null}),
+  const paper = await actingOn(deps, addDays(due, -2))('chief-auditor', (tx, then) =>
+    proposePlan(tx, then, planId, {route: 'governor', note: null}),
   )
-  await actingOn(deps, addDays(due, 2))('governor', (work, then) => sign(work, then, paper, approve))
+  await actingOn(deps, addDays(due, 2))('governor', (tx, then) => sign(tx, then, paper, approve))
   await publish(deps, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
 }

@@ -1,5 +1,5 @@
 // The risk assessments of the example province.
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {auditUnits} from '#modules/audit'
 import {concludeAssessment, giveOpinion} from '#modules/audit/risk/risk-assessment.actions.ts'
 import {carryScores} from '#modules/audit/risk/risk-carry.actions.ts'
@@ -8,7 +8,7 @@ import {addDays, type Day, fiscalYearOf} from '#thai'
 import {actingOn} from '../acting.ts'
 import {factorOrder, things} from './things.ts'
 
-export const unitOf = async (work: Work): Promise<string> => (await auditUnits(work.db))[0]?.id ?? ''
+export const unitOf = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.id ?? ''
 
 /** In the latest year it keeps its score. */
 const unchanged = things.find(({kind}) => kind === 'assets')
@@ -18,8 +18,8 @@ export async function assess(deps: Deps, year: number, day: Day): Promise<void> 
   const act = actingOn(deps, day)
   const years = fiscalYearOf(deps.clock.today()) - year
   for (const account of ['chief-auditor', 'auditor'] as const)
-    await act(account, async (work) => {
-      for (const row of await auditablesOfYear(work.db, await unitOf(work), year)) {
+    await act(account, async (tx) => {
+      for (const row of await auditablesOfYear(tx.db, await unitOf(tx), year)) {
         const thing = things.find(({name}) => name === row.name)
         if (!thing || (years === 0 && thing === unchanged)) continue
         const scores = thing.scores[account].map((score, at) =>
@@ -27,15 +27,15 @@ export async function assess(deps: Deps, year: number, day: Day): Promise<void> 
         )
         const byFactor = Object.fromEntries(factorOrder.map((key, at) => [key, scores[at] ?? 1]))
         const given = byFactor as Record<(typeof factorOrder)[number], number>
-        await giveOpinion(work, row.id, {...given, reason: thing.reason, evidence: null})
+        await giveOpinion(tx, row.id, {...given, reason: thing.reason, evidence: null})
       }
     })
   const concluded = addDays(day, 7)
-  await actingOn(deps, concluded)('chief-auditor', async (work) => {
-    const unitId = await unitOf(work)
-    const left = (await auditablesOfYear(work.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
-    if (left.length > 0) await carryScores(work, unitId, {year, things: left, reason: 'ผู้รับผิดชอบและวิธีทำงานไม่เปลี่ยน'})
-    await concludeAssessment(work, unitId, {
+  await actingOn(deps, concluded)('chief-auditor', async (tx) => {
+    const unitId = await unitOf(tx)
+    const left = (await auditablesOfYear(tx.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
+    if (left.length > 0) await carryScores(tx, unitId, {year, things: left, reason: 'ผู้รับผิดชอบและวิธีทำงานไม่เปลี่ยน'})
+    await concludeAssessment(tx, unitId, {
       year,
       summary: 'เรื่องที่มีความเสี่ยงสูงเป็นโครงการวงเงินสูง การจัดซื้อเวชภัณฑ์ และเงินทดรองราชการ',
     })

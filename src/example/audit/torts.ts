@@ -30,9 +30,9 @@ function storyOf({amount}: Tort, day: (after: number) => string): Told[] {
 /** Large damage takes every step that its age allows. Small damage was made good, or has only just been found. */
 export async function torts(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  await actingOn(deps, today)('chief-auditor', async (work) => {
-    for (const tort of await tortsOf(work.db, work.ability, 'open', today)) {
-      const finding = await findings.one(work.db, work.ability, tort.id)
+  await actingOn(deps, today)('chief-auditor', async (tx) => {
+    for (const tort of await tortsOf(tx.db, tx.ability, 'open', today)) {
+      const finding = await findings.one(tx.db, tx.ability, tort.id)
       const issuedOn = finding?.issuedOn ?? today
       const day = (after: number) => formatDay(addDays(issuedOn, after), 'th', 'numeric')
       const madeGood: Told[] = [
@@ -40,9 +40,9 @@ export async function torts(deps: Deps): Promise<void> {
       ]
       for (const [kind, after, form] of tort.amount >= 500_000_00 ? storyOf(tort, day) : madeGood) {
         if (addDays(issuedOn, after) > today) break
-        const version = String((await caseOf(work.db, work.ability, tort.id))?.version ?? 0)
+        const version = String((await caseOf(tx.db, tx.ability, tort.id))?.version ?? 0)
         const files = kind === 'committee' ? [textFile('คำสั่งแต่งตั้งคณะกรรมการ.txt', form.letter ?? '')] : []
-        await recordStep(work, tort.id, kind, {...form, onDay: day(after), version}, {uploads: files, keys: deps.keys})
+        await recordStep(tx, tort.id, kind, {...form, onDay: day(after), version}, {uploads: files, keys: deps.keys})
       }
     }
   })

@@ -1,6 +1,6 @@
 // Committees of the example province: one with a vacant seat, one whose term is about to end.
 
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {establishCommittee} from '#modules/committee/committee/committee.actions.ts'
 import {endMember, nameMember} from '#modules/committee/committee/member.actions.ts'
 import {seatsOf} from '#modules/committee/committee/member.store.ts'
@@ -32,10 +32,10 @@ type Founded = {kind: string; name: string; from: Day; letter: string}
 
 /** @returns its id */
 async function founded({deps, caller, unitId}: House, {from, ...given}: Founded, seats: readonly Seat[]) {
-  const id = await inWork(deps, caller, (work) => establishCommittee(work, {...given, unitId, establishedOn: from}))
+  const id = await transact(deps, caller, (tx) => establishCommittee(tx, {...given, unitId, establishedOn: from}))
   for (const {way, capacity, ...seat} of seats)
-    await inWork(deps, caller, (work) =>
-      nameMember(work, id, {way, capacity}, {replacesId: null, letter: null, fromDay: from, toDay: null, ...seat}),
+    await transact(deps, caller, (tx) =>
+      nameMember(tx, id, {way, capacity}, {replacesId: null, letter: null, fromDay: from, toDay: null, ...seat}),
     )
   return id
 }
@@ -83,7 +83,7 @@ async function subCommission(house: House): Promise<void> {
   if (!leaving) throw new Error('the example workbook has no head of an agency')
   const {version} = leaving
   const end = {lastDay: addDays(today, -13), reason: 'ย้ายไปดำรงตำแหน่งที่จังหวัดอื่น', version}
-  await inWork(deps, caller, (work) => endMember(work, id, leaving.id, end))
+  await transact(deps, caller, (tx) => endMember(tx, id, leaving.id, end))
 }
 
 async function goodGovernance(house: House): Promise<void> {

@@ -1,6 +1,6 @@
 // Meetings of the example province: some held, with a recusal, a tie and a dissent, one called and one in preparation.
 
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
 import {addItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {ItemInput} from '#modules/committee/agenda/agenda-item.ts'
@@ -44,8 +44,8 @@ const item = ({part, kind, title, background, proposal, secrecy, parties}: Matte
 })
 
 /** Acts as if on another day, so that past meetings are written by the same actions as today's. */
-async function onDay<T>({deps, caller}: House, day: Day, hour: string, act: (work: Work) => Promise<T>): Promise<T> {
-  return inWork({...deps, clock: clockAt(day, `${day}T${hour}:00.000Z`)}, caller, act)
+async function onDay<T>({deps, caller}: House, day: Day, hour: string, act: (tx: Tx) => Promise<T>): Promise<T> {
+  return transact({...deps, clock: clockAt(day, `${day}T${hour}:00.000Z`)}, caller, act)
 }
 
 export async function meetingsDemo(deps: Deps): Promise<void> {
@@ -66,16 +66,16 @@ export async function meetingsDemo(deps: Deps): Promise<void> {
 /** Plans a meeting and calls its members in time. @returns the meeting and its voting members */
 async function called(house: House, heldOn: Day, matters: readonly Matter[], letter: string) {
   const notice = addDays(heldOn, -10)
-  const id = await onDay(house, notice, '02:00', async (work) => {
-    const made = await planMeeting(work, planned(house.committeeId, heldOn))
+  const id = await onDay(house, notice, '02:00', async (tx) => {
+    const made = await planMeeting(tx, planned(house.committeeId, heldOn))
     for (const matter of matters)
       await (matter.offer
-        ? placeOffer(work, matter.offer.id, {meetingId: made, part: '4', version: matter.offer.version})
-        : addItem(work, made, item(matter)))
+        ? placeOffer(tx, matter.offer.id, {meetingId: made, part: '4', version: matter.offer.version})
+        : addItem(tx, made, item(matter)))
     return made
   })
   const given = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
-  await onDay(house, notice, '02:30', (work) => sendNotice(work, house.deps, id, given))
+  await onDay(house, notice, '02:30', (tx) => sendNotice(tx, house.deps, id, given))
   return {id, seats: (await seatsOn(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
 }
 
@@ -89,11 +89,11 @@ export async function held(
   const {id, seats} = await called(house, heldOn, matters, letter)
   const there = seats.slice(0, seats.length - away)
   for (const seat of seats.slice(there.length))
-    await onDay(house, addDays(heldOn, -3), '03:00', (work) =>
-      replyToNotice(work, id, seat.id, {answer: 'cannot', reason: 'ติดราชการที่กรุงเทพมหานคร', substitute: null}),
+    await onDay(house, addDays(heldOn, -3), '03:00', (tx) =>
+      replyToNotice(tx, id, seat.id, {answer: 'cannot', reason: 'ติดราชการที่กรุงเทพมหานคร', substitute: null}),
     )
-  for (const seat of there) await onDay(house, heldOn, '02:25', (work) => arrive(work, id, seat.id, null))
-  await onDay(house, heldOn, '02:30', (work) => openMeeting(work, id))
+  for (const seat of there) await onDay(house, heldOn, '02:25', (tx) => arrive(tx, id, seat.id, null))
+  await onDay(house, heldOn, '02:30', (tx) => openMeeting(tx, id))
   const items = await house.deps.db
     .selectFrom('agendaItem')
     .select(['id', 'title', 'part'])
@@ -104,17 +104,17 @@ export async function held(
   for (const [at, {id: itemId, title}] of items.entries()) {
     const matter = matters.find((each) => each.title === title)
     const hour = `0${3 + Math.floor(at / 4)}:${String((at % 4) * 15).padStart(2, '0')}`
-    await onDay(house, heldOn, hour, (work) => openItem(work, id, itemId))
-    await onDay(house, heldOn, hour, (work) => deal(work, {id, itemId, there}, matter))
+    await onDay(house, heldOn, hour, (tx) => openItem(tx, id, itemId))
+    await onDay(house, heldOn, hour, (tx) => deal(tx, {id, itemId, there}, matter))
   }
-  await onDay(house, heldOn, '05:00', (work) => endMeeting(work, id))
+  await onDay(house, heldOn, '05:00', (tx) => endMeeting(tx, id))
 }
 
 type Place = {id: string; itemId: string; there: readonly Seat[]}
 
-async function deal(work: Work, {id, itemId, there}: Place, matter: Dealt | undefined): Promise<void> {
-  if (matter?.discussion) await noteDiscussion(work, id, itemId, {discussion: matter.discussion, version: 2})
-  if (!matter?.vote) return closeItem(work, id, itemId, 'noted')
+async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefined): Promise<void> {
+  if (matter?.discussion) await noteDiscussion(tx, id, itemId, {discussion: matter.discussion, version: 2})
+  if (!matter?.vote) return closeItem(tx, id, itemId, 'noted')
   const vote = {
     way: 'assent',
     for: null,
@@ -124,12 +124,11 @@ async function deal(work: Work, {id, itemId, there}: Place, matter: Dealt | unde
     penalty: null,
     version: 0,
   } as const
-  await resolve(work, id, itemId, {...vote, ...matter.vote})
+  await resolve(tx, id, itemId, {...vote, ...matter.vote})
   const dissenter = there.at(-1)
-  if (matter.dissent && dissenter)
-    await recordDissent(work, id, itemId, {memberId: dissenter.id, reason: matter.dissent})
+  if (matter.dissent && dissenter) await recordDissent(tx, id, itemId, {memberId: dissenter.id, reason: matter.dissent})
   if (matter.task)
-    await addTask(work, id, itemId, {what: matter.task, who: 'สำนักงานจังหวัดมุกดาหาร', dueOn: addDays(work.today, 30)})
+    await addTask(tx, id, itemId, {what: matter.task, who: 'สำนักงานจังหวัดมุกดาหาร', dueOn: addDays(tx.today, 30)})
 }
 
 async function subCommission(house: House, today: Day): Promise<void> {
@@ -189,8 +188,8 @@ async function subCommission(house: House, today: Day): Promise<void> {
   )
   const [chair] = next.seats
   if (chair)
-    await inWork(house.deps, house.caller, (work) =>
-      replyToNotice(work, next.id, chair.id, {answer: 'attends', reason: null, substitute: null}),
+    await transact(house.deps, house.caller, (tx) =>
+      replyToNotice(tx, next.id, chair.id, {answer: 'attends', reason: null, substitute: null}),
     )
 }
 
@@ -209,9 +208,9 @@ async function goodGovernance(house: House, today: Day): Promise<void> {
     vote: {way: 'show', for: 9, against: 0},
   } as const
   await held(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
-  await inWork(house.deps, house.caller, async (work) => {
-    const id = await planMeeting(work, planned(house.committeeId, addDays(today, 26)))
-    await addItem(work, id, item({title: 'ผลการลงพื้นที่ไตรมาสที่ 1', part: '3'}))
+  await transact(house.deps, house.caller, async (tx) => {
+    const id = await planMeeting(tx, planned(house.committeeId, addDays(today, 26)))
+    await addItem(tx, id, item({title: 'ผลการลงพื้นที่ไตรมาสที่ 1', part: '3'}))
   })
 }
 

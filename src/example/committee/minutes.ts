@@ -1,6 +1,6 @@
 // Minutes of the example's meetings. Each was confirmed at the next meeting; the latest are with the members.
 
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
 import {beginMinutes, confirmMinutes, editMinutes, sendMinutes} from '#modules/committee/minutes/minutes.actions.ts'
 import type {MeetingTable} from '#modules/committee/tables.ts'
@@ -19,14 +19,14 @@ export async function minutesDemo(deps: Deps): Promise<void> {
 }
 
 export async function minuted(deps: Deps, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
-  const on = <T>(day: Day, act: (work: Work) => Promise<T>) =>
-    inWork({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
-  await on(addDays(heldOn, 4), async (work) => {
-    await beginMinutes(work, id)
+  const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
+    transact({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
+  await on(addDays(heldOn, 4), async (tx) => {
+    await beginMinutes(tx, id)
     const takenBy = caller.actor.name
-    await editMinutes(work, id, {opening: null, closing, takenBy, checkedBy: null, version: 1})
+    await editMinutes(tx, id, {opening: null, closing, takenBy, checkedBy: null, version: 1})
   })
-  await on(addDays(heldOn, 7), (work) => sendMinutes(work, deps, id))
+  await on(addDays(heldOn, 7), (tx) => sendMinutes(tx, deps, id))
   if (next)
-    await on(next.heldOn, (work) => confirmMinutes(work, deps, id, {meetingId: next.id, corrections: null, version: 3}))
+    await on(next.heldOn, (tx) => confirmMinutes(tx, deps, id, {meetingId: next.id, corrections: null, version: 3}))
 }

@@ -1,6 +1,6 @@
 // In the example two long overdue findings wait for the committee of good governance.
 
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {offerRecords, placeOffer} from '#modules/committee/offer/offer.actions.ts'
 import {offerKinds} from '#modules/committee/offer/offer.ts'
 import {actorNamed} from '#services/accounts'
@@ -21,7 +21,7 @@ export async function offerDemo(deps: Deps): Promise<void> {
   if (overdue.length === 0) return
   const ids = overdue.map(({id}) => id)
   const note = 'หน่วยรับตรวจได้รับการติดตามแล้ว แต่ยังไม่แล้วเสร็จ'
-  await inWork(deps, caller, (work) => offerRecords(work, deps, {subject, ids, committeeId: committee.id, note}))
+  await transact(deps, caller, (tx) => offerRecords(tx, deps, {subject, ids, committeeId: committee.id, note}))
 }
 
 /** The secretary deals with the secret matter that waits: it is resolved today, or goes on the next agenda. */
@@ -34,7 +34,7 @@ export async function secretMatterDemo(deps: Deps, resolution: string | null): P
   const meetings = deps.db.selectFrom('meeting').selectAll().where('committeeId', '=', committeeId).orderBy('heldOn')
   const next = await meetings.where('heldOn', '>', today).executeTakeFirstOrThrow()
   if (resolution === null) {
-    await inWork(deps, caller, (work) => placeOffer(work, id, {meetingId: next.id, part: '4', version}))
+    await transact(deps, caller, (tx) => placeOffer(tx, id, {meetingId: next.id, part: '4', version}))
     return
   }
   await held({deps, caller, committeeId}, today, [{title, offer, vote: {text: resolution}}], 'มห 0017/ว 2874')

@@ -1,6 +1,6 @@
 // Projects watched by the example's committee of good governance: one visited and answered for, one just chosen.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
 import {membersOn} from '#modules/committee/committee/member.store.ts'
 import {recordAnswer, recordLetter} from '#modules/committee/oversight/letter.actions.ts'
@@ -19,10 +19,10 @@ export async function oversightDemo(deps: Deps): Promise<void> {
     .where('kind', '=', 'good-governance')
     .executeTakeFirstOrThrow()
   const today = deps.clock.today()
-  const on = <T>(day: Day, act: (work: Work) => Promise<T>) =>
-    inWork({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
+  const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
+    transact({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
   const choose = (day: Day, given: Omit<ProjectInput, 'fiscalYear' | 'version'>) =>
-    on(day, (work) => chooseProject(work, committee.id, {...given, fiscalYear: fiscalYearOf(today), version: 0}))
+    on(day, (tx) => chooseProject(tx, committee.id, {...given, fiscalYear: fiscalYearOf(today), version: 0}))
   const road = await choose(addDays(today, -60), {
     name: 'ปรับปรุงถนนเลียบแม่น้ำโขง ตำบลบางทรายใหญ่',
     agency: 'แขวงทางหลวงชนบทมุกดาหาร',
@@ -42,13 +42,13 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   const members = seated.flatMap(({name, counted}) => (counted && name ? name : [])).slice(0, 4)
   const observations = 'ผิวจราจรแล้วเสร็จร้อยละ 45 ช้ากว่าแผนสองสัปดาห์ และยังไม่มีป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง'
   const visit = {visitedOn, members, others: 'นายช่างผู้ควบคุมงาน', observations, found: 'nothing' as const, version: 0}
-  await on(visitedOn, (work) => recordVisit(work, road, visit, []))
+  await on(visitedOn, (tx) => recordVisit(tx, road, visit, []))
   const sentOn = addDays(today, -33)
   const text = 'ติดตั้งป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง และเร่งรัดงานให้ทันแผน'
   const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text, version: 0}
-  await on(sentOn, (work) => recordLetter(work, road, null, advice))
+  await on(sentOn, (tx) => recordLetter(tx, road, null, advice))
   const [letter] = await lettersOf(deps.db, [road])
   const answeredOn = addDays(today, -18)
   const answer = {answeredOn, answerLetter: null, answer: 'ติดตั้งป้ายแล้ว ผู้รับจ้างเพิ่มเครื่องจักรหนึ่งชุด', version: 1}
-  await on(answeredOn, (work) => recordAnswer(work, {projectId: road, id: letter?.id ?? ''}, answer))
+  await on(answeredOn, (tx) => recordAnswer(tx, {projectId: road, id: letter?.id ?? ''}, answer))
 }

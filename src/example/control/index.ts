@@ -56,28 +56,26 @@ const risks = [
 ] as const
 
 const decide = (deps: Deps, day: string, id: string, outcome: 'approve' | 'note' | 'sign') =>
-  actingOn(deps, day)('governor', (work, then) =>
-    sign(work, then, id, {outcome, words: null, returnTo: null, version: 1}),
-  )
+  actingOn(deps, day)('governor', (tx, then) => sign(tx, then, id, {outcome, words: null, returnTo: null, version: 1}))
 
 const versionOf = async (row: Promise<{version: number} | undefined>) => (await row)?.version ?? 0
 
 async function plan(deps: Deps, unitId: string, year: number, isOver: boolean): Promise<void> {
   const [before, end] = [addDays(fiscalYearStart(year), -10), addDays(fiscalYearEnd(year), -12)]
-  const [id, paper] = await actingOn(deps, before)(secretary, async (work, then) => {
-    const id = await beginPlan(work, unitId, year, true)
+  const [id, paper] = await actingOn(deps, before)(secretary, async (tx, then) => {
+    const id = await beginPlan(tx, unitId, year, true)
     const usual = {response: 'reduce', owner: 'สำนักงานจังหวัด', dueOn: end} as const
     for (const [kind, process, risk, likelihood, impact, measure] of isOver ? risks : [])
-      await addRisk(work, id, {kind, process, risk, likelihood, impact, measure, ...usual})
-    return [id, await proposePlan(work, then, id, straight, await versionOf(planById(work.db, id)))] as const
+      await addRisk(tx, id, {kind, process, risk, likelihood, impact, measure, ...usual})
+    return [id, await proposePlan(tx, then, id, straight, await versionOf(planById(tx.db, id)))] as const
   })
   await decide(deps, before, paper, 'approve')
   if (!isOver) return
-  const report = await actingOn(deps, end)(secretary, async (work, then) => {
+  const report = await actingOn(deps, end)(secretary, async (tx, then) => {
     const done = {progress: 'done', progressWords: 'ดำเนินการครบตามมาตรการ'} as const
-    for (const {id: risk, likelihood, impact, version} of await risksOf(work.db, id))
-      await writeResult(work, id, risk, {...done, likelihoodAfter: likelihood - 1, impactAfter: impact}, version)
-    return proposeResults(work, then, id, straight, await versionOf(planById(work.db, id)))
+    for (const {id: risk, likelihood, impact, version} of await risksOf(tx.db, id))
+      await writeResult(tx, id, risk, {...done, likelihoodAfter: likelihood - 1, impactAfter: impact}, version)
+    return proposeResults(tx, then, id, straight, await versionOf(planById(tx.db, id)))
   })
   await decide(deps, end, report, 'note')
 }
@@ -85,14 +83,14 @@ async function plan(deps: Deps, unitId: string, year: number, isOver: boolean): 
 async function report(deps: Deps, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
   const after = (days: number) => addDays(fiscalYearEnd(fiscalYear), days)
   const on = (days: number) => actingOn(deps, after(days))
-  const id = await on(15)(secretary, (work) => callAgencies(work, unitId, {fiscalYear, dueOn: after(61), agencies}))
+  const id = await on(15)(secretary, (tx) => callAgencies(tx, unitId, {fiscalYear, dueOn: after(61), agencies}))
   const called = await assessmentsOf(deps.db, id)
   for (const [at, [head, row]] of Object.entries(rows).entries())
-    await on(55 + at * 8)(head, async (work, then) => {
+    await on(55 + at * 8)(head, async (tx, then) => {
       const own = called.find((each) => each.unitId === agencies[at])?.id ?? ''
-      await writeComponents(work, own, components, 1)
-      await addRow(work, own, {...row, dueOn: after(182), progress: null, progressWords: null})
-      await submitAssessment(work, then, own, await versionOf(assessmentById(work.db, own)))
+      await writeComponents(tx, own, components, 1)
+      await addRow(tx, own, {...row, dueOn: after(182), progress: null, progressWords: null})
+      await submitAssessment(tx, then, own, await versionOf(assessmentById(tx.db, own)))
     })
   const version = await versionOf(reportById(deps.db, id))
   const merged = {
@@ -101,22 +99,22 @@ async function report(deps: Deps, unitId: string, agencies: string[], fiscalYear
     addressee: 'ปลัดกระทรวงมหาดไทย',
     rows: (await rowsOfReport(deps.db, id)).map((it) => it.id),
   }
-  await on(68)(secretary, (work) => mergeReport(work, id, merged, version))
-  await on(76)('chief-auditor', async (work, then) => {
+  await on(68)(secretary, (tx) => mergeReport(tx, id, merged, version))
+  await on(76)('chief-auditor', async (tx, then) => {
     const observations = 'ควรรายงานลูกหนี้เงินยืมค้างชำระต่อผู้บริหารทุกเดือน'
-    await writeReview(work, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
-    await signReview(work, then, id, (await versionOf(reportById(work.db, id))) + 1)
+    await writeReview(tx, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
+    await signReview(tx, then, id, (await versionOf(reportById(tx.db, id))) + 1)
   })
   const now = () => versionOf(reportById(deps.db, id))
   const reviewed = await now()
   await decide(
     deps,
     after(82),
-    await on(79)(secretary, (work, then) => proposeReport(work, then, id, straight, reviewed)),
+    await on(79)(secretary, (tx, then) => proposeReport(tx, then, id, straight, reviewed)),
     'sign',
   )
   const signed = await now()
-  await on(83)(secretary, (work) => sendReport(work, id, {letter: 'มห 0017.3/5120', sentOn: after(83)}, signed))
+  await on(83)(secretary, (tx) => sendReport(tx, id, {letter: 'มห 0017.3/5120', sentOn: after(83)}, signed))
 }
 
 export async function demo(deps: Deps): Promise<void> {
@@ -128,9 +126,9 @@ export async function demo(deps: Deps): Promise<void> {
   await plan(deps, unitId, fiscalYear, false)
   await report(deps, unitId, agencies.slice(0, 2), fiscalYear - 1)
   const [now, dueOn] = [actingOn(deps, today), addDays(fiscalYearEnd(fiscalYear), 61)]
-  const id = await now(secretary, (work) => callAgencies(work, unitId, {fiscalYear, dueOn, agencies}))
+  const id = await now(secretary, (tx) => callAgencies(tx, unitId, {fiscalYear, dueOn, agencies}))
   const treasury = (await assessmentsOf(deps.db, id)).find((each) => each.unitId === agencies[0])
-  await now('unit-head', (work) => copyEarlier(work, treasury?.id ?? ''))
+  await now('unit-head', (tx) => copyEarlier(tx, treasury?.id ?? ''))
   await exampleYears(deps, 'control', secretary)
   await opennessDemo(deps)
 }

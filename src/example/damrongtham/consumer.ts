@@ -1,5 +1,5 @@
 // The consumers' disputes of the example province.
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {takeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
 import {notices} from '#modules/damrongtham/consumer/consumer.ts'
 import {type Body, typedDay} from '#modules/damrongtham/counter/step.ts'
@@ -39,12 +39,12 @@ const firms = ['ร้านโขงเจริญพาณิชย์', 'ห
 
 /** Takes consumers' matters that are `ours` along, each by another story and as far as the days since allow. */
 export async function consumerDemo(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   matters: readonly Pick<MatterTable, 'id' | 'title' | 'receivedOn'>[],
 ) {
   for (const [at, {id, title, receivedOn}] of matters.entries()) {
-    await takeDisputeStep(work, deps, id, 'sheet', {
+    await takeDisputeStep(tx, deps, id, 'sheet', {
       firmName: firms[at % firms.length] ?? '',
       goods: title,
       boughtOn: typedDay(addDays(receivedOn, -20)),
@@ -59,8 +59,8 @@ export async function consumerDemo(
     })
     for (const [step, days, form] of stories[at % stories.length] ?? []) {
       const on: Day = addDays(receivedOn, days)
-      if (on > work.today && step !== 'invitation') break
-      await takeDisputeStep(work, deps, id, step, form(typedDay(on)))
+      if (on > tx.today && step !== 'invitation') break
+      await takeDisputeStep(tx, deps, id, step, form(typedDay(on)))
     }
   }
 }

@@ -1,6 +1,6 @@
 // What becomes of the example's matters: the old ones have ended, the latest stand at every step of the way.
 
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {clockOn} from '#lib'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
@@ -55,16 +55,16 @@ export async function takeAlong(deps: Deps, head: Caller, examples: readonly Exa
     if (at % 7 === 3) await take(each, day, 'not-solved', 'result')
     else if (at % 31 === 5) await take(each, day, 'progress', 'withdrawn')
     else {
-      await inWork({...deps, clock: clockOn(day)}, head, async (work) => {
-        const {version} = await matters.locked(work, matter.id, null)
-        await closeMatter(work, deps, matter.id, {outcome: 'solved', words: story.end, elsewhere: null, version})
+      await transact({...deps, clock: clockOn(day)}, head, async (tx) => {
+        const {version} = await matters.locked(tx, matter.id, null)
+        await closeMatter(tx, deps, matter.id, {outcome: 'solved', words: story.end, elsewhere: null, version})
       })
       await take(each, day, 'result', ...(at % 3 === 0 ? ['helped' as const] : []))
     }
   }
-  await inWork(deps, head, async (work) => {
+  await transact(deps, head, async (tx) => {
     await consumerDemo(
-      work,
+      tx,
       deps,
       disputes.map(({matter}) => matter),
     )

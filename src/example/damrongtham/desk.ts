@@ -1,5 +1,5 @@
 // At the desk of the example province: three letters joined, a matter about a matter, and a neighbour's data hidden.
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {enterMatter} from '#modules/damrongtham/entry/entry.actions.ts'
 import {hideInMatter} from '#modules/damrongtham/hiding/hiding.actions.ts'
 import {joinMatters} from '#modules/damrongtham/joining/joining.actions.ts'
@@ -20,11 +20,11 @@ const letter = {
 
 /** Registers four matters of its own. */
 export const deskDemo = (deps: Deps, head: Caller, unitId: string): Promise<void> =>
-  inWork(deps, head, async (work) => {
-    const enter = async (more = {}) => (await enterMatter(work, deps, unitId, {...letter, ...more})).matter
+  transact(deps, head, async (tx) => {
+    const enter = async (more = {}) => (await enterMatter(tx, deps, unitId, {...letter, ...more})).matter
     const [first, ...others] = [await enter(), await enter(), await enter({channel: 'ตู้ราชสีห์'})]
-    await joinMatters(work, first, {ids: others.map(({id}) => id)})
-    await hideInMatter(work, first.id, {phrases: 'นางทองใบ ศรีเมือง', reason: 'เจ้าของข้อมูลขอให้ปกปิดชื่อ'})
-    await revealPetitioner(work, deps.keys, first.id, {reason: 'ทำหนังสือแจ้งการรับเรื่อง'})
+    await joinMatters(tx, first, {ids: others.map(({id}) => id)})
+    await hideInMatter(tx, first.id, {phrases: 'นางทองใบ ศรีเมือง', reason: 'เจ้าของข้อมูลขอให้ปกปิดชื่อ'})
+    await revealPetitioner(tx, deps.keys, first.id, {reason: 'ทำหนังสือแจ้งการรับเรื่อง'})
     await enter({title: '', what: 'ร้องเรื่องโรงสีแล้วยังไม่มีเจ้าหน้าที่มาตรวจ', about: matterNumber(first)})
   })

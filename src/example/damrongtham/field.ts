@@ -1,5 +1,5 @@
 // The example's centre in the field: outings in every state, and visits to the places of some open matters.
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {recordVisit} from '#modules/damrongtham/field/visit.actions.ts'
 import {placeOf} from '#modules/damrongtham/matter/matter.page.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
@@ -24,50 +24,50 @@ const plan = [
   [42, 'นิคมคำสร้อย นาอุดม', 'บ้านนาอุดม หมู่ 5'],
 ] as const
 
-async function outingsDemo(work: Work, unitId: string): Promise<void> {
-  const officers = `${work.actor.name}\nปลัดอำเภอประจำตำบล\nนิติกรสำนักงานยุติธรรมจังหวัด`
+async function outingsDemo(tx: Tx, unitId: string): Promise<void> {
+  const officers = `${tx.actor.name}\nปลัดอำเภอประจำตำบล\nนิติกรสำนักงานยุติธรรมจังหวัด`
   const version = '1'
   for (const [days, place, villages] of plan) {
-    const onDay = typed(addDays(work.today, days))
-    const id = await planOuting(work, unitId, {onDay, place, villages, officers})
-    if (days === -35) await cancelOuting(work, id, {version, why: 'ศาลาประชาคมใช้เป็นที่พักของผู้ประสบภัย'})
+    const onDay = typed(addDays(tx.today, days))
+    const id = await planOuting(tx, unitId, {onDay, place, villages, officers})
+    if (days === -35) await cancelOuting(tx, id, {version, why: 'ศาลาประชาคมใช้เป็นที่พักของผู้ประสบภัย'})
     else if (days === 14)
-      await postponeOuting(work, id, {version, onDay: typed(addDays(work.today, 21)), why: 'ตรงกับงานบุญของหมู่บ้าน'})
+      await postponeOuting(tx, id, {version, onDay: typed(addDays(tx.today, 21)), why: 'ตรงกับงานบุญของหมู่บ้าน'})
     else if (days < 0) {
       const counts = {ให้คำปรึกษากฎหมาย: 12, ทะเบียนและบัตร: 20 - days / 7, สุขภาพ: 45}
       const served = Object.entries(counts).map(([service, count]) => [serviceField(service), String(count)])
       const body = {version, people: String(70 - days / 7), ...Object.fromEntries(served)}
-      await reportOuting(work, id, {body, uploads: []})
+      await reportOuting(tx, id, {body, uploads: []})
     }
   }
 }
 
 /** The outing at which one of the last matters was taken. Its result is awaited. */
-async function lastOutingDemo(work: Work, unitId: string): Promise<void> {
-  const earlier = matters.all(work.db, work.ability).where('receivedOn', '<', work.today)
+async function lastOutingDemo(tx: Tx, unitId: string): Promise<void> {
+  const earlier = matters.all(tx.db, tx.ability).where('receivedOn', '<', tx.today)
   const matter = await earlier.where('subdistrict', 'is not', null).orderBy('id', 'desc').executeTakeFirstOrThrow()
-  const mobile = await planOuting(work, unitId, {
+  const mobile = await planOuting(tx, unitId, {
     onDay: typed(matter.receivedOn),
     place: `${matter.district} ${matter.subdistrict}`,
     villages: `บ้าน${matter.subdistrict} ${matter.spot ?? ''}`,
-    officers: work.actor.name,
+    officers: tx.actor.name,
   })
-  await matters.change(work, matter, {channel: 'ลงพื้นที่/หน่วยเคลื่อนที่เร็ว'})
-  await tieToOuting(work, matter, {mobile})
+  await matters.change(tx, matter, {channel: 'ลงพื้นที่/หน่วยเคลื่อนที่เร็ว'})
+  await tieToOuting(tx, matter, {mobile})
 }
 
 export const fieldDemo = (deps: Deps, officer: Caller, unitId: string): Promise<void> =>
-  inWork(deps, officer, async (work) => {
-    await outingsDemo(work, unitId)
-    await lastOutingDemo(work, unitId)
-    const open = matters.all(work.db, work.ability).where('state', 'in', ['new', 'ours', 'sent'])
+  transact(deps, officer, async (tx) => {
+    await outingsDemo(tx, unitId)
+    await lastOutingDemo(tx, unitId)
+    const open = matters.all(tx.db, tx.ability).where('state', 'in', ['new', 'ours', 'sent'])
     for (const matter of await open.where('topic', '=', 'ที่ทำกิน').orderBy('id', 'desc').limit(2).execute()) {
       const body = {
-        visitedOn: typed(work.today),
+        visitedOn: typed(tx.today),
         place: placeOf(matter),
-        visitors: `${work.actor.name}\nช่างรังวัดสำนักงานที่ดินจังหวัด\nผู้ใหญ่บ้าน`,
+        visitors: `${tx.actor.name}\nช่างรังวัดสำนักงานที่ดินจังหวัด\nผู้ใหญ่บ้าน`,
         found: 'ไม่พบหลักเขตด้านทิศเหนือ ผู้เกี่ยวข้องชี้แนวเขตไม่ตรงกัน\nทุกฝ่ายตกลงให้รังวัดสอบเขตก่อน',
       }
-      await recordVisit(work, deps, matter.id, {body, uploads: []})
+      await recordVisit(tx, deps, matter.id, {body, uploads: []})
     }
   })

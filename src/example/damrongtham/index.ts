@@ -1,6 +1,6 @@
 // The matters of the example province: those of the last fiscal year and of this one, each on its own day.
 
-import {type Caller, console as consoleActor, type Deps, inWork} from '#core'
+import {type Caller, console as consoleActor, type Deps, transact} from '#core'
 import {clockOn} from '#lib'
 import {type Lists, listsOn} from '#modules/damrongtham/lists.ts'
 import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
@@ -67,17 +67,11 @@ async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Caller> {
 /** Matters whose time to be kept has run out. */
 async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): Promise<void> {
   const receivedOn = weekday(addYears(deps.clock.today(), -11))
-  await inWork({...deps, clock: clockOn(receivedOn)}, head, async (work) => {
+  await transact({...deps, clock: clockOn(receivedOn)}, head, async (tx) => {
     for (const at of [0, 1, 2, 3]) {
       const {entry, identity} = matterAt(at, receivedOn, lists)
-      const {matter} = await beginMatter(work, deps, {unitId, ...entry, receivedOn}, {identity})
-      await end(
-        work,
-        deps,
-        matter,
-        {outcome: 'advised', words: 'ให้คำแนะนำแล้ว', elsewhere: null},
-        identity && 'in-person',
-      )
+      const {matter} = await beginMatter(tx, deps, {unitId, ...entry, receivedOn}, {identity})
+      await end(tx, deps, matter, {outcome: 'advised', words: 'ให้คำแนะนำแล้ว', elsewhere: null}, identity && 'in-person')
     }
   })
 }
@@ -92,23 +86,23 @@ export async function demo(deps: Deps): Promise<void> {
   await longAgo(deps, head, unitId, lists)
   const examples: Example[] = []
   for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
-    await inWork({...deps, clock: clockOn(day)}, officer, async (work) => {
+    await transact({...deps, clock: clockOn(day)}, officer, async (tx) => {
       for (const {story, entry, identity} of some) {
-        const {matter} = await beginMatter(work, deps, {unitId, ...entry}, {identity})
+        const {matter} = await beginMatter(tx, deps, {unitId, ...entry}, {identity})
         examples.push({matter, story, at: examples.length})
       }
     })
   await takeAlong(deps, head, examples)
-  await inWork(deps, head, (work) => permissionDemo(work, deps))
+  await transact(deps, head, (tx) => permissionDemo(tx, deps))
   await fieldDemo(deps, officer, unitId)
   await deskDemo(deps, head, unitId)
-  await inWork(deps, officer, async (work) => {
-    const ended = await matters.all(work.db, work.ability).where('closedOn', '<', addDays(today, -14)).execute()
+  await transact(deps, officer, async (tx) => {
+    const ended = await matters.all(tx.db, tx.ability).where('closedOn', '<', addDays(today, -14)).execute()
     for (const {id, number, fiscalYear, version} of ended) {
       const keyed = {reference: `MDH${fiscalYear}-${1000 + number * 3}`, keyedOn: today, keyedVersion: version}
-      await putNumber(work, {unitId, systemName: '1567'}, id, keyed)
+      await putNumber(tx, {unitId, systemName: '1567'}, id, keyed)
     }
   })
   const open = {from: null, to: null, version: 0, value: 'on', reason: 'เปิดรับเรื่องจากประชาชนทางเว็บไซต์'} as const
-  await inWork(deps, await callerOf(deps, consoleActor('demo')), (work) => changeSetting(work, 'centre.open', open))
+  await transact(deps, await callerOf(deps, consoleActor('demo')), (tx) => changeSetting(tx, 'centre.open', open))
 }

@@ -1,6 +1,6 @@
 // Takes sorted matters of the example province to their agencies, each step on its own day.
 
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {linkClock} from '#modules/damrongtham/link/clock.ts'
 import {enterAct} from '#modules/damrongtham/link/entry.actions.ts'
@@ -51,8 +51,8 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
     await named('head-of-office'),
     await named('district-contact'),
   ]
-  const on = <T>(day: Day, who: Caller, act: (work: Work) => Promise<T>) =>
-    inWork({...deps, clock: clockOn(day)}, who, act)
+  const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) =>
+    transact({...deps, clock: clockOn(day)}, who, act)
   const agencies = await agenciesOf(deps.db, stories[0]?.matter.unitId ?? '', today)
   const among = (part: string) => agencies.find(({name}) => name.includes(part))
   const clock = await linkClock(deps, deps.db)
@@ -61,11 +61,11 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
     const agencyId = among(agency)?.id ?? null
     const to = {agencyId, outside: agencyId === null ? agency : null, addressee: null, asked: false}
     const letter = {...to, title, what, spot: placeOf(matter) || null, soFar: 'not-yet', needed: null} as const
-    const id = await on(receivedOn, officer, (work) => proposeLetter(work, deps, matter.id, letter))
+    const id = await on(receivedOn, officer, (tx) => proposeLetter(tx, deps, matter.id, letter))
     if (until === 'proposed') continue
-    await on(receivedOn, chief, async (work) => {
-      const paper = await openDecision(work.db, linkSubject, id)
-      await sign(work, deps, paper?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
+    await on(receivedOn, chief, async (tx) => {
+      const paper = await openDecision(tx.db, linkSubject, id)
+      await sign(tx, deps, paper?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
     })
     for (const [name, days] of courses[until] as [ActName, number][]) {
       const day = addDays(receivedOn, days)
@@ -79,10 +79,10 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
         words,
       }
       const who = name !== 'accepted' && agency.includes('ดอนตาล') ? contact : officer
-      await on(day, who, (work) => enterAct(work, deps, {id, name, version: null}, given))
+      await on(day, who, (tx) => enterAct(tx, deps, {id, name, version: null}, given))
     }
     if (until !== 'sent') continue
     for (const day of [0, 1, 2].map((given) => clock.nextReminder(receivedOn, given)))
-      if (day !== null && day <= today) await on(day, officer, (work) => remind(work, deps, clock, id))
+      if (day !== null && day <= today) await on(day, officer, (tx) => remind(tx, deps, clock, id))
   }
 }

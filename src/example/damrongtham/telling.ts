@@ -1,6 +1,6 @@
 // Matters of the example province on their way from sorting to their end.
 
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {handOver} from '#modules/damrongtham/handover/handover.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
@@ -16,47 +16,46 @@ const acts = {
   ours: (on: On) => sort(on, 'ours', 'ศูนย์รับไว้ประสานการแก้ไข'),
   advised: (on: On) => sort(on, 'advised', 'แนะนำขั้นตอนและเอกสารที่ต้องใช้ พร้อมให้หมายเลขติดต่อของเจ้าหน้าที่'),
   referred: (on: On) => sort(on, 'referred', 'เป็นข้อพิพาททางแพ่งระหว่างเอกชน', 'สำนักงานอัยการคุ้มครองสิทธิและช่วยเหลือทางกฎหมาย'),
-  'handed-over': ({work, deps, matter: {id, version}}: On) =>
-    handOver(work, deps, id, {category: 'duty', against: 'เจ้าหน้าที่ผู้รับคำขอ ไม่ทราบชื่อ', named: [], version}),
+  'handed-over': ({tx, deps, matter: {id, version}}: On) =>
+    handOver(tx, deps, id, {category: 'duty', against: 'เจ้าหน้าที่ผู้รับคำขอ ไม่ทราบชื่อ', named: [], version}),
   /** Of an open one. */
-  progress: async (on: On) => say(on, 'progress', await usualWords({...on.deps, db: on.work.db}, on.matter)),
+  progress: async (on: On) => say(on, 'progress', await usualWords({...on.deps, db: on.tx.db}, on.matter)),
   withdrawn: (on: On) => close(on, 'withdrawn'),
   /** Of one that the centre has, or whose answer it has checked. */
   result: (on: On) => say(on, 'result', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
-  helped: async ({work, deps, matter}: On) =>
-    matter.replyWay === 'none' ? undefined : noteHelped(work, deps, matter.id, {helped: 'yes', words: null}),
+  helped: async ({tx, deps, matter}: On) =>
+    matter.replyWay === 'none' ? undefined : noteHelped(tx, deps, matter.id, {helped: 'yes', words: null}),
   solved: (on: On) => close(on, 'solved', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
   'not-solved': (on: On) => close(on, 'not-solved', 'คู่กรณีไม่ยอมเจรจา และศูนย์ไม่มีอำนาจสั่ง', 'สำนักงานยุติธรรมจังหวัด'),
 }
 
 export type DemoAct = keyof typeof acts
 
-type On = {work: Work; deps: Deps; matter: MatterTable}
+type On = {tx: Tx; deps: Deps; matter: MatterTable}
 
 const wayOf = ({replyWay}: MatterTable) => (replyWay === 'none' ? null : replyWay === 'page' ? 'in-person' : replyWay)
 
-function sort({work, deps, matter}: On, end: 'ours' | 'advised' | 'referred', words: string, elsewhere?: string) {
+function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', words: string, elsewhere?: string) {
   const {id, nature, topic, importance, version} = matter
   const kind = {nature, topic, importance, urgent: matter.urgent === 1}
-  return sortMatter(work, deps, id, {...kind, end, words, elsewhere: elsewhere ?? null, way: wayOf(matter), version})
+  return sortMatter(tx, deps, id, {...kind, end, words, elsewhere: elsewhere ?? null, way: wayOf(matter), version})
 }
 
-async function say({work, deps, matter}: On, what: 'progress' | 'result', usual: string) {
+async function say({tx, deps, matter}: On, what: 'progress' | 'result', usual: string) {
   const [way, words] = [
     wayOf(matter),
-    matter.state === 'closed' ? await usualWords({...deps, db: work.db}, matter) : usual,
+    matter.state === 'closed' ? await usualWords({...deps, db: tx.db}, matter) : usual,
   ]
-  if (way)
-    await tell(work, deps, matter.id, {what, way, words, onDay: work.today, letter: null, version: matter.version})
+  if (way) await tell(tx, deps, matter.id, {what, way, words, onDay: tx.today, letter: null, version: matter.version})
 }
 
 const close = (
-  {work, deps, matter}: On,
+  {tx, deps, matter}: On,
   outcome: 'solved' | 'not-solved' | 'withdrawn',
   words?: string,
   elsewhere?: string,
 ) =>
-  closeMatter(work, deps, matter.id, {
+  closeMatter(tx, deps, matter.id, {
     outcome,
     words: words ?? null,
     elsewhere: elsewhere ?? null,
@@ -66,7 +65,7 @@ const close = (
 /** Takes these steps with a matter, in one unit of work on that day. `head`: of the centre. */
 export function tellingDemo(deps: Deps, head: Caller, id: string, day: Day, steps: readonly DemoAct[]) {
   const then = {...deps, clock: clockOn(day)}
-  return inWork(then, head, async (work) => {
-    for (const step of steps) await acts[step]({work, deps: then, matter: await matters.locked(work, id, null)})
+  return transact(then, head, async (tx) => {
+    for (const step of steps) await acts[step]({tx, deps: then, matter: await matters.locked(tx, id, null)})
   })
 }

@@ -1,6 +1,6 @@
 // Development in the example province: last year's courses with their results, this year's plan, and individual plans.
 
-import {type Actor, type Deps, inWork, type Work} from '#core'
+import {type Actor, type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {planCourse, recordResults, resultField} from '#modules/development/course/course.actions.ts'
 import {participantsOf} from '#modules/development/course/course.store.ts'
@@ -38,8 +38,8 @@ export async function developmentDemo(deps: Deps): Promise<void> {
   const people = await Promise.all(['official', 'unit-contact', 'agency-clerk'].map((it) => actorNamed(deps, it)))
   const ids = people.map(({officialId}) => officialId ?? '')
   const names = [...(await officialsOf(deps.db, ids)).values()].map(({name}) => name).sort()
-  const by = async <T>(actor: Actor, day: Day, act: (work: Work) => Promise<T>) =>
-    inWork(
+  const by = async <T>(actor: Actor, day: Day, act: (tx: Tx) => Promise<T>) =>
+    transact(
       {...deps, clock: clockOn(day < today ? day : today)},
       {actor, ability: await deps.abilityOf(actor), address: null, requestId: null},
       act,
@@ -47,16 +47,16 @@ export async function developmentDemo(deps: Deps): Promise<void> {
   for (const fiscalYear of [year - 1, year]) {
     const start = fiscalYearStart(fiscalYear)
     const aims = 'พัฒนาสมรรถนะที่ผลการประเมินพบว่ายังขาด โดยเน้นการเรียนรู้จากงานจริง และให้ทุกหน่วยงานมีแผนพัฒนารายบุคคล'
-    await by(hr, addDays(start, 30), (work) =>
-      planYear(work, {unitId, fiscalYear}, {aims, budget: '180,000', staffBudget: '6,400,000'}),
+    await by(hr, addDays(start, 30), (tx) =>
+      planYear(tx, {unitId, fiscalYear}, {aims, budget: '180,000', staffBudget: '6,400,000'}),
     )
     for (const {after, cost, ...course} of courses) {
       const [startsOn, endsOn] = [addDays(start, after), addDays(start, after + 2)]
       const days = {startsOn: typed(startsOn), endsOn: typed(endsOn), hours: '18'}
-      const id = await by(hr, addDays(start, 35), async (work) => {
+      const id = await by(hr, addDays(start, 35), async (tx) => {
         const more = {trainingKind: 'course', places: '20', audience: 'ข้าราชการประเภทวิชาการและประเภททั่วไป'}
-        const id = await planCourse(work, unitId, {...course, ...days, ...more})
-        if (endsOn < today) await namePeople(work, id, {names: names.join('\n')})
+        const id = await planCourse(tx, unitId, {...course, ...days, ...more})
+        if (endsOn < today) await namePeople(tx, id, {names: names.join('\n')})
         return id
       })
       const results = (await participantsOf(deps.db, id)).map((it, at) => [
@@ -64,50 +64,50 @@ export async function developmentDemo(deps: Deps): Promise<void> {
         at === 1 ? 'absent' : 'passed',
       ])
       if (endsOn < today)
-        await by(hr, addDays(endsOn, 5), (work) =>
-          recordResults(work, id, {...Object.fromEntries(results), cost, version: '1'}),
+        await by(hr, addDays(endsOn, 5), (tx) =>
+          recordResults(tx, id, {...Object.fromEntries(results), cost, version: '1'}),
         )
     }
   }
   for (const [at, official] of people.entries()) {
     const day = addDays(fiscalYearStart(year), 45)
-    const plan = await by(official, day, (work) => written(work, year))
+    const plan = await by(official, day, (tx) => written(tx, year))
     if (at === 1) continue
     // most superiors of the example have no account
     const superior = plan.superiorId
       ? {...official, accountId: null, grants: [], officialId: plan.superiorId, name: plan.superiorName}
       : await actorNamed(deps, 'governor')
-    await by(superior, addDays(day, 3), async (work) => agreePlan(work, plan.id, await seen(work, plan.id)))
-    await by(official, addDays(today, -7), async (work) => {
-      const [{id} = {id: ''}] = await activitiesOf(work.db, plan.id)
-      await followActivity(work, plan.id, id, {
+    await by(superior, addDays(day, 3), async (tx) => agreePlan(tx, plan.id, await seen(tx, plan.id)))
+    await by(official, addDays(today, -7), async (tx) => {
+      const [{id} = {id: ''}] = await activitiesOf(tx.db, plan.id)
+      await followActivity(tx, plan.id, id, {
         progress: 'running',
         result: 'เริ่มแล้วตามแผน',
-        ...(await seen(work, plan.id)),
+        ...(await seen(tx, plan.id)),
       })
     })
   }
   await exampleYears(deps, 'development', 'hr-officer')
 }
 
-const seen = async (work: Work, id: string) => ({version: String((await plans.locked(work, id, null)).version)})
+const seen = async (tx: Tx, id: string) => ({version: String((await plans.locked(tx, id, null)).version)})
 
 /** An official says how he will close his gaps, adds a need of his own, and agrees. */
-async function written(work: Work, year: number) {
-  const id = await beginPlan(work, null)
-  const days = {startsOn: typed(work.today), endsOn: typed(fiscalYearEnd(year))}
-  const gaps = await activitiesOf(work.db, id)
+async function written(tx: Tx, year: number) {
+  const id = await beginPlan(tx, null)
+  const days = {startsOn: typed(tx.today), endsOn: typed(fiscalYearEnd(year))}
+  const gaps = await activitiesOf(tx.db, id)
   for (const {id: gap, need} of gaps)
-    await writeActivity(work, id, gap, {
+    await writeActivity(tx, id, gap, {
       need,
       method: 'others',
       way: 'หัวหน้าสอนงานเดือนละครั้ง',
       ...days,
-      ...(await seen(work, id)),
+      ...(await seen(tx, id)),
     })
   const own = {need: analysis, method: 'course', way: 'เข้าอบรมหลักสูตรของสำนักงาน ก.พ. แล้วนำมาใช้กับรายงานประจำเดือน'}
   if (!gaps.some(({need}) => need === analysis))
-    await writeActivity(work, id, null, {...own, ...days, ...(await seen(work, id))})
-  await agreePlan(work, id, await seen(work, id))
-  return plans.locked(work, id, null)
+    await writeActivity(tx, id, null, {...own, ...days, ...(await seen(tx, id))})
+  await agreePlan(tx, id, await seen(tx, id))
+  return plans.locked(tx, id, null)
 }

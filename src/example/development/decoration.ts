@@ -1,6 +1,6 @@
 // Last year's list of the example province is in the gazette, and this year's is begun.
 
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {advance, mayActOn} from '#modules/development/decoration/decoration.actions.ts'
 import {listOf, thisYear} from '#modules/development/decoration/list.ts'
 import {actorNamed} from '#services/accounts'
@@ -9,23 +9,23 @@ import {buddhistOffset} from '#thai'
 export async function decorationsDemo(deps: Deps): Promise<void> {
   const actor = await actorNamed(deps, 'hr-officer')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-  await inWork(deps, caller, async (work) => {
-    const now = thisYear(work.today)
+  await transact(deps, caller, async (tx) => {
+    const now = thisYear(tx.today)
     async function proposed(year: number, count: number) {
-      const listed = await listOf(work.db, work.ability, year, work.today)
+      const listed = await listOf(tx.db, tx.ability, year, tx.today)
       const ids = listed
-        .filter((row) => row.view === 'reach' && mayActOn(work, row))
+        .filter((row) => row.view === 'reach' && mayActOn(tx, row))
         .slice(0, count)
         .map(({id}) => id)
-      await advance(work, {year, view: 'reach'}, {ids})
+      await advance(tx, {year, view: 'reach'}, {ids})
       return ids
     }
     const [year, [refused = '', ...ids]] = [now - 1, await proposed(now - 1, 7)]
     const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
-    await advance(work, {year, view: 'proposed'}, {ids: [refused, ...ids], ...sent})
-    await advance(work, {year, view: 'sent'}, {ids: refused, step: 'drop', whyDropped: 'กรมต้นสังกัดเสนอขอเองแล้ว'})
+    await advance(tx, {year, view: 'proposed'}, {ids: [refused, ...ids], ...sent})
+    await advance(tx, {year, view: 'sent'}, {ids: refused, step: 'drop', whyDropped: 'กรมต้นสังกัดเสนอขอเองแล้ว'})
     await advance(
-      work,
+      tx,
       {year, view: 'sent'},
       {ids, gazette: 'ตัวอย่าง เล่ม 000 ตอนที่ 0 ข', grantedOn: `${year - buddhistOffset}-07-28`},
     )

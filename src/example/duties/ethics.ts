@@ -21,28 +21,28 @@ export async function ethicsDemo(all: Deps): Promise<void> {
   await exampleYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {
     const [start, sentOn] = [fiscalYearStart(fiscalYear), addDays(fiscalYearEnd(fiscalYear), 22)]
     const over = sentOn < today
-    const question = await official(over ? addDays(start, 80) : addDays(today, -2), (work) =>
+    const question = await official(over ? addDays(start, 80) : addDays(today, -2), (tx) =>
       ask(
-        work,
+        tx,
         unitId,
         over ? 'ใช้รถราชการแวะรับบุตรระหว่างทางกลับสำนักงานได้หรือไม่' : 'รับเชิญเป็นวิทยากรให้บริษัทที่เป็นคู่สัญญาของสำนักงานได้หรือไม่',
       ),
     )
-    await hr(over ? addDays(start, 83) : today, async (work) => {
+    await hr(over ? addDays(start, 83) : today, async (tx) => {
       const named = {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัดมุกดาหาร', namedBy: null, remarks: null}
-      await nameResponsible(work, id, 1, named)
+      await nameResponsible(tx, id, 1, named)
       for (const [day, kind, title, staff, citizens] of held.filter(([day]) => addDays(start, day) < today))
-        await addActivity(work, id, {kind, title, staff, citizens, heldOn: addDays(start, day), words: null})
+        await addActivity(tx, id, {kind, title, staff, citizens, heldOn: addDays(start, day), words: null})
       if (!over) return
       const forAll = 'รถราชการใช้เพื่องานราชการเท่านั้น แม้ธุระส่วนตัวจะอยู่ในเส้นทางเดียวกัน'
-      await advise(work, question, 1, {answer: `ไม่ควร ${forAll}`, forAll})
-      await breaches.add(work, 'keep', {
-        ...{unitId, officialId: officialId ?? '', measure: 'warning', orderedOn: work.today},
-        standard: standardsOn(work.today).standards[6] ?? '',
+      await advise(tx, question, 1, {answer: `ไม่ควร ${forAll}`, forAll})
+      await breaches.add(tx, 'keep', {
+        ...{unitId, officialId: officialId ?? '', measure: 'warning', orderedOn: tx.today},
+        standard: standardsOn(tx.today).standards[6] ?? '',
         what: 'ใช้ถ้อยคำไม่สุภาพกับผู้มาติดต่อ',
         orderedBy: 'คลังจังหวัดมุกดาหาร',
       })
     })
-    if (over) await hr(sentOn, (work, deps) => sendReport(work, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
+    if (over) await hr(sentOn, (tx, deps) => sendReport(tx, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
   })
 }

@@ -1,6 +1,6 @@
 // Openness in the example province: last year published, scored and closed; this year begun.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {itemsOf} from '#modules/duties'
 import type {ItemTable} from '#modules/duties/duty.ts'
 import {assignItems} from '#modules/duties/item/item.actions.ts'
@@ -49,18 +49,18 @@ const planned = [
 /** One white point. */
 const picture = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAsTj2FAAAAABJRU5ErkJggg=='
 
-async function publish(work: Work, deps: Deps, item: ItemTable, year: number): Promise<void> {
+async function publish(tx: Tx, deps: Deps, item: ItemTable, year: number): Promise<void> {
   const checked = {version: null, met: JSON.parse(item.demands)}
-  if ((await produce(deps, work.db, item, year)).length > 0) return publishPages(work, deps, item.id, checked)
+  if ((await produce(deps, tx.db, item, year)).length > 0) return publishPages(tx, deps, item.id, checked)
   const uploads = [{field: 'files', name: `${item.code}.png`, bytes: Buffer.from(picture, 'base64')}]
-  await publishLink(work, deps, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
+  await publishLink(tx, deps, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
 }
 
-async function plan(work: Work, unitId: string, fiscalYear: number, today: string): Promise<void> {
+async function plan(tx: Tx, unitId: string, fiscalYear: number, today: string): Promise<void> {
   for (const [plan, title, goal, owner, due, baht, result] of planned) {
     const [dueOn, budget] = [dueIn(fiscalYear, due), baht * 100]
     const done = dueOn < today && {result, spent: budget * 0.9, doneOn: dueOn}
-    await measures.add(work, 'keep', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
+    await measures.add(tx, 'keep', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
   }
 }
 
@@ -70,36 +70,36 @@ export async function opennessDemo(all: Deps): Promise<void> {
   const last = now - 1
   const analysis = 'คะแนนต่ำที่สุดในด้านการใช้ทรัพย์สินของราชการ และการรับรู้แผนการใช้จ่ายงบประมาณ'
 
-  async function begin(work: Work, deps: Deps, fiscalYear: number, iit: number) {
-    await plan(work, unitId, fiscalYear, work.today)
+  async function begin(tx: Tx, deps: Deps, fiscalYear: number, iit: number) {
+    await plan(tx, unitId, fiscalYear, tx.today)
     const [eit, oit] = [iit - 310, 9524]
     const total = Math.round(0.3 * iit + 0.3 * eit + 0.4 * oit)
-    await recordResult(work, {unitId, fiscalYear: fiscalYear - 1, iit, eit, oit, total, analysis}, 0)
-    const id = await openDuty(work, deps, {unitId, kind: 'openness', fiscalYear, copy: true})
-    const items = await itemsOf(work.db, id)
+    await recordResult(tx, {unitId, fiscalYear: fiscalYear - 1, iit, eit, oit, total, analysis}, 0)
+    const id = await openDuty(tx, deps, {unitId, kind: 'openness', fiscalYear, copy: true})
+    const items = await itemsOf(tx.db, id)
     const orphans = items.flatMap(({id, ownerId}) => (ownerId ? [] : [id]))
-    if (orphans.length > 0) await assignItems(work, id, orphans, work.actor.accountId ?? '')
+    if (orphans.length > 0) await assignItems(tx, id, orphans, tx.actor.accountId ?? '')
     return {id, items}
   }
 
-  const ended = await on(dueIn(last, '04-20'), async (work, deps) => {
-    await plan(work, unitId, last - 1, work.today)
-    const year = await begin(work, deps, last, 8812)
-    for (const item of year.items) await publish(work, deps, item, last)
+  const ended = await on(dueIn(last, '04-20'), async (tx, deps) => {
+    await plan(tx, unitId, last - 1, tx.today)
+    const year = await begin(tx, deps, last, 8812)
+    for (const item of year.items) await publish(tx, deps, item, last)
     return year
   })
-  await on(dueIn(last, '06-30'), async (work) => {
+  await on(dueIn(last, '06-30'), async (tx) => {
     const full = {score: 100, remark: null, explanation: null, finalScore: 100}
     const lower: Record<string, object> = {
       O9: {score: 0, remark: 'ไม่พบค่าธรรมเนียม', explanation: 'ระบุไว้ในหน้า 4 ว่าไม่มีค่าธรรมเนียม'},
       O19: {score: 0, remark: 'ไม่แสดงการนำผลไปใช้', finalScore: 0},
     }
-    for (const {id, code} of ended.items) await recordScore(work, id, 0, {...full, ...lower[code]})
+    for (const {id, code} of ended.items) await recordScore(tx, id, 0, {...full, ...lower[code]})
   })
-  await on(today, async (work, deps) => {
-    await closeDuty(work, deps, ended.id)
-    const {items} = await begin(work, deps, now, 9047)
+  await on(today, async (tx, deps) => {
+    await closeDuty(tx, deps, ended.id)
+    const {items} = await begin(tx, deps, now, 9047)
     for (const item of items.filter(({code}) => ['O1', 'O3', 'O16', 'O18'].includes(code)))
-      await publish(work, deps, item, now)
+      await publish(tx, deps, item, now)
   })
 }

@@ -1,6 +1,6 @@
 // PMQA in the example province: last year's assessed and closed, this year's copied from it and under way.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {dutySubject} from '#modules/duties'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {planGap, writeAnswer} from '#modules/duties/pmqa/answer.actions.ts'
@@ -33,15 +33,15 @@ const profile = {
 }
 
 /** Answers the first items, each with so many of its check points met. */
-async function answer(work: Work, deps: Deps, id: string, most: number, met: (at: number) => number) {
-  for (const [at, {item, checks, answer}] of (await standingById(work.db, id)).asked.slice(0, most).entries()) {
+async function answer(tx: Tx, deps: Deps, id: string, most: number, met: (at: number) => number) {
+  for (const [at, {item, checks, answer}] of (await standingById(tx.db, id)).asked.slice(0, most).entries()) {
     const link = {
       form: 'link',
       title: `รายงานเรื่อง${item.title}`,
       url: `https://www.example.org/pmqa/${item.code}`,
     } as const
-    const by = await addEvidence(work, deps, item.id, link)
-    await writeAnswer(work, deps, item.id, {
+    const by = await addEvidence(tx, deps, item.id, link)
+    await writeAnswer(tx, deps, item.id, {
       approach: `คณะทำงานกำหนดแนวทางเรื่อง${item.title} พร้อมผู้รับผิดชอบและตัวชี้วัด`,
       deployment: 'ชี้แจงในที่ประชุมกรมการจังหวัด และให้ทุกส่วนราชการรายงานผลทุกไตรมาส',
       outcome: 'ส่วนราชการดำเนินการได้ตามแผนเป็นส่วนใหญ่',
@@ -61,40 +61,40 @@ export async function pmqaDemo(all: Deps): Promise<void> {
   const [year, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
   const day = (days: number) => [addDays(fiscalYearStart(year), days), today].sort()[0] ?? today
   const ownerId = (await actorNamed(all, 'head-of-office')).accountId ?? ''
-  const last = await hr(day(-330), async (work, deps) => {
-    const id = await openDuty(work, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})
-    await writeProfile(work, id, null, profile)
-    const owner = (number: number) => (number === 1 ? ownerId : (work.actor.accountId ?? ''))
-    await handOutCategories(work, id, new Map([1, 2, 3, 4, 5, 6, 7].map((number) => [number, owner(number)])))
+  const last = await hr(day(-330), async (tx, deps) => {
+    const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})
+    await writeProfile(tx, id, null, profile)
+    const owner = (number: number) => (number === 1 ? ownerId : (tx.actor.accountId ?? ''))
+    await handOutCategories(tx, id, new Map([1, 2, 3, 4, 5, 6, 7].map((number) => [number, owner(number)])))
     return id
   })
-  await hr(day(-1), async (work, deps) => {
-    await answer(work, deps, last, 30, (at) => [3, 2, 4, 3, 1][at % 5] ?? 0)
-    const {asked} = await standingById(work.db, last)
+  await hr(day(-1), async (tx, deps) => {
+    await answer(tx, deps, last, 30, (at) => [3, 2, 4, 3, 1][at % 5] ?? 0)
+    const {asked} = await standingById(tx.db, last)
     const gap = {opportunity: 'แผนยังไม่ตอบความท้าทายที่พบ', action: 'ทบทวนแผนพัฒนาจังหวัดตามความท้าทายของพื้นที่'}
-    await planGap(work, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})
-    await review(work, deps, last, null, null)
+    await planGap(tx, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})
+    await review(tx, deps, last, null, null)
   })
   for (const [account, outcome] of [
     ['head-of-office', 'agree'],
     ['governor', 'approve'],
   ] as const)
-    await actingOn(all, account)(day(7), async (work, deps) => {
-      const paper = await openDecision(work.db, dutySubject, last)
-      if (paper) await sign(work, deps, paper.id, {outcome, words: null, returnTo: null, version: paper.version})
+    await actingOn(all, account)(day(7), async (tx, deps) => {
+      const paper = await openDecision(tx.db, dutySubject, last)
+      if (paper) await sign(tx, deps, paper.id, {outcome, words: null, returnTo: null, version: paper.version})
     })
-  const now = await hr(day(40), async (work, deps) => {
-    await recordSubmission(work, last, null, day(19))
+  const now = await hr(day(40), async (tx, deps) => {
+    await recordSubmission(tx, last, null, day(19))
     const assessorNote = 'หมวด 1 ควรแสดงผลลัพธ์เป็นตัวเลขเทียบกับเป้าหมาย'
-    await recordAssessor(work, last, null, {
-      assessedOn: work.today,
+    await recordAssessor(tx, last, null, {
+      assessedOn: tx.today,
       assessorNote,
       scores: {'1.1': 30_000, '1.3': 35_000},
     })
-    const id = await openDuty(work, deps, {unitId, kind: 'pmqa', fiscalYear: year, copy: true})
-    await writeProfile(work, id, null, profile)
-    await closeDuty(work, deps, last)
+    const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year, copy: true})
+    await writeProfile(tx, id, null, profile)
+    await closeDuty(tx, deps, last)
     return id
   })
-  await hr(day(98), (work, deps) => answer(work, deps, now, 6, (at) => 2 + (at % 4)))
+  await hr(day(98), (tx, deps) => answer(tx, deps, now, 6, (at) => 2 + (at % 4)))
 }

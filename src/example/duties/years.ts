@@ -1,6 +1,6 @@
 // Two years of one duty in the example province: the last one finished and closed, this one under way.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {type DutyKind, dutyById, itemsOf} from '#modules/duties'
 import type {DutyTable, ItemTable} from '#modules/duties/duty.ts'
@@ -15,18 +15,18 @@ import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 /** Acts as an account of the example on a day. */
 export const actingOn =
   (all: Deps, account: string) =>
-  async <T>(day: Day, act: (work: Work, deps: Deps) => Promise<T>): Promise<T> => {
+  async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
     const [deps, actor] = [{...all, clock: clockOn(day)}, await actorNamed(all, account)]
     const caller = {actor, ability: await all.abilityOf(actor), address: null, requestId: null}
-    return inWork(deps, caller, (work) => act(work, deps))
+    return transact(deps, caller, (tx) => act(tx, deps))
   }
 
 /** By the live page that its list offers, else by a link. */
-async function finish(work: Work, deps: Deps, {id, unitId, code, title, page, yearsBack}: ItemTable, year: number) {
+async function finish(tx: Tx, deps: Deps, {id, unitId, code, title, page, yearsBack}: ItemTable, year: number) {
   const live = {form: 'page', page: page ?? '', fiscalYear: year - yearsBack} as const
   const link = {form: 'link', title, url: `https://www.example.org/${year}/${encodeURIComponent(code)}`} as const
-  await addEvidence(work, deps, id, (await drawLive(deps, work.db, unitId, live)) ? live : link)
-  await finishItem(work, id)
+  await addEvidence(tx, deps, id, (await drawLive(deps, tx.db, unitId, live)) ? live : link)
+  await finishItem(tx, id)
 }
 
 /** `account` keeps the duty and owns its items. `fill` writes the records of a year once it is open. */
@@ -39,10 +39,10 @@ export async function exampleYears(
   const [on, today] = [actingOn(all, account), all.clock.today()]
   const [year, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
   const open = (fiscalYear: number) =>
-    on(addDays(fiscalYearStart(fiscalYear), 5), async (work, deps) => {
-      const id = await openDuty(work, deps, {unitId, kind, fiscalYear, copy: true})
-      const ids = (await itemsOf(work.db, id)).flatMap((item) => (item.ownerId ? [] : [item.id]))
-      if (ids.length > 0) await assignItems(work, id, ids, work.actor.accountId ?? '')
+    on(addDays(fiscalYearStart(fiscalYear), 5), async (tx, deps) => {
+      const id = await openDuty(tx, deps, {unitId, kind, fiscalYear, copy: true})
+      const ids = (await itemsOf(tx.db, id)).flatMap((item) => (item.ownerId ? [] : [item.id]))
+      if (ids.length > 0) await assignItems(tx, id, ids, tx.actor.accountId ?? '')
       return id
     })
   const last = await open(year - 1)
@@ -55,9 +55,9 @@ export async function exampleYears(
     ...begun.filter(({dueOn}) => dueOn < today).map((item) => ({item, of: year})),
   ]
   for (const [day, some] of Map.groupBy(due, ({item}) => (item.dueOn < today ? item.dueOn : today)))
-    await on(day, async (work, deps) => {
-      for (const {item, of} of some) await finish(work, deps, item, of)
+    await on(day, async (tx, deps) => {
+      for (const {item, of} of some) await finish(tx, deps, item, of)
     })
-  await on(today, (work, deps) => closeDuty(work, deps, last))
+  await on(today, (tx, deps) => closeDuty(tx, deps, last))
   return {last, now}
 }

@@ -1,5 +1,5 @@
 // What the people of the example do in a docket: through the same actions as the pages, with what they would type.
-import {type Deps, inWork, nobody, type Work} from '#core'
+import {type Deps, nobody, type Tx, transact} from '#core'
 import {enterComplaint} from '#modules/integrity/complaint/complaint.actions.ts'
 import {entryInput} from '#modules/integrity/complaint/complaint.ts'
 import {letterInput} from '#modules/integrity/complaint/letter.ts'
@@ -35,10 +35,10 @@ type Typed = State['body']
 const typedDay = (day: Day): string => formatDay(day, 'th', 'numeric')
 const today = ({deps}: Scene) => deps.clock.today()
 
-async function as<T>({deps}: Scene, account: string | null, act: (work: Work) => Promise<T>): Promise<T> {
+async function as<T>({deps}: Scene, account: string | null, act: (tx: Tx) => Promise<T>): Promise<T> {
   const actor = account === null ? nobody : await actorNamed(deps, account)
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-  return inWork(deps, account === null ? asSender(caller) : caller, act)
+  return transact(deps, account === null ? asSender(caller) : caller, act)
 }
 
 async function official(scene: Scene, name: string) {
@@ -54,7 +54,7 @@ export const entered =
     const centre = typed.channel === 'damrongtham' && {centreOn: typedDay(addDays(today(scene), -1))}
     const given = readForm(entryInput, {channel: 'letter', signed: 'yes', receivedOn, ...centre, ...typed})
     const entry = {unitId: scene.provinceId, given, accused: [await official(scene, against)], files: []}
-    scene.docketId = (await as(scene, by, (work) => enterComplaint(work, scene.deps, entry))).id ?? ''
+    scene.docketId = (await as(scene, by, (tx) => enterComplaint(tx, scene.deps, entry))).id ?? ''
   }
 
 /** Through the public page. The head of HR then names the accused and assigns the officer. */
@@ -63,13 +63,13 @@ export const reported =
   async (scene) => {
     const {deps} = scene
     const letter = readForm(letterInput, typed)
-    await as(scene, null, (work) => sendLetter(work, deps, letter))
+    await as(scene, null, (tx) => sendLetter(tx, deps, letter))
     const sent = deps.db.selectFrom('docket').select('id').where('title', '=', letter.title)
     scene.docketId = (await sent.executeTakeFirstOrThrow()).id
     const [accused, officer] = [await official(scene, against), await actorNamed(deps, 'hr-officer')]
-    await as(scene, 'hr-head', async (work) => {
-      const dossier = await addAccused(work, await holdDocket(work, scene.docketId, 'assign'), accused)
-      await giveDuty(work, dossier, officer, 'officer')
+    await as(scene, 'hr-head', async (tx) => {
+      const dossier = await addAccused(tx, await holdDocket(tx, scene.docketId, 'assign'), accused)
+      await giveDuty(tx, dossier, officer, 'officer')
     })
   }
 
@@ -77,23 +77,21 @@ export const grieved =
   (knownDaysBefore: number, typed: Typed): Deed =>
   async (scene) => {
     const days = {receivedOn: typedDay(today(scene)), causeKnownOn: typedDay(addDays(today(scene), -knownDaysBefore))}
-    scene.docketId = (
-      await as(scene, 'hr-officer', (work) => fileGrievance(work, scene.deps, {...days, ...typed}, []))
-    ).id
+    scene.docketId = (await as(scene, 'hr-officer', (tx) => fileGrievance(tx, scene.deps, {...days, ...typed}, []))).id
   }
 
 /** Takes a step, or submits it. What is not typed stays as the form has it, and all members are present. */
 export const step =
   (name: StepName, typed: Typed = {}, by = 'hr-officer'): Deed =>
   (scene) =>
-    as(scene, by, async (work) => {
+    as(scene, by, async (tx) => {
       const [{deps, docketId}, kind] = [scene, kindOf(name) as StepKind]
-      const dossier = await lockDocket(work, docketId)
-      const at = atWork(work, deps, dossier, whoOf(kind, dossier, null)?.id)
+      const dossier = await lockDocket(tx, docketId)
+      const at = atWork(tx, deps, dossier, whoOf(kind, dossier, null)?.id)
       const {first} = await formOf(kind, at, String)
-      const present = membersOf(at, work.today).map(({key}) => key)
+      const present = membersOf(at, tx.today).map(({key}) => key)
       const letter = first.letter || (kind.letter && name !== 'charged' ? scene.letter() : '')
-      await takeStep(work, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
+      await takeStep(tx, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
     })
 
 const signature =
@@ -106,7 +104,7 @@ const signature =
       .where('docketId', '=', scene.docketId)
       .where('docketStep.state', '=', 'proposed')
       .executeTakeFirstOrThrow()
-    await as(scene, account, (work) => sign(work, scene.deps, id, {outcome, words: null, returnTo: null, version}))
+    await as(scene, account, (tx) => sign(tx, scene.deps, id, {outcome, words: null, returnTo: null, version}))
   }
 
 export const agreed = signature('head-of-office', 'agree')

@@ -1,6 +1,6 @@
 // The example province's policy of two years, some gifts, and an auditor's interest.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {giftForms, reportGift} from '#modules/integrity/gift/gift.actions.ts'
 import {gifts} from '#modules/integrity/gift/gift.store.ts'
@@ -19,27 +19,27 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   const ago = (days: number) => addDays(today, -days)
 
   /** With the roles that the account has today. */
-  async function as<T>(account: string, day: Day, act: (work: Work, then: Deps) => Promise<T>): Promise<T> {
+  async function as<T>(account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>): Promise<T> {
     const [actor, then] = [await actorNamed(deps, account), {...deps, clock: clockOn(day)}]
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-    return inWork(then, caller, (work) => act(work, then))
+    return transact(then, caller, (tx) => act(tx, then))
   }
   const report = (account: string, day: Day, typed: Typed) =>
-    as(account, day, (work, then) => {
+    as(account, day, (tx, then) => {
       const body = {giverIs: 'connected', receivedOn: typedDay(day), occasion: 'เทศกาลปีใหม่', ...typed}
-      return reportGift(work, then, {body, uploads: []})
+      return reportGift(tx, then, {body, uploads: []})
     })
   const take = (account: string, day: Day, id: string, name: string, body: Typed) =>
-    as(account, day, async (work, then) => {
+    as(account, day, async (tx, then) => {
       const form = giftForms.forms[name]
-      await form?.act(work, await gifts.held(work, id, form.action, null), {body, uploads: []}, then)
+      await form?.act(tx, await gifts.held(tx, id, form.action, null), {body, uploads: []}, then)
     })
 
   for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {
     const [day, body] = [fiscalYearStart(year), {fiscalYear: String(year), words: usualWords, route: 'governor'}]
-    const paper = await as('hr-officer', day, (work, then) => proposePolicy(work, then, provinceId, body))
-    await as('governor', day, (work, then) =>
-      sign(work, then, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+    const paper = await as('hr-officer', day, (tx, then) => proposePolicy(tx, then, provinceId, body))
+    await as('governor', day, (tx, then) =>
+      sign(tx, then, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
     )
   }
 
@@ -72,5 +72,5 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
     agencyId,
     words: 'รับซ่อมเครื่องคอมพิวเตอร์',
   }
-  await as('auditor-2', ago(60), (work) => declareInterest(work, work.actor.officialId ?? '', interest))
+  await as('auditor-2', ago(60), (tx) => declareInterest(tx, tx.actor.officialId ?? '', interest))
 }

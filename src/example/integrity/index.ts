@@ -1,6 +1,6 @@
 // The twelve dockets of the example province, written day by day.
 
-import {console as consoleActor, type Deps, inWork} from '#core'
+import {console as consoleActor, type Deps, transact} from '#core'
 import {clockAt} from '#lib'
 import {checkSecrets} from '#modules/compliance'
 import {changeSetting, holidayCalendar} from '#services/settings'
@@ -46,5 +46,5 @@ async function openReport(deps: Deps): Promise<void> {
   const actor = consoleActor('demo')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   const on = {value: 'on', reason: 'เปิดรับเรื่องร้องเรียนทางเว็บไซต์', from: null, to: null, version: 0}
-  await inWork(deps, caller, (work) => changeSetting(work, 'report.open', on))
+  await transact(deps, caller, (tx) => changeSetting(tx, 'report.open', on))
 }

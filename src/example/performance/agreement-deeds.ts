@@ -43,15 +43,15 @@ const targetsGiven = (targets: readonly number[]) =>
 /** HR, or the official who gives the agreement, sends it; then each side signs in turn. */
 export async function signedBy(deps: Deps, day: Day, id: string, signers: readonly string[], sender = 'hr-head') {
   const then = onDay(deps, day)
-  const paper = await as(then, sender, async (work) => {
-    const version = (await agreements.locked(work, id, null)).version
-    return proposeAgreement(work, then, id, {note: null, version, signedOn: null})
+  const paper = await as(then, sender, async (tx) => {
+    const version = (await agreements.locked(tx, id, null)).version
+    return proposeAgreement(tx, then, id, {note: null, version, signedOn: null})
   })
   for (const [at, account] of signers.entries()) {
     const later = onDay(deps, addDays(day, at * 2))
-    await as(later, account, async (work) => {
-      const version = (await openDecision(work.db, agreementSubject, id))?.version ?? 0
-      await sign(work, later, paper, {outcome: 'sign', words: null, returnTo: null, version})
+    await as(later, account, async (tx) => {
+      const version = (await openDecision(tx.db, agreementSubject, id))?.version ?? 0
+      await sign(tx, later, paper, {outcome: 'sign', words: null, returnTo: null, version})
     })
   }
 }
@@ -63,34 +63,34 @@ export async function reported(
   {id, period, sends}: {id: string; period: number; sends: boolean},
   rows: readonly {name: string; value: Told; note?: string | undefined}[],
 ): Promise<void> {
-  await as(deps, account, async (work) => {
-    const known = new Map((await indicatorsOf(work.db, id)).map((each) => [each.name, each.id]))
+  await as(deps, account, async (tx) => {
+    const known = new Map((await indicatorsOf(tx.db, id)).map((each) => [each.name, each.id]))
     for (const {name, value, note = null} of rows) {
       if (value === undefined) continue
       const result = {value: value === null ? null : units(value), note, version: 0}
-      await recordResult(work, known.get(name) ?? '', period, result, [])
+      await recordResult(tx, known.get(name) ?? '', period, result, [])
     }
     if (!sends) return
-    const version = (await reportsOf(work.db, id)).find((report) => report.period === period)?.version ?? 0
-    await writeReport(work, id, period, {...words, version})
-    await sendReport(work, deps, id, period, version + 1)
+    const version = (await reportsOf(tx.db, id)).find((report) => report.period === period)?.version ?? 0
+    await writeReport(tx, id, period, {...words, version})
+    await sendReport(tx, deps, id, period, version + 1)
   })
 }
 
 /** In March one side cannot keep its promise, and both agree on easier targets. */
 export async function changedInMarch(deps: Deps, year: number, id: string, account: string): Promise<void> {
   const day = addDays(fiscalYearStart(year), 165)
-  await as(onDay(deps, day), account, async (work) => {
-    const version = (await agreements.locked(work, id, null)).version
+  await as(onDay(deps, day), account, async (tx) => {
+    const version = (await agreements.locked(tx, id, null)).version
     const reason = 'ระบบเบิกจ่ายปรับปรุงใหม่ ใช้เวลาตรวจรายการมากกว่าที่ประมาณไว้'
-    await beginChange(work, id, {reason, version})
-    const agreement = await agreements.locked(work, id, null)
-    const row = agreement && (await draftOf(work.db, agreement))?.indicators.at(-1)
+    await beginChange(tx, id, {reason, version})
+    const agreement = await agreements.locked(tx, id, null)
+    const row = agreement && (await draftOf(tx.db, agreement))?.indicators.at(-1)
     if (!row) return
     const {name, weight, measure, direction, dataSource, evidence} = row
     const eased = targetsGiven(targetsOf(row).map((target) => target + units(0.2)))
     const input = {name, weight, measure, direction, dataSource, evidence, ...eased, owner: null, version: row.version}
-    await changeIndicator(work, id, row.id, input)
+    await changeIndicator(tx, id, row.id, input)
   })
   await signedBy(deps, addDays(day, 2), id, [account, 'governor'])
 }

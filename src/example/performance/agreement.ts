@@ -1,7 +1,7 @@
 // The agreements of the example province: last year's with its scores, and this year's under way, each carried by three
 // agencies.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {draftAgreement} from '#modules/performance/agreement/agreement.actions.ts'
 import {agreements} from '#modules/performance/agreement/agreement.store.ts'
 import {recordOutsideSignature} from '#modules/performance/agreement/signing.actions.ts'
@@ -67,43 +67,43 @@ async function promised(deps: Deps, year: number): Promise<Promised> {
   const start = fiscalYearStart(year)
   const drafted = onDay(deps, addDays(start, -25))
   const isQuarterly = year === fiscalYearOf(deps.clock.today())
-  const found = await as(drafted, 'hr-head', async (work) => {
+  const found = await as(drafted, 'hr-head', async (tx) => {
     const draft = async (kind: string, unit: string) => {
-      const unitId = (await unitNamed(work.db, unit))?.id ?? null
-      const id = await draftAgreement(work, drafted, {kind, fiscalYear: year, unitId, official: null})
-      if (isQuarterly) await reportEveryQuarter(work, id)
+      const unitId = (await unitNamed(tx.db, unit))?.id ?? null
+      const id = await draftAgreement(tx, drafted, {kind, fiscalYear: year, unitId, official: null})
+      if (isQuarterly) await reportEveryQuarter(tx, id)
       return id
     }
     const province = await draft('ministry.province', 'จ.มห')
-    for (const each of ofProvince) await addIndicator(work, province, given(each))
-    const above = new Map((await indicatorsOf(work.db, province)).map(({id, name}) => [name, id]))
+    for (const each of ofProvince) await addIndicator(tx, province, given(each))
+    const above = new Map((await indicatorsOf(tx.db, province)).map(({id, name}) => [name, id]))
     const offices: Promised['offices'] = []
     for (const {account, unit, carries, own} of agencies) {
       const id = await draft('governor.agency', unit)
       for (const {name, weight} of carries)
-        await handOn(work, above.get(name) ?? '', {agreements: [id], weight: weight * 100})
-      for (const each of own) await addIndicator(work, id, given(each))
+        await handOn(tx, above.get(name) ?? '', {agreements: [id], weight: weight * 100})
+      for (const each of own) await addIndicator(tx, id, given(each))
       offices.push({id, account})
     }
     return {province, offices}
   })
   for (const {id, account} of found.offices) await signedBy(deps, addDays(start, -12), id, [account, 'governor'])
   await signedBy(deps, addDays(start, -8), found.province, ['governor'])
-  await as(onDay(deps, addDays(start, -3)), 'hr-head', async (work) => {
-    const version = (await agreements.locked(work, found.province, null)).version
-    const signature = {receiverName: 'ปลัดกระทรวงมหาดไทย', signedOn: work.today, version}
-    await recordOutsideSignature(work, found.province, signature)
+  await as(onDay(deps, addDays(start, -3)), 'hr-head', async (tx) => {
+    const version = (await agreements.locked(tx, found.province, null)).version
+    const signature = {receiverName: 'ปลัดกระทรวงมหาดไทย', signedOn: tx.today, version}
+    await recordOutsideSignature(tx, found.province, signature)
   })
   return found
 }
 
 /** How often progress is reported is for each agreement to say, as the framework allows. */
-async function reportEveryQuarter(work: Work, id: string): Promise<void> {
-  const row = await agreements.locked(work, id, null)
+async function reportEveryQuarter(tx: Tx, id: string): Promise<void> {
+  const row = await agreements.locked(tx, id, null)
   if (!row) return
   const {makerName, makerPost, receiverName, receiverPost, scale, version} = row
   const periods = ['3', '6', '9', '12']
-  await settleTerms(work, id, {makerName, makerPost, receiverName, receiverPost, scale, periods, version})
+  await settleTerms(tx, id, {makerName, makerPost, receiverName, receiverPost, scale, periods, version})
 }
 
 /**
@@ -115,13 +115,13 @@ async function carriedBelow(deps: Deps, year: number, officeId: string): Promise
   const day: Day = addDays(fiscalYearStart(year), -6)
   for (const {account, kind, carries, own} of below) {
     const then = onDay(deps, day)
-    const id = await as(then, account, (work) =>
-      draftAgreement(work, then, {kind, fiscalYear: year, unitId: null, official: null}),
+    const id = await as(then, account, (tx) =>
+      draftAgreement(tx, then, {kind, fiscalYear: year, unitId: null, official: null}),
     )
-    await as(then, 'hr-head', (work) =>
-      handOn(work, above.get(carries.name) ?? '', {agreements: [id], weight: carries.weight * 100}),
+    await as(then, 'hr-head', (tx) =>
+      handOn(tx, above.get(carries.name) ?? '', {agreements: [id], weight: carries.weight * 100}),
     )
-    await as(then, account, (work) => addIndicator(work, id, given(own)))
+    await as(then, account, (tx) => addIndicator(tx, id, given(own)))
     await signedBy(deps, day, id, ['head-of-office'], account)
   }
 }

@@ -1,6 +1,6 @@
 // Acts as somebody of the example province, on a day in the past.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
 import {actorNamed} from '#services/accounts'
 import type {Day} from '#thai'
@@ -11,7 +11,7 @@ export const onDay = (deps: Deps, day: Day): Deps => ({
   clock: clockAt(day, `${day}T03:00:00.000Z`),
 })
 
-export async function as<T>(deps: Deps, account: string, act: (work: Work) => Promise<T>): Promise<T> {
+export async function as<T>(deps: Deps, account: string, act: (tx: Tx) => Promise<T>): Promise<T> {
   const actor = await actorNamed(deps, account)
-  return inWork(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
+  return transact(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
 }

@@ -1,5 +1,5 @@
 // What everybody does in a round of the example province. Each assessor handles all their forms in one transaction.
-import {type Actor, type Deps, inWork, type Work} from '#core'
+import {type Actor, type Deps, type Tx, transact} from '#core'
 import {acknowledge, reviewForm} from '#modules/performance/appraisal/appraisal.actions.ts'
 import {agreeIndicators, assessOneself, scoreShare} from '#modules/performance/appraisal/share.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
@@ -18,9 +18,9 @@ const actorOf = (officialId: string, name: string): Actor => ({
   mandates: [],
 })
 
-async function by(deps: Deps, {officialId, name}: Superior, act: (work: Work) => Promise<void>): Promise<void> {
+async function by(deps: Deps, {officialId, name}: Superior, act: (tx: Tx) => Promise<void>): Promise<void> {
   const actor = officialId === null ? await actorNamed(deps, 'governor') : actorOf(officialId, name)
-  await inWork(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
+  await transact(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
 }
 
 const indicators = [
@@ -47,9 +47,9 @@ export async function agreedBy(
 ): Promise<void> {
   await each(await sharesIn(deps.db, round.id), async (superior, own, at) => {
     if (!takesPart(at)) return
-    await by(deps, superior, async (work) => {
+    await by(deps, superior, async (tx) => {
       for (const {id: shareId, appraisalId, version} of own)
-        await agreeIndicators(work, {appraisalId, shareId}, {indicators, agreed: true, version})
+        await agreeIndicators(tx, {appraisalId, shareId}, {indicators, agreed: true, version})
     })
   })
 }
@@ -61,8 +61,8 @@ export async function assessedThemselves(deps: Deps, round: AppraisalRoundTable)
   for (const {id: shareId, appraisalId, version, officialId, officialName} of some) {
     const own = (items.get(shareId) ?? []).map((id, place) => ({id, level: place % 4 === 0 ? 400 : 500, note: null}))
     const comment = 'งานประจำเสร็จตามกำหนด และช่วยงานของกลุ่มงานอื่นในช่วงสิ้นปีงบประมาณ'
-    await by(deps, {officialId, office: null, name: officialName}, (work) =>
-      assessOneself(work, {appraisalId, shareId}, {levels: own, comment, finished: true, version}),
+    await by(deps, {officialId, office: null, name: officialName}, (tx) =>
+      assessOneself(tx, {appraisalId, shareId}, {levels: own, comment, finished: true, version}),
     )
   }
 }
@@ -74,7 +74,7 @@ export async function scoredBy(deps: Deps, round: AppraisalRoundTable): Promise<
   const items = await itemsIn(deps.db, round.id)
   let turn = 0
   await each(await sharesIn(deps.db, round.id), (superior, own, at) =>
-    by(deps, superior, async (work) => {
+    by(deps, superior, async (tx) => {
       for (const {id: shareId, appraisalId, version} of own) {
         const level = Math.min(500, (levels[turn++ % levels.length] ?? 400) + (at % 5) * 8 - 16)
         const given = (items.get(shareId) ?? []).map((id, place) => ({
@@ -82,7 +82,7 @@ export async function scoredBy(deps: Deps, round: AppraisalRoundTable): Promise<
           level: Math.min(500, level + ((place % 3) - 1) * 15),
           note: null,
         }))
-        await scoreShare(work, {appraisalId, shareId}, {levels: given, comment: null, finished: true, version})
+        await scoreShare(tx, {appraisalId, shareId}, {levels: given, comment: null, finished: true, version})
       }
     }),
   )
@@ -94,8 +94,8 @@ export async function reviewed(deps: Deps, round: AppraisalRoundTable): Promise<
     const forms = await formsIn(deps.db, round.id, place)
     for (const own of Map.groupBy(forms, ({superiorId}) => superiorId ?? '').values()) {
       const [{superiorId, superiorName} = {superiorId: null, superiorName: ''}] = own
-      await by(deps, {officialId: superiorId, office: null, name: superiorName}, async (work) => {
-        for (const {id, version} of own) await reviewForm(work, id, {agrees: true, reason: null, version})
+      await by(deps, {officialId: superiorId, office: null, name: superiorName}, async (tx) => {
+        for (const {id, version} of own) await reviewForm(tx, id, {agrees: true, reason: null, version})
       })
     }
   }
@@ -105,5 +105,5 @@ export async function reviewed(deps: Deps, round: AppraisalRoundTable): Promise<
 export async function acknowledged(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   const forms = await formsIn(deps.db, round.id, 'official')
   for (const {id, version, superiorId, superiorName} of forms.slice(0, 40))
-    await by(deps, {officialId: superiorId, office: null, name: superiorName}, (work) => acknowledge(work, id, version))
+    await by(deps, {officialId: superiorId, office: null, name: superiorName}, (tx) => acknowledge(tx, id, version))
 }

@@ -17,9 +17,9 @@ export async function screenedDemo(deps: Deps, {id, endsOn}: AppraisalRoundTable
     committee && (await meetingsHeld(deps.db, committee.id)).find(({heldOn}) => heldOn > endsOn && heldOn <= told)
   if (!meeting) return
   const then = onDay(deps, meeting.heldOn)
-  await as(then, 'hr-head', (work) => nameCommittee(work, id, {committeeId: committee.id, version: 0}))
+  await as(then, 'hr-head', (tx) => nameCommittee(tx, id, {committeeId: committee.id, version: 0}))
   const opinion = 'คะแนนสอดคล้องกับผลงานของหน่วยงาน ให้หัวหน้าส่วนราชการแจ้งเหตุผลแก่ผู้ที่ได้ต่ำกว่าระดับดีเป็นรายบุคคล'
-  await as(then, 'secretary', (work) =>
-    recordOpinion(work, id, {meetingId: meeting.id, form: null, unit: null, agrees: true, opinion}),
+  await as(then, 'secretary', (tx) =>
+    recordOpinion(tx, id, {meetingId: meeting.id, form: null, unit: null, agrees: true, opinion}),
   )
 }

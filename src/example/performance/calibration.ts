@@ -23,8 +23,8 @@ export async function demo(deps: Deps): Promise<void> {
     .executeTakeFirstOrThrow()
   const year = fiscalYearOf(deps.clock.today())
   for (const fiscalYear of [year - 1, year])
-    await as(onDay(deps, addDays(fiscalYearStart(fiscalYear), -20)), 'hr-head', (work) =>
-      makeRounds(work, {unitId, fiscalYear}),
+    await as(onDay(deps, addDays(fiscalYearStart(fiscalYear), -20)), 'hr-head', (tx) =>
+      makeRounds(tx, {unitId, fiscalYear}),
     )
   const rounds = (await roundsOfUnit(deps.db, unitId)).filter(({startsOn}) => startsOn <= deps.clock.today())
   for (const round of rounds) await announced(deps, round)
@@ -34,17 +34,17 @@ export async function demo(deps: Deps): Promise<void> {
 
 /** The governor decides the announcement, and it is published a few days before the round begins. */
 async function announced(deps: Deps, {id, startsOn, fiscalYear, number}: AppraisalRoundTable): Promise<void> {
-  const paper = await as(onDay(deps, addDays(startsOn, -12)), 'hr-head', (work) =>
-    proposeRound(work, deps, id, {route: 'governor', note: null}),
+  const paper = await as(onDay(deps, addDays(startsOn, -12)), 'hr-head', (tx) =>
+    proposeRound(tx, deps, id, {route: 'governor', note: null}),
   )
   const decided = onDay(deps, addDays(startsOn, -8))
-  await as(decided, 'governor', (work) =>
-    sign(work, decided, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+  await as(decided, 'governor', (tx) =>
+    sign(tx, decided, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
   )
   const announcedOn = addDays(startsOn, -6)
-  await as(onDay(deps, announcedOn), 'hr-head', async (work) => {
-    const version = (await rounds.locked(work, id, null)).version
-    await announceRound(work, deps, id, {announcedOn, announcementNumber: `${number + 30}/${fiscalYear - 1}`, version})
+  await as(onDay(deps, announcedOn), 'hr-head', async (tx) => {
+    const version = (await rounds.locked(tx, id, null)).version
+    await announceRound(tx, deps, id, {announcedOn, announcementNumber: `${number + 30}/${fiscalYear - 1}`, version})
   })
 }
 
@@ -66,7 +66,7 @@ async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
     [addDays(round.endsOn, 5), (then) => scoredBy(then, round)],
     [addDays(round.endsOn, 9), (then) => reviewed(then, round)],
     [addDays(told, -1), () => screenedDemo(deps, round, told)],
-    [told, (then) => as(then, 'hr-head', (work) => tellResults(work, round.id))],
+    [told, (then) => as(then, 'hr-head', (tx) => tellResults(tx, round.id))],
     [addDays(told, 1), (then) => published(then, round)],
     [addDays(told, 3), (then) => acknowledged(then, round)],
   ]
@@ -77,8 +77,8 @@ async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
 function published(deps: Deps, {id, number, fiscalYear}: AppraisalRoundTable): Promise<unknown> {
   const percents = ['3.4', '3', '2.6', '2'].map((percent, at) => [percentField(at), percent])
   const announced = {publishedOn: spoken(deps.clock.today()), number: `${number + 60}/${fiscalYear}`, version: 0}
-  return as(deps, 'hr-head', (work) =>
-    publishHonours(work, deps, id, (form) => form.parse({...announced, ...Object.fromEntries(percents)})),
+  return as(deps, 'hr-head', (tx) =>
+    publishHonours(tx, deps, id, (form) => form.parse({...announced, ...Object.fromEntries(percents)})),
   )
 }
 
@@ -89,5 +89,5 @@ const spoken = (day: Day): string =>
 async function underWay(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await opened(deps, round)
   await agreedBy(onDay(deps, addDays(round.startsOn, 20)), round, (at) => at % 3 !== 0)
-  await as(onDay(deps, addDays(deps.clock.today(), -6)), 'hr-head', (work) => remind(work, round.id, 'agree'))
+  await as(onDay(deps, addDays(deps.clock.today(), -6)), 'hr-head', (tx) => remind(tx, round.id, 'agree'))
 }

@@ -1,5 +1,5 @@
 // The entries in the files of the example province.
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch.actions.ts'
 import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {officialsToKeep} from '#modules/personnel/official/official-records.store.ts'
@@ -82,5 +82,5 @@ export async function entriesDemo(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
   const people = (await officialsToKeep(deps.db, caller.ability)).filter(({id}) => id !== caller.actor.officialId)
   const entries = people.flatMap((person, at) => entriesFor(person, at, today))
-  await inWork(deps, caller, (work) => recordEntries(work, entries))
+  await transact(deps, caller, (tx) => recordEntries(tx, entries))
 }

@@ -1,7 +1,7 @@
 // What HR has added to the files of the example province since the import of the workbook. Some of it breaks the law,
 // so that there are results to show.
 
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {officialOf} from '#modules/personnel'
 import {storedValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
@@ -71,7 +71,7 @@ export async function demo(deps: Deps): Promise<void> {
     const {onProbationSince: since} = fields as {onProbationSince?: string}
     const begun = since && since < row.enteredOn ? {onProbationSince: row.enteredOn} : {}
     const body = {...storedValues(row, 'th'), ...fields, ...begun, nationalId: '', version: String(row.version), reason}
-    await inWork(deps, caller, (work) => correctOfficial(work, deps.keys, row.id, body as Record<string, string>))
+    await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
   }
   await ordersDemo(deps)
   await ownerDemo(deps)

@@ -1,6 +1,6 @@
 // The example province has keyed its older orders, compared one export, and has a letter to answer.
 
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {leftService, readableNationalId} from '#modules/personnel'
 import {exportIntake} from '#modules/personnel/liaison/comparison.actions.ts'
@@ -30,18 +30,18 @@ export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
   const intake = await exportIntake(deps, caller, {system: 'DPIS', covers: 'named'})
   if (!('form' in intake)) return
   const table = await tableIn(deps, await exportOf(deps, caller), intake.form, {})
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     const id = newId()
-    await intake.take(work, {id, name: 'ข้อมูลบุคลากรจากระบบของกรม.csv', again: false}, table)
-    const first = await differencesFor(work.db, work.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
-    if (first) await decide(work, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
-    const older = (await ordersToKey(work.db, work.ability)).slice(0, -3).map((order) => order.id)
-    if (older.length > 0) await keyOrders(work, {ids: older})
+    await intake.take(tx, {id, name: 'ข้อมูลบุคลากรจากระบบของกรม.csv', again: false}, table)
+    const first = await differencesFor(tx.db, tx.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
+    if (first) await decide(tx, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
+    const older = (await ordersToKey(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
+    if (older.length > 0) await keyOrders(tx, {ids: older})
     const letter = (number: string, title: string, days: number) =>
-      keepLetter(work, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30)})
+      keepLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30)})
     const answered = await letter('ตัวอย่าง ว 21', 'การสำรวจข้อมูลกำลังคนของจังหวัด', 200)
-    const answer = {answeredOn: ago(180), answerer: work.actor.name, answer: 'ส่งแบบสำรวจทางระบบแล้ว', version: '1'}
-    await answerLetter(work, answered, answer)
+    const answer = {answeredOn: ago(180), answerer: tx.actor.name, answer: 'ส่งแบบสำรวจทางระบบแล้ว', version: '1'}
+    await answerLetter(tx, answered, answer)
     await letter('ตัวอย่าง ว 2', 'การเสนอชื่อผู้เข้ารับการฝึกอบรม', 12)
   })
 }

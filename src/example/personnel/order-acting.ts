@@ -1,6 +1,6 @@
 // Somebody in the example province acts for the head of an office: today and the next few days, and once before.
 
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addLine, withinOffice} from '#modules/personnel/order/line/line.actions.ts'
@@ -18,15 +18,15 @@ export async function actingDemo(deps: Deps, caller: Caller, stands: Stands): Pr
   const actor = await actorNamed(deps, 'governor')
   const governor = {...caller, actor, ability: await deps.abilityOf(actor)}
   const waiting = await deps.db.selectFrom('mandate').select('id').where('unitId', '=', stands.unitId).execute()
-  for (const {id} of waiting) await inWork(deps, governor, (work) => confirmMandate(work, id, {version: 1}))
+  for (const {id} of waiting) await transact(deps, governor, (tx) => confirmMandate(tx, id, {version: 1}))
 }
 
 type Period = {from: Day; to: Day; number: string}
 
 const actsFor = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: Stands, period: Period) =>
-  inWork(deps, caller, async (work) => {
+  transact(deps, caller, async (tx) => {
     const orderedOn = addDays(period.from, -2)
-    const id = await recordOrder(work, deps, provinceId, {
+    const id = await recordOrder(tx, deps, provinceId, {
       kind: 'act-for',
       subject: 'ให้ข้าราชการรักษาราชการแทนคลังจังหวัด',
       effectiveOn: period.from,
@@ -40,7 +40,7 @@ const actsFor = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: S
       signedByName: 'อธิบดีกรมบัญชีกลาง',
       signedByPost: 'อธิบดีกรมบัญชีกลาง',
     })
-    const given = await withinOffice(work, deps, {
+    const given = await withinOffice(tx, deps, {
       officialId,
       toUnitId: unitId,
       office: 'unit-head',
@@ -51,7 +51,7 @@ const actsFor = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: S
       agencies: [],
       consent: false,
     })
-    await addLine(work, id, given)
-    await enforceRecorded(work, id, {version: 1})
-    await applyOrder(work, id)
+    await addLine(tx, id, given)
+    await enforceRecorded(tx, id, {version: 1})
+    await applyOrder(tx, id)
   })

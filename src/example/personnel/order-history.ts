@@ -1,6 +1,6 @@
 // Ten years of pay rounds and earlier posts for everybody in the example province, as if HR had copied them from the
 // old files.
-import {type Caller, type Deps, insertMany, inWork, type Work} from '#core'
+import {type Caller, type Deps, insertMany, type Tx, transact} from '#core'
 import {newId} from '#lib'
 import {levelsOf} from '#modules/personnel'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
@@ -34,38 +34,38 @@ export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
     .select(['id', 'name'])
     .where('parentId', 'is', null)
     .executeTakeFirstOrThrow()
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     const begun = new Set<string>()
     for (const [at, day] of days.entries()) {
       const there = paid.filter(({enteredOn}) => enteredOn < day)
       const said = {after: {lines: there.length}}
-      const orderId = await orders.add(work, 'draft', carriedOver(work, province, day, at % 2), 'drafted', said)
+      const orderId = await orders.add(tx, 'draft', carriedOver(tx, province, day, at % 2), 'drafted', said)
       const lines = there.map((official, place) => ({
-        ...lineOf(work, orderId, place + 1, official.id),
+        ...lineOf(tx, orderId, place + 1, official.id),
         toSalary: payBefore(official.salary ?? 0, days.length - 1 - at),
       }))
-      await insertLines(work.db, lines)
+      await insertLines(tx.db, lines)
       await insertMany(
-        work.db,
+        tx.db,
         'officialSalary',
-        lines.map(({id, officialId, toSalary}) => dated(work, id, officialId, day, {salary: toSalary})),
+        lines.map(({id, officialId, toSalary}) => dated(tx, id, officialId, day, {salary: toSalary})),
       )
       for (const {officialId} of lines) begun.add(officialId)
     }
     await payAtEntry(
-      work,
+      tx,
       paid.filter(({id}) => begun.has(id)),
       days,
     )
-    await earlierPosts(work, officials)
+    await earlierPosts(tx, officials)
   })
 }
 
 /** The row without a first day holds the salary from before the first round. */
-async function payAtEntry(work: Work, officials: readonly OfficialRow[], days: readonly Day[]): Promise<void> {
+async function payAtEntry(tx: Tx, officials: readonly OfficialRow[], days: readonly Day[]): Promise<void> {
   for (const {id, salary, enteredOn} of officials) {
     const passed = days.filter((day) => day > enteredOn).length
-    await work.db
+    await tx.db
       .updateTable('officialSalary')
       .set({salary: payBefore(salary ?? 0, passed)})
       .where('officialId', '=', id)
@@ -75,15 +75,15 @@ async function payAtEntry(work: Work, officials: readonly OfficialRow[], days: r
 }
 
 /** Gives everybody who changed posts after entering service an earlier post one level lower. */
-async function earlierPosts(work: Work, officials: readonly OfficialRow[]): Promise<void> {
+async function earlierPosts(tx: Tx, officials: readonly OfficialRow[]): Promise<void> {
   const moved = officials.filter(
-    ({enteredOn, positionSince}) => positionSince !== null && positionSince > enteredOn && positionSince <= work.today,
+    ({enteredOn, positionSince}) => positionSince !== null && positionSince > enteredOn && positionSince <= tx.today,
   )
   await insertMany(
-    work.db,
+    tx.db,
     'officialPosting',
     moved.map((official) =>
-      dated(work, newId(), official.id, official.enteredOn, {
+      dated(tx, newId(), official.id, official.enteredOn, {
         positionId: null,
         positionNumber: null,
         positionTitle: official.positionTitle,
@@ -102,17 +102,17 @@ function levelBelow({positionType, positionLevel}: OfficialRow): string | null {
   return levels[Math.max(0, levels.indexOf(positionLevel) - 1)] ?? positionLevel
 }
 
-const dated = <More extends object>(work: Work, id: string, officialId: string, validFrom: Day, more: More) => ({
+const dated = <More extends object>(tx: Tx, id: string, officialId: string, validFrom: Day, more: More) => ({
   id,
   officialId,
   validFrom,
   pending: 0,
-  recordedAt: work.now,
+  recordedAt: tx.now,
   supersededAt: null,
   ...more,
 })
 
-function carriedOver(work: Work, {id, name}: {id: string; name: string}, day: Day, round: number) {
+function carriedOver(tx: Tx, {id, name}: {id: string; name: string}, day: Day, round: number) {
   const year = Number(day.slice(0, 4)) + 543
   return {
     kind: 'salary',
@@ -130,12 +130,12 @@ function carriedOver(work: Work, {id, name}: {id: string; name: string}, day: Da
     secret: 0,
     issued: 1,
     state: 'applied',
-    appliedAt: work.now,
-    recordedBy: work.actor.accountId,
+    appliedAt: tx.now,
+    recordedBy: tx.actor.accountId,
   } as const
 }
 
-const lineOf = (work: Work, orderId: string, place: number, officialId: string): OrderLineTable => ({
+const lineOf = (tx: Tx, orderId: string, place: number, officialId: string): OrderLineTable => ({
   ...storedLine(openLine(officialId)),
   id: newId(),
   backId: newId(),
@@ -145,5 +145,5 @@ const lineOf = (work: Work, orderId: string, place: number, officialId: string):
   toPositionId: null,
   details: null,
   heldBefore: null,
-  appliedAt: work.now,
+  appliedAt: tx.now,
 })

@@ -1,7 +1,7 @@
 // What the orders of the example province are made from: its HR staff, its officials, and orders as a ministry writes
 // them.
 
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
@@ -106,20 +106,20 @@ export function paperOf(kind: NewOrder['kind'], effectiveOn: Day, more: Partial<
 
 /** Records an order from another office, puts it in force, and applies it if its day has come. */
 export const recorded = (house: House, paper: RecordedOrder, lines: readonly NewLine[]): Promise<string> =>
-  issued(house, paper, async (work, id) => {
-    for (const line of lines) await addLine(work, id, line)
+  issued(house, paper, async (tx, id) => {
+    for (const line of lines) await addLine(tx, id, line)
   })
 
 /** The same for an order whose lines need more than a `NewLine`: `add` adds them. */
 export const issued = (
   {deps, caller, province, today}: House,
   paper: RecordedOrder,
-  add: (work: Work, id: string) => Promise<void>,
+  add: (tx: Tx, id: string) => Promise<void>,
 ): Promise<string> =>
-  inWork(deps, caller, async (work) => {
-    const id = await recordOrder(work, deps, province.id, paper)
-    await add(work, id)
-    await enforceRecorded(work, id, {version: 1})
-    if (paper.effectiveOn <= today) await applyOrder(work, id)
+  transact(deps, caller, async (tx) => {
+    const id = await recordOrder(tx, deps, province.id, paper)
+    await add(tx, id)
+    await enforceRecorded(tx, id, {version: 1})
+    if (paper.effectiveOn <= today) await applyOrder(tx, id)
     return id
   })

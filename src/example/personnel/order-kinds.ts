@@ -1,6 +1,6 @@
 // The other orders that an office sees in a year: people come, stay, leave, or act for others.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {createOfficial} from '#modules/personnel/official/official.actions.ts'
 import {draftOrder} from '#modules/personnel/order/draft/draft.actions.ts'
@@ -23,11 +23,11 @@ export async function ordersOfOtherKinds(house: House): Promise<void> {
 }
 
 /** Runs `act` as this account on another day. */
-async function acting<T>(deps: Deps, account: string, day: Day, act: (work: Work, then: Deps) => Promise<T>) {
+async function acting<T>(deps: Deps, account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>) {
   const then = {...deps, clock: clockOn(day)}
   const actor = await actorNamed(then, account)
   const ability = await then.abilityOf(actor)
-  return inWork(then, {actor, ability, address: null, requestId: null}, (work) => act(work, then))
+  return transact(then, {actor, ability, address: null, requestId: null}, (tx) => act(tx, then))
 }
 
 type Newcomer = {nationalId: string; title: string; firstName: string; surname: string; enteredOn: Day}
@@ -36,8 +36,8 @@ type Newcomer = {nationalId: string; title: string; firstName: string; surname: 
 async function newcomer({deps, caller, today}: House, post: Post, who: Newcomer): Promise<string> {
   const {enteredOn, nationalId, title, firstName, surname} = who
   const day = (of: Day) => formatDay(of, 'th', 'numeric')
-  return inWork(deps, caller, (work) =>
-    createOfficial(work, deps.keys, {
+  return transact(deps, caller, (tx) =>
+    createOfficial(tx, deps.keys, {
       nationalId,
       title,
       firstName,
@@ -68,19 +68,19 @@ async function newcomers(house: House): Promise<void> {
   const begins = addDays(today, -20)
   const comes = {title: 'นางสาว', firstName: 'พิมพ์ชนก', surname: 'ศรีมุกดา', nationalId: '9490999000012'}
   const officialId = await newcomer(house, post, {...comes, enteredOn: begins})
-  const order = await acting(deps, 'hr-head', addDays(begins, -9), async (work) => {
+  const order = await acting(deps, 'hr-head', addDays(begins, -9), async (tx) => {
     const given = headOf('instate', begins, {subject: 'บรรจุและแต่งตั้งผู้สอบแข่งขันได้'})
-    const id = await draftOrder(work, province.id, province.name, given)
-    await addLine(work, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
+    const id = await draftOrder(tx, province.id, province.name, given)
+    await addLine(tx, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
     return id
   })
-  const paper = await acting(deps, 'hr-head', addDays(begins, -8), (work, then) =>
-    proposeOrder(work, then, order, {route: 'governor', note: null}),
+  const paper = await acting(deps, 'hr-head', addDays(begins, -8), (tx, then) =>
+    proposeOrder(tx, then, order, {route: 'governor', note: null}),
   )
   const approval = {outcome: 'approve' as const, words: null, returnTo: null, version: 1}
-  await acting(deps, 'governor', addDays(begins, -6), (work, then) => sign(work, then, paper, approval))
-  await acting(deps, 'hr-head', addDays(begins, -5), (work, then) =>
-    issueOrder(work, then, order, {
+  await acting(deps, 'governor', addDays(begins, -6), (tx, then) => sign(tx, then, paper, approval))
+  await acting(deps, 'hr-head', addDays(begins, -5), (tx, then) =>
+    issueOrder(tx, then, order, {
       version: 3,
       manner: 'next',
       number: null,
@@ -90,7 +90,7 @@ async function newcomers(house: House): Promise<void> {
       signedByPost: `ผู้ว่าราชการ${province.name}`,
     }),
   )
-  await acting(deps, 'hr-head', begins, (work) => applyOrder(work, order))
+  await acting(deps, 'hr-head', begins, (tx) => applyOrder(tx, order))
   const entered = addMonths(today, -7)
   for (const [kind, who] of [
     [
@@ -216,8 +216,8 @@ async function actingForOthers(house: House): Promise<void> {
     consent: null,
   }
   const was = ofProvince(house, 'act-for', addDays(today, -40), {subject: 'แต่งตั้งผู้รักษาราชการแทนหัวหน้าสำนักงานจังหวัด'})
-  const acts = (untilOn: Day) => async (work: Work, id: string) =>
-    addLine(work, id, await withinOffice(work, deps, {...power, untilOn}))
+  const acts = (untilOn: Day) => async (tx: Tx, id: string) =>
+    addLine(tx, id, await withinOffice(tx, deps, {...power, untilOn}))
   await issued(house, was, acts(addDays(today, -31)))
   const comes = ofProvince(house, 'delegate', addDays(today, 25), {
     subject: 'มอบอำนาจให้ปฏิบัติราชการแทนหัวหน้าสำนักงานจังหวัด',

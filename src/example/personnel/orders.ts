@@ -1,5 +1,5 @@
 // Orders of the example province in every state: draft, proposed, issued, applied and cancelled.
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {levelsOf} from '#modules/personnel'
 import {contractsOf} from '#modules/personnel/entry/entry.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
@@ -70,11 +70,11 @@ async function comingOrders(house: House): Promise<void> {
   const employee = next(isEmployee)
   const last = (await contractsOf(deps.db, [employee.id])).get(employee.id)?.at(-1)
   const begins = addDays(last?.validTo ?? today, 1)
-  await inWork(deps, caller, async (work) => {
-    const id = await recordOrder(work, deps, province.id, paperOf('renew', begins, {orderedOn: addDays(today, -2)}))
+  await transact(deps, caller, async (tx) => {
+    const id = await recordOrder(tx, deps, province.id, paperOf('renew', begins, {orderedOn: addDays(today, -2)}))
     const untilOn = addDays(addMonths(begins, 48), -1)
-    await addLine(work, id, lineOfRenewal({officialId: employee.id, untilOn, contractNumber: null}))
-    await enforceRecorded(work, id, {version: 1})
+    await addLine(tx, id, lineOfRenewal({officialId: employee.id, untilOn, contractNumber: null}))
+    await enforceRecorded(tx, id, {version: 1})
   })
   await recorded(house, paperOf('promote', addDays(today, 17), {orderedOn: addDays(today, -1)}), [risen(next(canRise))])
 }
@@ -94,20 +94,20 @@ async function ordersUnderWay(house: House): Promise<void> {
     const row = next(isOrdered)
     return {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle}
   }
-  await inWork(deps, caller, async (work) => {
-    const drafted = await draftOrder(work, province.id, province.name, headOf('relocate', addDays(today, 30)))
-    for (const line of [move(), move(), move()]) await addLine(work, drafted, line)
+  await transact(deps, caller, async (tx) => {
+    const drafted = await draftOrder(tx, province.id, province.name, headOf('relocate', addDays(today, 30)))
+    for (const line of [move(), move(), move()]) await addLine(tx, drafted, line)
   })
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     const given = headOf('relocate', addDays(today, 20), {subject: 'ย้ายและแต่งตั้งข้าราชการ'})
-    const proposed = await draftOrder(work, province.id, province.name, given)
-    for (const line of [move(), move()]) await addLine(work, proposed, line)
-    await proposeOrder(work, deps, proposed, {route: 'governor', note: null})
+    const proposed = await draftOrder(tx, province.id, province.name, given)
+    for (const line of [move(), move()]) await addLine(tx, proposed, line)
+    await proposeOrder(tx, deps, proposed, {route: 'governor', note: null})
   })
   // promoting without a delegation from the department breaks a rule, so the page has something to warn of
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     const given = headOf('promote', addDays(today, 40), {delegationCited: false})
-    await addLine(work, await draftOrder(work, province.id, province.name, given), risen(next(canRise)))
+    await addLine(tx, await draftOrder(tx, province.id, province.name, given), risen(next(canRise)))
   })
   const acts = await deps.db
     .selectFrom('account')
@@ -116,10 +116,10 @@ async function ordersUnderWay(house: House): Promise<void> {
     .where('account.accountName', '=', 'unit-contact')
     .executeTakeFirstOrThrow()
   await actingDemo(deps, caller, {officialId: acts.id, unitId: acts.unitId, provinceId: province.id})
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     const heading = headOf('act-in', addDays(today, 5), {subject: 'แต่งตั้งผู้รักษาการในตำแหน่งคลังจังหวัด'})
-    const drafted = await draftOrder(work, province.id, province.name, heading)
-    const given = await withinOffice(work, deps, {
+    const drafted = await draftOrder(tx, province.id, province.name, heading)
+    const given = await withinOffice(tx, deps, {
       officialId: acts.id,
       toUnitId: acts.unitId,
       office: 'unit-head',
@@ -130,6 +130,6 @@ async function ordersUnderWay(house: House): Promise<void> {
       agencies: [],
       consent: null,
     })
-    await addLine(work, drafted, given)
+    await addLine(tx, drafted, given)
   })
 }

@@ -1,6 +1,6 @@
 // Requests of officials in the example province: one certificate is issued, another one and a correction are waiting.
 
-import {type Caller, type Deps, inWork, translator} from '#core'
+import {type Caller, type Deps, transact, translator} from '#core'
 import {
   askCertificate,
   certificateSigners,
@@ -23,17 +23,17 @@ export async function ownerDemo(deps: Deps): Promise<void> {
   if (!row || !kind || !degree) throw new Error('the example official has no file')
   const stood = storedValues(kind, degree, {t: translator('th'), lang: 'th'})
   const [signer] = await certificateSigners(deps, deps.db, row)
-  await inWork(deps, owner, (work) => certifyFile(work, id))
-  const issued = await inWork(deps, owner, (work) =>
-    askCertificate(work, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: 'yes'}),
+  await transact(deps, owner, (tx) => certifyFile(tx, id))
+  const issued = await transact(deps, owner, (tx) =>
+    askCertificate(tx, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: 'yes'}),
   )
-  await inWork(deps, hr, (work) =>
-    settleCertificate(work, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: '', version: '1'}),
+  await transact(deps, hr, (tx) =>
+    settleCertificate(tx, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: '', version: '1'}),
   )
-  await inWork(deps, owner, (work) => askCertificate(work, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: ''}))
-  await inWork(deps, owner, (work) =>
+  await transact(deps, owner, (tx) => askCertificate(tx, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: ''}))
+  await transact(deps, owner, (tx) =>
     askCorrection(
-      work,
+      tx,
       id,
       {about: kind.name, entryId: degree.entryId, stood},
       {

@@ -1,5 +1,5 @@
 // The posts of the example province: one for everybody who has a position number, and some that are vacant or frozen.
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {storedValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import type {PersonnelType} from '#modules/personnel/official/official.ts'
@@ -75,7 +75,7 @@ export async function positionsDemo(deps: Deps, caller: Caller): Promise<void> {
   models.splice(3, moves, ...movers.map((mover) => postOf(mover, 0)))
   const made = addMonths(deps.clock.today(), -14)
   const vacant = models.map(({post}, at) => ({post: {...post, number: `ว ${at + 1}`, since: made}}))
-  await inWork(deps, caller, (work) => addPosts(work, [...posts, ...vacant]))
+  await transact(deps, caller, (tx) => addPosts(tx, [...posts, ...vacant]))
   const numbers = vacant.map(({post}) => post.number)
   await moveSome(deps, caller, movers, numbers.slice(3, 3 + moves))
   await freezeSome(deps, caller, numbers.slice(0, 3))
@@ -92,7 +92,7 @@ async function moveSome(deps: Deps, caller: Caller, people: readonly Holder[], n
     const since = formatDay(addMonths(deps.clock.today(), -3 - 2 * at), 'th', 'numeric')
     const own = {positionNumber: number, postingManner: 'change', postingSince: since, nationalId: ''}
     const body = {...storedValues(row, 'th'), ...own, version: String(row.version), reason: 'ตามคำสั่งย้าย'}
-    await inWork(deps, caller, (work) => correctOfficial(work, deps.keys, row.id, body as Record<string, string>))
+    await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
   }
 }
 
@@ -100,5 +100,5 @@ async function freezeSome(deps: Deps, caller: Caller, numbers: string[]): Promis
   const since = addMonths(deps.clock.today(), -2)
   const rows = await deps.db.selectFrom('position').select(['id', 'version']).where('number', 'in', numbers).execute()
   const input = {since, reason: 'ชะลอการบรรจุตามมติคณะกรรมการจัดสรรอัตรากำลัง'}
-  for (const {id, version} of rows) await inWork(deps, caller, (work) => freezePosition(work, id, {...input, version}))
+  for (const {id, version} of rows) await transact(deps, caller, (tx) => freezePosition(tx, id, {...input, version}))
 }

@@ -1,6 +1,6 @@
 // The example province: its record of processing, two requests, and a breach of last year and one of these days.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {keepActivity} from '#modules/privacy/activity/activity.actions.ts'
 import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
@@ -21,10 +21,10 @@ const purposes: Partial<Record<OwnCode, [purpose: string, recipients: string]>> 
 const contact = 'เจ้าหน้าที่คุ้มครองข้อมูลส่วนบุคคล สำนักงานจังหวัดมุกดาหาร ศาลากลางจังหวัด โทร 042-000-000'
 const usual = {basis: 'public-task', keeping: 'ตามตารางกำหนดอายุการเก็บเอกสารของสำนักงาน'}
 
-async function completeRecord(work: Work): Promise<void> {
+async function completeRecord(tx: Tx): Promise<void> {
   for (const [code, [purpose, recipients]] of Object.entries(purposes))
-    await keepActivity(work, code, {...usual, purpose, recipients})
-  await keepActivity(work, null, {
+    await keepActivity(tx, code, {...usual, purpose, recipients})
+  await keepActivity(tx, null, {
     ...usual,
     name: 'กล้องวงจรปิดของศาลากลางจังหวัด',
     whom: 'เจ้าหน้าที่และผู้มาติดต่อ',
@@ -38,14 +38,14 @@ async function completeRecord(work: Work): Promise<void> {
 export async function demo(deps: Deps): Promise<void> {
   const dayOf = (ago: number) => addDays(deps.clock.today(), -ago)
   const typed = (ago: number) => formatDay(dayOf(ago), 'th', 'numeric')
-  async function as<T>(account: string, ago: number, act: (work: Work) => Promise<T>): Promise<T> {
+  async function as<T>(account: string, ago: number, act: (tx: Tx) => Promise<T>): Promise<T> {
     const actor = await actorNamed(deps, account)
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-    return inWork({...deps, clock: clockOn(dayOf(ago))}, caller, act)
+    return transact({...deps, clock: clockOn(dayOf(ago))}, caller, act)
   }
-  await as('privacy-officer', 200, async (work) => {
-    await completeRecord(work)
-    const id = await recordBreach(work, deps, {
+  await as('privacy-officer', 200, async (tx) => {
+    await completeRecord(tx)
+    const id = await recordBreach(tx, deps, {
       title: 'แฟลชไดรฟ์ที่มีรายชื่อผู้เข้าอบรมสูญหาย',
       knownOn: typed(202),
       knownTime: '14.30',
@@ -58,15 +58,15 @@ export async function demo(deps: Deps): Promise<void> {
       measures: 'แจ้งความไว้เป็นหลักฐาน และห้ามเก็บข้อมูลส่วนบุคคลในสื่อที่ไม่เข้ารหัส',
     })
     const notice = {notifiedOn: typed(201), notifiedTime: '10.00', letter: 'มห 0017.5/2140'}
-    await takeStep(work, deps, id, 'notice', {body: notice, uploads: []})
+    await takeStep(tx, deps, id, 'notice', {body: notice, uploads: []})
     const told = {toldOn: typed(200), toldHow: 'หนังสือถึงแต่ละคน', remedy: 'ช่วยประสานธนาคารเพื่อเฝ้าระวังบัญชี'}
-    await takeStep(work, deps, id, 'telling', {body: told, uploads: []})
+    await takeStep(tx, deps, id, 'telling', {body: told, uploads: []})
   })
   await exampleYears(deps, 'privacy', 'privacy-officer')
-  const asked = await as('official', 9, (work) => askToSee(work, deps, {}))
-  await as('privacy-officer', 0, async (work) => {
-    await answerRequest(work, deps, asked, {state: 'granted', answeredOn: typed(2)})
-    await recordRequest(work, deps, {
+  const asked = await as('official', 9, (tx) => askToSee(tx, deps, {}))
+  await as('privacy-officer', 0, async (tx) => {
+    await answerRequest(tx, deps, asked, {state: 'granted', answeredOn: typed(2)})
+    await recordRequest(tx, deps, {
       kind: 'see',
       from: 'public',
       applicant: 'นางบัวลา ริมโขง',
@@ -75,7 +75,7 @@ export async function demo(deps: Deps): Promise<void> {
       words: 'ขอสำเนาข้อมูลของตนที่ศูนย์ดำรงธรรมเก็บไว้',
       receivedOn: typed(18),
     })
-    await recordBreach(work, deps, {
+    await recordBreach(tx, deps, {
       title: 'ส่งบัญชีเงินเดือนทางอีเมลผิดผู้รับ',
       knownOn: typed(1),
       knownTime: '16.10',

@@ -1,6 +1,6 @@
 // An approved list of the centre's oldest matters, one of which was put on hold afterwards.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {listForDisposal, runOut} from '#modules/privacy/retention/disposal.actions.ts'
 import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
 import {disposalSubject} from '#modules/privacy/retention/retention.ts'
@@ -8,21 +8,21 @@ import {actorNamed} from '#services/accounts'
 import {openDecision, sign} from '#services/approvals'
 
 export async function demo(deps: Deps): Promise<void> {
-  async function as<T>(account: string, act: (work: Work) => Promise<T>) {
+  async function as<T>(account: string, act: (tx: Tx) => Promise<T>) {
     const actor = await actorNamed(deps, account)
-    return inWork(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
+    return transact(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
   }
-  const {records} = await as('centre-head', (work) => runOut(deps, work, 'matter'))
+  const {records} = await as('centre-head', (tx) => runOut(deps, tx, 'matter'))
   const listed = {records: records.slice(0, -1).map(({id}) => id), note: null}
-  const id = await as('centre-head', (work) => listForDisposal(work, deps, 'matter', listed))
+  const id = await as('centre-head', (tx) => listForDisposal(tx, deps, 'matter', listed))
   for (const [account, outcome] of [
     ['head-of-office', 'agree'],
     ['governor', 'approve'],
   ] as const)
-    await as(account, async (work) => {
-      const {id: paper = '', version = 0} = (await openDecision(work.db, disposalSubject, id)) ?? {}
-      await sign(work, deps, paper, {outcome, words: null, returnTo: null, version})
+    await as(account, async (tx) => {
+      const {id: paper = '', version = 0} = (await openDecision(tx.db, disposalSubject, id)) ?? {}
+      await sign(tx, deps, paper, {outcome, words: null, returnTo: null, version})
     })
   const hold = {kind: 'matter', reference: records[1]?.reference ?? '', reason: 'ศาลปกครองมีหมายเรียกเอกสารของเรื่องนี้'}
-  await as('centre-head', (work) => placeHold(work, deps, 'record', hold))
+  await as('centre-head', (tx) => placeHold(tx, deps, 'record', hold))
 }

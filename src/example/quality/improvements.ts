@@ -22,20 +22,20 @@ export async function improve(deps: Deps, id: string, {on, ago}: {on: Day; ago: 
 }
 
 const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable, {on, at}: {on: Day; at: number}) =>
-  actingOn(deps, on)('chief-auditor', async (work) => {
-    const people = await colleaguesOf(work.db, unitId)
+  actingOn(deps, on)('chief-auditor', async (tx) => {
+    const people = await colleaguesOf(tx.db, unitId)
     const owner = people[at % people.length]
     // this makes the first improvement late by now
-    if (owner) await planAction(work, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), version})
+    if (owner) await planAction(tx, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), version})
   })
 
 async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {
   const as = actingOn(deps, on)
   const done = {outcome: 'done', onDay: on, words: `${remedy}แล้ว`, version} as const
-  const chiefs = await as('chief-auditor', async (work, _parts, self) => {
-    await followUpAction(work, id, done, [])
+  const chiefs = await as('chief-auditor', async (tx, _parts, self) => {
+    await followUpAction(tx, id, done, [])
     return ownerId === self
   })
   const looked = {outcome: 'closed', onDay: on, words: 'ตรวจเอกสารแล้ว เป็นไปตามแผน', version: version + 1} as const
-  await as(chiefs ? 'auditor' : 'chief-auditor', (work) => verifyAction(work, id, looked))
+  await as(chiefs ? 'auditor' : 'chief-auditor', (tx) => verifyAction(tx, id, looked))
 }

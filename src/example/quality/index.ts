@@ -1,7 +1,7 @@
 // The example unit between two external assessments: the last one, a self-assessment for each year since, and the
 // preparation of the next.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {auditUnits} from '#modules/audit'
 import {beginSelfAssessment, prepareExternalAssessment} from '#modules/quality/assessment/assessment.actions.ts'
 import {assessmentById} from '#modules/quality/assessment/assessment.store.ts'
@@ -18,7 +18,7 @@ import {improve} from './improvements.ts'
 import {prepareNext} from './next-cycle.ts'
 import {lackedOf, reasonOf, scoreOf} from './scores.ts'
 
-const unitOf = async (work: Work): Promise<string> => (await auditUnits(work.db))[0]?.unitId ?? ''
+const unitOf = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.unitId ?? ''
 
 export async function demo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
@@ -40,16 +40,16 @@ type Made = {year: number; ago: number; on: Day; completedOn: Day}
 async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<void> {
   const fromOutside = ago === 5
   const fiscalYear = year - ago
-  const id = await actingOn(deps, on)('chief-auditor', async (work) => {
-    const unitId = await unitOf(work)
-    if (!fromOutside) return beginSelfAssessment(work, unitId, fiscalYear)
+  const id = await actingOn(deps, on)('chief-auditor', async (tx) => {
+    const unitId = await unitOf(tx)
+    if (!fromOutside) return beginSelfAssessment(tx, unitId, fiscalYear)
     const of = {kind: 'comptroller-general', form: 'full', year: fiscalYear, dueOn: completedOn} as const
-    return prepareExternalAssessment(work, unitId, of)
+    return prepareExternalAssessment(tx, unitId, of)
   })
-  const paper = await actingOn(deps, on)('chief-auditor', async (work, then): Promise<string | null> => {
-    await fill(work, id, ago)
-    const version = (await assessmentById(work.db, id))?.version ?? 1
-    await concludeAssessment(work, id, {
+  const paper = await actingOn(deps, on)('chief-auditor', async (tx, then): Promise<string | null> => {
+    await fill(tx, id, ago)
+    const version = (await assessmentById(tx.db, id))?.version ?? 1
+    await concludeAssessment(tx, id, {
       summary: summaryOf(fromOutside),
       completedOn,
       improvementPlanOn: fromOutside ? addDays(completedOn, 45) : null,
@@ -57,11 +57,11 @@ async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<v
       reportedOn: fromOutside ? addDays(completedOn, 33) : null,
       version,
     })
-    return fromOutside ? null : proposeAssessment(work, then, id, {route: 'governor', note: null})
+    return fromOutside ? null : proposeAssessment(tx, then, id, {route: 'governor', note: null})
   })
   if (paper !== null)
-    await actingOn(deps, on)('governor', (work, then) =>
-      sign(work, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
+    await actingOn(deps, on)('governor', (tx, then) =>
+      sign(tx, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
   await improve(deps, id, {on, ago})
 }
@@ -71,15 +71,15 @@ const summaryOf = (fromOutside: boolean): string =>
     ? 'การตรวจสอบภายในเป็นไปตามมาตรฐานเป็นส่วนใหญ่ ควรวางแผนจากผลการประเมินความเสี่ยงและติดตามข้อเสนอแนะให้เป็นระบบ'
     : 'ปฏิบัติตามมาตรฐานได้ดีขึ้นจากปีก่อน เรื่องที่ยังขาดอยู่ในแผนปรับปรุงพร้อมผู้รับผิดชอบ'
 
-async function fill(work: Work, id: string, ago: number): Promise<void> {
-  const row = await assessmentById(work.db, id)
+async function fill(tx: Tx, id: string, ago: number): Promise<void> {
+  const row = await assessmentById(tx.db, id)
   if (!row) return
-  const scores = await scoresOfAssessments(work.db, [id])
+  const scores = await scoresOfAssessments(tx.db, [id])
   for (const [at, {practice}] of practicesOf(edition(row.edition)).entries()) {
     const score = scoreOf(practice.code, at, ago)
     const {gap = null, remedy = null} = lackedOf(practice.code, ago) ?? {}
     const version = scores.find((each) => each.practice === practice.code)?.version ?? 1
     const reason = gap ?? reasonOf(score)
-    await writePractice(work, id, practice.code, {score, reason, evidence: null, gap, remedy, version})
+    await writePractice(tx, id, practice.code, {score, reason, evidence: null, gap, remedy, version})
   }
 }

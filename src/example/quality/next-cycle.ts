@@ -17,21 +17,21 @@ import {actingOn} from '../acting.ts'
 export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
   const today = deps.clock.today()
   const asked = addMonths(dueOn, -13)
-  const id = await actingOn(deps, asked)('chief-auditor', async (work) => {
-    const unitId = (await auditUnits(work.db))[0]?.unitId ?? ''
-    return prepareExternalAssessment(work, unitId, {kind: 'peer', form: 'full', year: fiscalYearOf(dueOn), dueOn})
+  const id = await actingOn(deps, asked)('chief-auditor', async (tx) => {
+    const unitId = (await auditUnits(tx.db))[0]?.unitId ?? ''
+    return prepareExternalAssessment(tx, unitId, {kind: 'peer', form: 'full', year: fiscalYearOf(dueOn), dueOn})
   })
   const steps = await stepsOfAssessment(deps.db, id)
   const come = steps.filter((step) => step.dueOn < today)
   for (const [at, step] of steps.entries()) {
     const isDone = come.indexOf(step) >= 0 && step !== come.at(-1)
     const doneOn = isDone ? addDays(step.dueOn, -4) : null
-    await actingOn(deps, doneOn ?? asked)('chief-auditor', async (work) => {
-      const people = await colleaguesOf(work.db, step.unitId)
+    await actingOn(deps, doneOn ?? asked)('chief-auditor', async (tx) => {
+      const people = await colleaguesOf(tx.db, step.unitId)
       const {name, documents, dueOn: by, version} = step
       const reference = isDone && at === 0 ? 'มห 0017.6/214' : null
       const ownerId = people[at % people.length]?.id ?? null
-      await changeStep(work, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
+      await changeStep(tx, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
     })
   }
   await invite(deps, id, {on: addMonths(today, -2), dueOn})
@@ -40,9 +40,9 @@ export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
 /** Registers two assessors: one who is independent, and one whose office was assessed by this unit. */
 async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; dueOn: Day}): Promise<void> {
   const known = {qualifications: ['internal-audit', 'assessment-training'], workedUntil: null, kin: null} as const
-  await actingOn(deps, on)('chief-auditor', async (work) => {
+  await actingOn(deps, on)('chief-auditor', async (tx) => {
     const register = (more: Pick<AssessorInput, 'name' | 'office' | 'post' | 'experience' | 'assessedByUsOn'>) =>
-      registerAssessor(work, {
+      registerAssessor(tx, {
         ...known,
         qualifications: [...known.qualifications],
         declaredOn: addDays(on, -7),
@@ -63,7 +63,7 @@ async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; d
       experience: 'ประเมินคุณภาพงานตรวจสอบภายในของจังหวัดสกลนครและจังหวัดบึงกาฬ',
       assessedByUsOn: null,
     })
-    await selectAssessor(work, assessmentId, {
+    await selectAssessor(tx, assessmentId, {
       assessorId,
       role: 'lead',
       reason: 'มีประสบการณ์ประเมินสองจังหวัด และไม่เกี่ยวข้องกับจังหวัดมุกดาหาร',
@@ -72,7 +72,7 @@ async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; d
       toDay: dueOn,
     })
     const year = fiscalYearOf(on)
-    await drawForAssessment(work, assessmentId, {
+    await drawForAssessment(tx, assessmentId, {
       fromDay: fiscalYearStart(year - 3),
       toDay: on,
       strata: 'kind',

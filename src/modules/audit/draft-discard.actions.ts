@@ -1,4 +1,4 @@
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict} from '#lib'
 import {withdrawReturned} from '#services/approvals'
 import {charters} from './charter/audit-charter.store.ts'
@@ -28,39 +28,39 @@ const toldOfUnit = (unitId: string, name: string | undefined, reason: string) =>
  * @returns whether the plan was deleted
  * @throws Refusal not-found, forbidden; conflict: no draft, or changed since
  */
-export async function discardPlanDraft(work: Work, planId: string, {reason, version}: DraftDiscard): Promise<boolean> {
-  const {plan, edition} = await draftOf(work, planId)
+export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}: DraftDiscard): Promise<boolean> {
+  const {plan, edition} = await draftOf(tx, planId)
   assertUnchanged(edition, version)
-  const editions = await editionsOfPlans(work.db, [planId])
-  const items = await itemsOf(work.db, edition.id)
-  const name = (await plans.names(work.db, [planId], 'th')).get(planId)
+  const editions = await editionsOfPlans(tx.db, [planId])
+  const items = await itemsOf(tx.db, edition.id)
+  const name = (await plans.names(tx.db, [planId], 'th')).get(planId)
   const gone = editions.length === 1
-  await deleteEdition(work.db, edition.id)
+  await deleteEdition(tx.db, edition.id)
   const said = {before: {fiscalYear: plan.fiscalYear, edition: edition.number, items: items.length}, reason}
-  if (gone) await plans.remove(work, plan, 'discarded', said)
-  else plans.tell(work, plan, 'edition-discarded', said)
-  await withdrawReturned(work, 'AnnualAuditPlan', planId)
-  if (gone) work.record(toldOfUnit(plan.unitId, name, reason))
+  if (gone) await plans.remove(tx, plan, 'discarded', said)
+  else plans.tell(tx, plan, 'edition-discarded', said)
+  await withdrawReturned(tx, 'AnnualAuditPlan', planId)
+  if (gone) tx.record(toldOfUnit(plan.unitId, name, reason))
   return gone
 }
 
 /** @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
-export async function discardLongTermDraft(work: Work, id: string, {reason, version}: DraftDiscard): Promise<void> {
-  const row = await longTermPlanFor(work, id, 'draft', version)
-  const items = await longTermItemsOf(work.db, id)
-  const name = (await longTermPlans.names(work.db, [id], 'th')).get(id)
-  await deleteItemsOf(work.db, id)
-  await longTermPlans.remove(work, row, 'discarded', {before: {items: items.length}, reason})
-  await withdrawReturned(work, 'LongTermAuditPlan', id)
-  work.record(toldOfUnit(row.unitId, name, reason))
+export async function discardLongTermDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
+  const row = await longTermPlanFor(tx, id, 'draft', version)
+  const items = await longTermItemsOf(tx.db, id)
+  const name = (await longTermPlans.names(tx.db, [id], 'th')).get(id)
+  await deleteItemsOf(tx.db, id)
+  await longTermPlans.remove(tx, row, 'discarded', {before: {items: items.length}, reason})
+  await withdrawReturned(tx, 'LongTermAuditPlan', id)
+  tx.record(toldOfUnit(row.unitId, name, reason))
 }
 
 /** @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
-export async function discardCharterDraft(work: Work, id: string, {reason, version}: DraftDiscard): Promise<void> {
-  const row = await charters.held(work, id, 'draft', version)
+export async function discardCharterDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
+  const row = await charters.held(tx, id, 'draft', version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
-  const name = (await charters.names(work.db, [id], 'th')).get(id)
-  await charters.remove(work, row, 'discarded', {reason})
-  await withdrawReturned(work, 'AuditCharter', id)
-  work.record(toldOfUnit(row.unitId, name, reason))
+  const name = (await charters.names(tx.db, [id], 'th')).get(id)
+  await charters.remove(tx, row, 'discarded', {reason})
+  await withdrawReturned(tx, 'AuditCharter', id)
+  tx.record(toldOfUnit(row.unitId, name, reason))
 }

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Translate, type Work} from '#core'
+import {can, type Deps, type Translate, type Tx, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -25,7 +25,7 @@ type Kind = {
    */
   find(ctx: Ctx, deps: Deps, given: Given, t: Translate): Promise<Draft>
   /** @returns the address of the next page */
-  discard(work: Work, id: string, given: DraftDiscard): Promise<string>
+  discard(tx: Tx, id: string, given: DraftDiscard): Promise<string>
 }
 
 const annualPlan: Kind = {
@@ -42,7 +42,7 @@ const annualPlan: Kind = {
       version: edition.version,
     }
   },
-  discard: async (work, id, given) => ((await discardPlanDraft(work, id, given)) ? plansAddress : planAddress(id)),
+  discard: async (tx, id, given) => ((await discardPlanDraft(tx, id, given)) ? plansAddress : planAddress(id)),
 }
 
 const longTermPlan: Kind = {
@@ -56,8 +56,8 @@ const longTermPlan: Kind = {
       version: row.version,
     }
   },
-  async discard(work, id, given) {
-    await discardLongTermDraft(work, id, given)
+  async discard(tx, id, given) {
+    await discardLongTermDraft(tx, id, given)
     return longTermPlansAddress
   },
 }
@@ -75,8 +75,8 @@ const charter: Kind = {
       version: row.version,
     }
   },
-  async discard(work, id, given) {
-    await discardCharterDraft(work, id, given)
+  async discard(tx, id, given) {
+    await discardCharterDraft(tx, id, given)
     return chartersAddress
   },
 }
@@ -113,8 +113,8 @@ async function showForm(ctx: Ctx, deps: Deps, kind: Kind, given: Given): Promise
 
 /** If the form was sent twice, the draft is gone already, which is not an error. So its existence is checked later. */
 async function submit(ctx: Ctx, deps: Deps, kind: Kind) {
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    kind.discard(work, String(ctx.params.id), readForm(draftDiscard, ctx.state.body)),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    kind.discard(tx, String(ctx.params.id), readForm(draftDiscard, ctx.state.body)),
   )
   return {location, said: {key: 'audit.said.draftDiscarded'}}
 }

@@ -1,5 +1,5 @@
 import {setImmediate} from 'node:timers/promises'
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {type JudgedRecord, type JudgedSubject, type Outcome, outcomes, type Rule} from '#core/rules'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
@@ -56,7 +56,7 @@ export type Check = Law & {
 export type Judged = {subject: string; rules: readonly string[]; stretch: Stretch}
 
 /** Writes what was found and returns how many results changed. */
-export type Keep = (work: Work, of: Judged, found: Found[]) => Promise<number>
+export type Keep = (tx: Tx, of: Judged, found: Found[]) => Promise<number>
 
 /** What one step did. */
 type Stepped = {changed: number; records: number; judged: number}
@@ -80,11 +80,11 @@ export async function walk(check: Check, judged: JudgedSubject, rules: Rule[], k
   let after: string | null = null
   while (!stopped(check)) {
     const from: string | null = after
-    const {through}: {through: string | null} = await step(countedFor(check, judged), async (work) => {
-      const records = await factsFor(check, work, judged, {after: from, limit})
+    const {through}: {through: string | null} = await step(countedFor(check, judged), async (tx) => {
+      const records = await factsFor(check, tx, judged, {after: from, limit})
       const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
       const found = await judgedOf(check, judged, rules, records)
-      const changed = await keep(work, judgedBy(judged, rules, {after: from, through}), found)
+      const changed = await keep(tx, judgedBy(judged, rules, {after: from, through}), found)
       return {through, changed, records: records.length, judged: records.length * rules.length}
     })
     if (through === null) return
@@ -97,10 +97,10 @@ export async function walkAmong(check: Check, judged: JudgedSubject, rules: Rule
   const limit = stretchFor(rules)
   for (let from = 0; from < ids.length && !stopped(check); from += limit) {
     const some = ids.slice(from, from + limit)
-    await step(countedFor(check, judged), async (work) => {
-      const records = await factsFor(check, work, judged, {ids: some})
+    await step(countedFor(check, judged), async (tx) => {
+      const records = await factsFor(check, tx, judged, {ids: some})
       const found = await judgedOf(check, judged, rules, records)
-      const changed = await keep(work, judgedBy(judged, rules, {ids: some}), found)
+      const changed = await keep(tx, judgedBy(judged, rules, {ids: some}), found)
       return {changed, records: records.length, judged: records.length * rules.length}
     })
   }
@@ -109,7 +109,7 @@ export async function walkAmong(check: Check, judged: JudgedSubject, rules: Rule
 /** The facts as of the day of the check. Pages get a turn before the records are judged. */
 async function factsFor(
   {deps, asOf, on}: Check,
-  {db}: Work,
+  {db}: Tx,
   judged: JudgedSubject,
   which: Parameters<JudgedSubject['facts']>[1],
 ) {
@@ -136,11 +136,11 @@ const stretchFor = (rules: Rule[]): number => Math.max(20, Math.floor(resultsInO
 /**
  * Runs one short transaction, between which others can write. Facts are read within it, while nobody else is checking.
  */
-export async function step<T extends Stepped>(check: Check, act: (work: Work) => Promise<T>): Promise<T> {
+export async function step<T extends Stepped>(check: Check, act: (tx: Tx) => Promise<T>): Promise<T> {
   const {deps, caller, done, before, options} = check
-  const stepped = await inWork(deps, caller, async (work) => {
-    await takeTurn(work.db)
-    return act(work)
+  const stepped = await transact(deps, caller, async (tx) => {
+    await takeTurn(tx.db)
+    return act(tx)
   })
   done.records += stepped.records
   done.judged += stepped.judged
@@ -163,8 +163,8 @@ export function reportOf({asOf, on, done}: Check, {outcomes: counted, subjects}:
 }
 
 /** Records the run in the trail, with its counts. */
-export function recordRun(work: Work, {ms: _, ...told}: CheckReport, rule: string | undefined): void {
-  work.record({
+export function recordRun(tx: Tx, {ms: _, ...told}: CheckReport, rule: string | undefined): void {
+  tx.record({
     type: 'compliance.check.ran',
     subject: 'Check',
     subjectId: 'all',

@@ -1,4 +1,4 @@
-import {type Caller, type Deps, inWork, system} from '#core'
+import {type Caller, type Deps, system, transact} from '#core'
 import {ruleOf} from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
 import {catalogueOf} from './catalogue.ts'
@@ -33,7 +33,7 @@ async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
   const catalogue = catalogueOf(deps)
   if (options.rule) ruleOf(catalogue, options.rule)
   const caller = options.caller ?? (await systemCaller(deps))
-  await inWork(deps, caller, ({db}) => openCheckState(db))
+  await transact(deps, caller, ({db}) => openCheckState(db))
   const numbers = await officeParameters(deps.db)
   const calendar = await holidayCalendar(deps.db)
   const rules = [...catalogue.rules.values()]

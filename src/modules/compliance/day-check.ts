@@ -1,5 +1,5 @@
 import {setImmediate} from 'node:timers/promises'
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {Day} from '#thai'
 import {takeTurn} from './check.store.ts'
 import {type Check, type CheckReport, type Keep, recordRun, reportOf, rulesAsked, stopped, walk} from './check-steps.ts'
@@ -32,13 +32,13 @@ const keepOf =
 /** A run for one rule leaves the others as they are. The day counts as checked only when all rules were. */
 async function conclude(check: Check, day: Day): Promise<void> {
   const {deps, caller, catalogue, options} = check
-  await inWork(deps, caller, async (work) => {
-    await takeTurn(work.db)
+  await transact(deps, caller, async (tx) => {
+    await takeTurn(tx.db)
     if (!options.rule) {
-      await forgetOthers(work.db, day, [...catalogue.rules.keys()])
-      await keepCheckedDay(work.db, day, work.now)
+      await forgetOthers(tx.db, day, [...catalogue.rules.keys()])
+      await keepCheckedDay(tx.db, day, tx.now)
     }
-    const counted = await countsOfDay(work.db, day, options.rule ?? null, secretSubjects(deps.slices))
-    recordRun(work, reportOf(check, counted), options.rule)
+    const counted = await countsOfDay(tx.db, day, options.rule ?? null, secretSubjects(deps.slices))
+    recordRun(tx, reportOf(check, counted), options.rule)
   })
 }

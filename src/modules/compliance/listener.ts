@@ -1,4 +1,4 @@
-import {heardBy, type Listener, type Recorded, type Slice, type Work} from '#core'
+import {heardBy, type Listener, type Recorded, type Slice, type Tx} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {idPattern} from '#lib'
 import {planJob} from '#services/jobs'
@@ -29,20 +29,20 @@ export function checkWhatChanges(slices: readonly Slice[]): Listener {
   const secret = secretSubjects(slices)
   return {
     hears: [...lawful, ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
-    async listen(work, events) {
+    async listen(tx, events) {
       const changes = events.filter(({type}) => !looks.test(type))
       const marks = []
-      for (const judged of subjects) marks.push(...(await marksOf(work, judged, changes)))
+      for (const judged of subjects) marks.push(...(await marksOf(tx, judged, changes)))
       const isLawChanged = changes.some(({subject}) => lawful.includes(subject))
       if (marks.length === 0 && !isLawChanged) return
-      await markPending(work.db, marks, work.now)
+      await markPending(tx.db, marks, tx.now)
       const kind = isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretCheckJob
-      await planJob(work.db, {kind, slot: kind})
+      await planJob(tx.db, {kind, slot: kind})
     },
   }
 }
 
-async function marksOf({db}: Work, {subject: {name}, record, touchedBy}: JudgedSubject, events: readonly Recorded[]) {
+async function marksOf({db}: Tx, {subject: {name}, record, touchedBy}: JudgedSubject, events: readonly Recorded[]) {
   const all = [{subject: name, subjectId: null}]
   const own = events.filter(({subject}) => subject === record).map(({subjectId}) => subjectId)
   const heard = touchedBy ? heardBy(touchedBy, events) : []

@@ -1,4 +1,4 @@
-import {isDuplicate, type Work} from '#core'
+import {isDuplicate, type Tx} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {conflict, invalidField, newId} from '#lib'
 import {wrongDays} from '#services/settings'
@@ -9,15 +9,15 @@ import {numberOn, numbersInForce, type ParameterChange, type Setting} from './of
  * Sets a number of the office's own from a day on (today by default), or restores the shipped one. What was judged by
  * the earlier number keeps it. @throws Refusal forbidden; invalid; conflict when it was changed meanwhile
  */
-export async function setParameter(work: Work, judged: JudgedSubject, setting: Setting, change: ParameterChange) {
+export async function setParameter(tx: Tx, judged: JudgedSubject, setting: Setting, change: ParameterChange) {
   const {rule, name} = setting
-  work.require('set', 'OfficeParameter', {keeper: judged.keeper ?? null, unitId: await provinceUnit(work.db)})
+  tx.require('set', 'OfficeParameter', {keeper: judged.keeper ?? null, unitId: await provinceUnit(tx.db)})
   const own = change.shipped ? null : change.value
   if (!change.shipped && own === null) throw invalidField('value', 'form.required')
-  const from = change.from ?? work.today
-  const wrong = wrongDays(from, change.to, work.today)
+  const from = change.from ?? tx.today
+  const wrong = wrongDays(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
-  const rows = (await parameterRows(work.db, rule.id)).filter((row) => row.name === name)
+  const rows = (await parameterRows(tx.db, rule.id)).filter((row) => row.name === name)
   const latest = rows.at(-1)
   if ((latest?.version ?? 0) !== change.version) throw changedMeanwhile(latest)
   const row = {
@@ -27,18 +27,18 @@ export async function setParameter(work: Work, judged: JudgedSubject, setting: S
     value: own === null ? null : String(own),
     fromDay: from,
     toDay: change.to,
-    setBy: work.actor.accountId,
-    setByName: work.actor.name,
-    setAt: work.now,
+    setBy: tx.actor.accountId,
+    setByName: tx.actor.name,
+    setAt: tx.now,
     reason: change.reason,
     version: change.version + 1,
   }
   try {
-    await addParameter(work.db, row)
+    await addParameter(tx.db, row)
   } catch (error) {
     throw isDuplicate(error) ? changedMeanwhile(latest) : error
   }
-  work.record({
+  tx.record({
     type: 'compliance.parameter.set',
     subject: 'OfficeParameter',
     subjectId: row.id,

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -49,8 +49,8 @@ async function submitParameter(ctx: Ctx, deps: Deps): Promise<Done> {
   const {setting, judged} = addressed(ctx, deps)
   const change = readForm(parameterForm, ctx.state.body)
   const location = addresses.parameter(setting.rule.id, setting.name)
-  await inWork(deps, callerOf(ctx), async (work) => {
-    await setParameter(work, judged, setting, change)
+  await transact(deps, callerOf(ctx), async (tx) => {
+    await setParameter(tx, judged, setting, change)
     return location
   })
   const label = parameterLabel(setting.name, wordsFor(ctx))

@@ -1,5 +1,5 @@
 import {setImmediate} from 'node:timers/promises'
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {JudgedSubject, Rule} from '#core/rules'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
@@ -50,7 +50,7 @@ export async function checkSubject(check: Check, judged: JudgedSubject): Promise
   if (anew.length > 0) await walk(check, judged, anew, keepStanding(check))
   if (!all) await lookAt(check, judged, rules, pending)
   if (options.rule || stopped(check)) return
-  await inWork(deps, check.caller, ({db}) =>
+  await transact(deps, check.caller, ({db}) =>
     forgetPending(
       db,
       pending.map(({id}) => id),
@@ -82,11 +82,11 @@ async function forgetRules(check: Check): Promise<void> {
   for (const pair of await judgedPairs(deps.db)) {
     if (judged.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {
-      const {changed} = await step(check, async (work) => {
-        const gone = await resultsOfPair(work.db, pair, resultsInOne)
-        const at = {asOf, now: work.now}
+      const {changed} = await step(check, async (tx) => {
+        const gone = await resultsOfPair(tx.db, pair, resultsInOne)
+        const at = {asOf, now: tx.now}
         return {
-          changed: await writeDifference(work.db, {added: [], differing: new Map(), gone}, at),
+          changed: await writeDifference(tx.db, {added: [], differing: new Map(), gone}, at),
           records: 0,
           judged: 0,
         }
@@ -100,16 +100,16 @@ async function forgetRules(check: Check): Promise<void> {
 async function conclude(check: Check, report: CheckReport): Promise<void> {
   const {deps, caller, asOf, law, before, options} = check
   const {rule} = options
-  await inWork(deps, caller, async (work) => {
-    await takeTurn(work.db)
-    await keepCheckState(work.db, {
+  await transact(deps, caller, async (tx) => {
+    await takeTurn(tx.db)
+    await keepCheckState(tx.db, {
       law: rule ? {...before.law, [rule]: law[rule] ?? ''} : law,
       asOf: rule ? before.asOf : asOf,
       firstOn: rule ? before.firstOn : earliest(before.firstOn, asOf),
-      checkedAt: work.now,
+      checkedAt: tx.now,
       subjects: rule ? before.subjects : report.subjects,
     })
-    if (report.changed > 0 || options.full) recordRun(work, report, rule)
+    if (report.changed > 0 || options.full) recordRun(tx, report, rule)
   })
 }
 

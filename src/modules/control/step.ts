@@ -5,11 +5,11 @@ import {
   type Action,
   can,
   type Deps,
-  inWork,
   type Reader,
   type Subject,
   type Translate,
-  type Work,
+  type Tx,
+  transact,
 } from '#core'
 import {forbidden, notFound} from '#lib'
 import {provinceFor} from '#modules/duties'
@@ -47,7 +47,7 @@ type Step<It> = {
   find(ctx: Ctx): Promise<It>
   form(it: It, t: Translate, ctx: Ctx): Form | Promise<Form>
   /** @returns the address to go to */
-  act(work: Work, it: It, body: Ctx['state']['body'], version: number): Promise<string>
+  act(tx: Tx, it: It, body: Ctx['state']['body'], version: number): Promise<string>
   created?: true
 }
 
@@ -75,7 +75,7 @@ export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, for
     },
     async submit(ctx) {
       const [it, {body}] = [await find(ctx), ctx.state]
-      const location = await inWork(deps, callerOf(ctx), (work) => act(work, it, body, versionIn.parse(body.version)))
+      const location = await transact(deps, callerOf(ctx), (tx) => act(tx, it, body, versionIn.parse(body.version)))
       return {location, said: {key: key('said')}, ...(created && {created})}
     },
   })

@@ -1,5 +1,5 @@
 // What one kind of duty adds to the pattern that all share.
-import type {Caller, Deps, Reader, Translate, Work} from '#core'
+import type {Caller, Deps, Reader, Translate, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
@@ -31,10 +31,10 @@ export type WorkOfKind = {
   /** Why the year cannot be closed yet, beside items that are open. */
   hindrances?(db: Reader, duty: DutyTable): Promise<Message[]>
   /** Keeps its own papers as the year closes. */
-  closing?(work: Work, deps: Deps, duty: DutyTable): Promise<void>
+  closing?(tx: Tx, deps: Deps, duty: DutyTable): Promise<void>
   /** Takes over what last year's items and the year itself had; `pairs` are the items with the same code. */
   copy?(
-    work: Work,
+    tx: Tx,
     years: {from: DutyTable; to: DutyTable},
     pairs: {from: ItemTable; to: ItemTable}[],
     deps: Deps,

@@ -4,11 +4,11 @@ import {
   type Action,
   can,
   type Deps,
-  inWork,
   type Reader,
   type Subject,
   type Translate,
-  type Work,
+  type Tx,
+  transact,
 } from '#core'
 import {conflict, forbidden, notFound, type Problem} from '#lib'
 import {type Day, formatDay} from '#thai'
@@ -37,7 +37,7 @@ export type RecordForm<R, S extends Subject> = {
   fields(row: R, t: Translate, deps: Deps): FieldDefinition[] | Promise<FieldDefinition[]>
   /** Its field for a day, which begins as today. */
   today?: string
-  act(work: Work, row: R, sent: Sent, deps: Deps): Promise<void>
+  act(tx: Tx, row: R, sent: Sent, deps: Deps): Promise<void>
 }
 
 export type RecordForms<R, S extends Subject> = {
@@ -45,7 +45,7 @@ export type RecordForms<R, S extends Subject> = {
   words: string
   rows: {
     one(db: Reader, ability: Ability, id: string): Promise<R | undefined>
-    held(work: Work, id: string, action: Action<S>, version: number | null): Promise<R>
+    held(tx: Tx, id: string, action: Action<S>, version: number | null): Promise<R>
   }
   address(id: string): string
   /** The pages above its forms. The last is where they lead back to. */
@@ -107,10 +107,10 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
         show(ctx, deps, 'form', formPage(place, await form.fields(row, t, deps), given, t, values), given.status)
       },
       async submit(ctx) {
-        const location = await inWork(deps, callerOf(ctx), async (work) => {
-          const row = await of.rows.held(work, String(ctx.params.id), form.action, versionSent(ctx.state))
+        const location = await transact(deps, callerOf(ctx), async (tx) => {
+          const row = await of.rows.held(tx, String(ctx.params.id), form.action, versionSent(ctx.state))
           if (!form.isOpen(row)) throw conflict('gift.problem.movedOn')
-          await form.act(work, row, ctx.state, deps)
+          await form.act(tx, row, ctx.state, deps)
           return backOf(row, wordsFor(ctx))
         })
         return {location, said: {key: `${words}.said`}}

@@ -1,4 +1,4 @@
-import {inWork} from '#core'
+import {transact} from '#core'
 import {type JobRunner, renewKeys} from '#services/jobs'
 import {derivedOf, type OfficialRow} from './official/official-row.ts'
 import {overwriteRows} from './official/official-write.store.ts'
@@ -18,9 +18,9 @@ export const renewPersonnelKeys: JobRunner = async (deps, run) => {
   const numbers = await numbersWithCommas(deps.db)
   // earlier versions took 9,001 for another number than 9001, and left its holder without his post
   if (numbers.length > 0 && !run.signal.aborted)
-    await inWork(deps, run.caller, async (work) => {
-      await linkHolders(work.db, numbers)
-      work.record({
+    await transact(deps, run.caller, async (tx) => {
+      await linkHolders(tx.db, numbers)
+      tx.record({
         type: 'jobs.keys.renewed',
         subject: 'Job',
         subjectId: run.id,

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, forbidden, hashToken, newId, newToken, notFound} from '#lib'
 import {otherHolder, visibleAccount} from './account.store.ts'
 import {changeLink, endLinks, insertLink, visibleLink} from './account-link.store.ts'
@@ -16,30 +16,30 @@ export type MadeLink = {token: string; expiresAt: string; waits: boolean}
  * an account with a powerful role waits for a second person, unless nobody could confirm it.
  * @throws Refusal forbidden for one's own account: the password page asks for the old password instead
  */
-export async function linkFor(work: Work, accountId: string): Promise<MadeLink> {
-  const account = await visibleAccount(work.db, work.ability, accountId)
+export async function linkFor(tx: Tx, accountId: string): Promise<MadeLink> {
+  const account = await visibleAccount(tx.db, tx.ability, accountId)
   if (!account) throw notFound()
-  if (accountId === work.actor.accountId) throw forbidden('identity.link.notSelf')
-  work.require('link', 'Account', account)
+  if (accountId === tx.actor.accountId) throw forbidden('identity.link.notSelf')
+  tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
   const token = newToken()
-  const link = {...(await secondPerson(work, accountId)), ...newLink(work, accountId, token)}
-  await endLinks(work.db, accountId, work.now)
-  await insertLink(work.db, link)
+  const link = {...(await secondPerson(tx, accountId)), ...newLink(tx, accountId, token)}
+  await endLinks(tx.db, accountId, tx.now)
+  await insertLink(tx.db, link)
   const {expiresAt, waived} = link
   const waits = link.awaitsSecond === 1
   const after = {waits, waived, expiresAt}
-  work.record({type: 'identity.account.link-made', subject: 'Account', subjectId: accountId, after})
+  tx.record({type: 'identity.account.link-made', subject: 'Account', subjectId: accountId, after})
   return {token, expiresAt, waits}
 }
 
-const newLink = (work: Work, accountId: string, token: string) => ({
+const newLink = (tx: Tx, accountId: string, token: string) => ({
   id: newId(),
   tokenHash: hashToken(token),
   accountId,
-  createdBy: work.actor.accountId,
-  createdAt: work.now,
-  expiresAt: linkEnd(work.now),
+  createdBy: tx.actor.accountId,
+  createdAt: tx.now,
+  expiresAt: linkEnd(tx.now),
   confirmedBy: null,
   confirmedAt: null,
   usedAt: null,
@@ -49,38 +49,38 @@ const newLink = (work: Work, accountId: string, token: string) => ({
 
 /** Whether taking over this account needs a second person, and who may be that. */
 export async function secondPerson(
-  work: Work,
+  tx: Tx,
   accountId: string,
 ): Promise<Pick<AccountLinkTable, 'awaitsSecond' | 'confirmRole' | 'waived'>> {
   // roles that have not begun or are not confirmed count too: whoever sets the password today will hold them
-  const held = (await standingGrants(work.db, accountId)).filter((grant) => grantState(grant, work.today) !== 'ended')
+  const held = (await standingGrants(tx.db, accountId)).filter((grant) => grantState(grant, tx.today) !== 'ended')
   const {needed, confirmRole} = secondFor(held.map((grant) => grant.role))
   if (!needed) return {awaitsSecond: 0, confirmRole: null, waived: null}
   const wanted = [...confirmingRoles, ...(confirmRole ? [confirmRole] : [])]
-  const could = await otherHolder(work.db, wanted, [accountId, work.actor.accountId], work.today)
+  const could = await otherHolder(tx.db, wanted, [accountId, tx.actor.accountId], tx.today)
   return could ? {awaitsSecond: 1, confirmRole, waived: null} : {awaitsSecond: 0, confirmRole, waived: 'nobody-could'}
 }
 
-const load = async (work: Work, id: string) => {
-  const link = await visibleLink(work.db, work.ability, id)
+const load = async (tx: Tx, id: string) => {
+  const link = await visibleLink(tx.db, tx.ability, id)
   if (!link) throw notFound()
-  if (linkState(link, work.now) !== 'waiting') throw conflict('identity.link.notWaiting')
-  work.require('confirm', 'AccountLink', link)
+  if (linkState(link, tx.now) !== 'waiting') throw conflict('identity.link.notWaiting')
+  tx.require('confirm', 'AccountLink', link)
   return link
 }
 
 /** The second person agrees: the link can be used, and its time starts anew. */
-export async function confirmLink(work: Work, id: string, {version}: {version: number}): Promise<void> {
-  requirePerson(work)
-  const {accountId} = await load(work, id)
-  const confirmed = {confirmedBy: work.actor.accountId, confirmedAt: work.now, expiresAt: linkEnd(work.now)}
-  if (!(await changeLink(work.db, {id, version}, confirmed))) throw conflict('refusal.changed')
-  work.record({type: 'identity.account.link-confirmed', subject: 'Account', subjectId: accountId})
+export async function confirmLink(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
+  requirePerson(tx)
+  const {accountId} = await load(tx, id)
+  const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now, expiresAt: linkEnd(tx.now)}
+  if (!(await changeLink(tx.db, {id, version}, confirmed))) throw conflict('refusal.changed')
+  tx.record({type: 'identity.account.link-confirmed', subject: 'Account', subjectId: accountId})
 }
 
 /** The second person refuses: the link can never be used. */
-export async function refuseLink(work: Work, id: string, {version, reason}: {version: number; reason: string}) {
-  const {accountId} = await load(work, id)
-  if (!(await changeLink(work.db, {id, version}, {endedAt: work.now}))) throw conflict('refusal.changed')
-  work.record({type: 'identity.account.link-refused', subject: 'Account', subjectId: accountId, reason})
+export async function refuseLink(tx: Tx, id: string, {version, reason}: {version: number; reason: string}) {
+  const {accountId} = await load(tx, id)
+  if (!(await changeLink(tx.db, {id, version}, {endedAt: tx.now}))) throw conflict('refusal.changed')
+  tx.record({type: 'identity.account.link-refused', subject: 'Account', subjectId: accountId, reason})
 }

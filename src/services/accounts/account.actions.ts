@@ -1,4 +1,4 @@
-import {isDuplicate, type Work} from '#core'
+import {isDuplicate, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import type {Lang} from '#thai'
 import {accountById, changeAccount, changeOwn, insertAccount, visibleAccount} from './account.store.ts'
@@ -12,13 +12,13 @@ type Made = {accountName: string; name: string; officialId: string | null; lang:
  * Creates an account that nobody can sign in to yet; `linkFor` gives its owner a way in. Returns its id.
  * @throws Refusal invalid when the name is taken, or when the official is unknown or already has an account; forbidden
  */
-export async function makeAccount(work: Work, made: Made, id: string = newId()): Promise<string> {
-  const account = {id, ...made, accessVersion: 1, createdAt: work.now, version: 1}
-  work.require('create', 'Account', account)
-  await refusePerson(work, made.officialId)
-  await insertNamed(work, {...account, passwordHash: null, lastSignInAt: null, closedAt: null})
+export async function makeAccount(tx: Tx, made: Made, id: string = newId()): Promise<string> {
+  const account = {id, ...made, accessVersion: 1, createdAt: tx.now, version: 1}
+  tx.require('create', 'Account', account)
+  await refusePerson(tx, made.officialId)
+  await insertNamed(tx, {...account, passwordHash: null, lastSignInAt: null, closedAt: null})
   const {accountName, name, officialId} = made
-  work.record({
+  tx.record({
     type: 'identity.account.created',
     subject: 'Account',
     subjectId: id,
@@ -27,77 +27,77 @@ export async function makeAccount(work: Work, made: Made, id: string = newId()):
   return id
 }
 
-async function insertNamed(work: Work, account: Parameters<typeof insertAccount>[1]): Promise<void> {
+async function insertNamed(tx: Tx, account: Parameters<typeof insertAccount>[1]): Promise<void> {
   try {
-    await insertAccount(work.db, account)
+    await insertAccount(tx.db, account)
   } catch (error) {
     if (!isDuplicate(error)) throw error
     throw invalidField('accountName', 'identity.account.nameTaken')
   }
 }
 
-async function refusePerson(work: Work, officialId: string | null): Promise<void> {
+async function refusePerson(tx: Tx, officialId: string | null): Promise<void> {
   if (officialId === null) return
-  const person = await personById(work.db, officialId)
+  const person = await personById(tx.db, officialId)
   if (!person) throw invalidField('officialId', 'identity.account.personUnknown')
   if (person.accountName !== null)
     throw invalidField('officialId', 'identity.account.personTaken', {name: person.accountName})
 }
 
-const load = async (work: Work, id: string) => {
-  const account = await visibleAccount(work.db, work.ability, id)
+const load = async (tx: Tx, id: string) => {
+  const account = await visibleAccount(tx.db, tx.ability, id)
   if (!account) throw notFound()
   return account
 }
 
 /** Changes the displayed name of an account. `version` is the one the person saw. */
-export async function renameAccount(work: Work, id: string, {name, version}: {name: string; version: number}) {
-  const account = await load(work, id)
-  work.require('change', 'Account', account)
-  if (!(await changeAccount(work.db, {id, version}, {name})))
+export async function renameAccount(tx: Tx, id: string, {name, version}: {name: string; version: number}) {
+  const account = await load(tx, id)
+  tx.require('change', 'Account', account)
+  if (!(await changeAccount(tx.db, {id, version}, {name})))
     throw conflict('refusal.changed', {theirs: {name: account.name, version: account.version}})
   const was = {before: {name: account.name}, after: {name}}
-  work.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id, ...was})
+  tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id, ...was})
 }
 
 /** Ties the account to an official, or to nobody. */
-export async function tieAccount(work: Work, id: string, {officialId}: {officialId: string | null}): Promise<void> {
-  const account = await load(work, id)
-  work.require('tie', 'Account', account)
+export async function tieAccount(tx: Tx, id: string, {officialId}: {officialId: string | null}): Promise<void> {
+  const account = await load(tx, id)
+  tx.require('tie', 'Account', account)
   if (account.officialId === officialId) return
-  await refusePerson(work, officialId)
-  if (!(await changeAccount(work.db, account, {officialId}))) throw conflict('refusal.changed')
+  await refusePerson(tx, officialId)
+  if (!(await changeAccount(tx.db, account, {officialId}))) throw conflict('refusal.changed')
   const was = {before: {officialId: account.officialId}, after: {officialId}}
-  work.record({type: 'identity.account.tied', subject: 'Account', subjectId: id, ...was})
+  tx.record({type: 'identity.account.tied', subject: 'Account', subjectId: id, ...was})
 }
 
 /** Closes an account: its sessions and links end at once. */
-export async function closeAccount(work: Work, id: string, {reason}: {reason: string}): Promise<void> {
-  const account = await load(work, id)
-  work.require('close', 'Account', account)
+export async function closeAccount(tx: Tx, id: string, {reason}: {reason: string}): Promise<void> {
+  const account = await load(tx, id)
+  tx.require('close', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  if (!(await changeAccount(work.db, account, {closedAt: work.now}))) throw conflict('refusal.changed')
-  await endSessions(work.db, id)
-  await endLinks(work.db, id, work.now)
-  work.record({type: 'identity.account.closed', subject: 'Account', subjectId: id, reason})
+  if (!(await changeAccount(tx.db, account, {closedAt: tx.now}))) throw conflict('refusal.changed')
+  await endSessions(tx.db, id)
+  await endLinks(tx.db, id, tx.now)
+  tx.record({type: 'identity.account.closed', subject: 'Account', subjectId: id, reason})
 }
 
 /** Reopens an account, with the roles it still has and its old password. */
-export async function reopenAccount(work: Work, id: string): Promise<void> {
-  const account = await load(work, id)
-  work.require('reopen', 'Account', account)
+export async function reopenAccount(tx: Tx, id: string): Promise<void> {
+  const account = await load(tx, id)
+  tx.require('reopen', 'Account', account)
   if (account.closedAt === null) throw conflict('identity.account.openAlready')
-  if (!(await changeAccount(work.db, account, {closedAt: null}))) throw conflict('refusal.changed')
-  work.record({type: 'identity.account.reopened', subject: 'Account', subjectId: id})
+  if (!(await changeAccount(tx.db, account, {closedAt: null}))) throw conflict('refusal.changed')
+  tx.record({type: 'identity.account.reopened', subject: 'Account', subjectId: id})
 }
 
 /** Sets the language the owner has chosen. */
-export async function chooseLanguage(work: Work, id: string, lang: Lang): Promise<void> {
-  const account = await accountById(work.db, id)
+export async function chooseLanguage(tx: Tx, id: string, lang: Lang): Promise<void> {
+  const account = await accountById(tx.db, id)
   if (!account) throw notFound()
-  work.require('settle', 'Account', account)
+  tx.require('settle', 'Account', account)
   if (account.lang === lang) return
-  await changeOwn(work.db, id, {lang})
+  await changeOwn(tx.db, id, {lang})
   const was = {before: {lang: account.lang}, after: {lang}}
-  work.record({type: 'identity.account.language-chosen', subject: 'Account', subjectId: id, ...was})
+  tx.record({type: 'identity.account.language-chosen', subject: 'Account', subjectId: id, ...was})
 }

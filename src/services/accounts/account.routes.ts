@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {type Action, can, type Deps, inWork, type Work} from '#core'
+import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -72,7 +72,7 @@ function stateRoutes(router: Routes, deps: Deps): void {
   )
   actionRoute(router, '/accounts/:id/links', async (ctx) => {
     const id = idOf(ctx)
-    return linkMade(ctx, deps, 200, async (work) => ({id, made: await linkFor(work, id)}))
+    return linkMade(ctx, deps, 200, async (tx) => ({id, made: await linkFor(tx, id)}))
   })
 }
 
@@ -105,13 +105,13 @@ async function act<S extends z.ZodType>(
   ctx: Ctx,
   deps: Deps,
   schema: S,
-  action: (work: Work, id: string, input: z.output<S>) => Promise<void>,
+  action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
   said: string,
 ): Promise<Done> {
   const id = idOf(ctx)
   const input = readForm(schema, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await action(work, id, input)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await action(tx, id, input)
     return `/accounts/${id}`
   })
   return {location, said: {key: said}}
@@ -119,9 +119,9 @@ async function act<S extends z.ZodType>(
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<null> {
   const input = readForm(newAccount, ctx.state.body)
-  return linkMade(ctx, deps, 201, async (work) => {
-    const id = await makeAccount(work, input)
-    return {id, made: await linkFor(work, id)}
+  return linkMade(ctx, deps, 201, async (tx) => {
+    const id = await makeAccount(tx, input)
+    return {id, made: await linkFor(tx, id)}
   })
 }
 
@@ -130,11 +130,11 @@ async function linkMade(
   ctx: Ctx,
   deps: Deps,
   status: number,
-  make: (work: Work) => Promise<{id: string; made: MadeLink}>,
+  make: (tx: Tx) => Promise<{id: string; made: MadeLink}>,
 ): Promise<null> {
   let shown: {id: string; made: MadeLink} | null = null
-  await inWork(deps, callerOf(ctx), async (work) => {
-    shown = await make(work)
+  await transact(deps, callerOf(ctx), async (tx) => {
+    shown = await make(tx)
     return `/accounts/${shown.id}`
   })
   if (shown) show(ctx, deps, 'accounts/account-link/made', await madeLinkPage(ctx, deps, shown), status)

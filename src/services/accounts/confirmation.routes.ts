@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {can, canSome, type Deps, inWork, type Work} from '#core'
+import {can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -48,14 +48,14 @@ async function decide<S extends z.ZodType>(
   ctx: Ctx,
   deps: Deps,
   schema: S,
-  action: (work: Work, id: string, input: z.output<S>) => Promise<void>,
+  action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
   said: 'confirmed' | 'refused',
 ): Promise<Done> {
   const id = ctx.params.id ?? ''
   if (!idPattern.test(id)) throw notFound()
   const input = readForm(schema, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await action(work, id, input)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await action(tx, id, input)
     return waiting
   })
   return {location, said: {key: `identity.link.said.${said}`}}

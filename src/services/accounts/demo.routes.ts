@@ -1,4 +1,4 @@
-import {type Deps, inWork, type Role, roles, type Translate} from '#core'
+import {type Deps, type Role, roles, type Translate, transact} from '#core'
 import {notFound} from '#lib'
 import {actionRoute, type Ctx, type Routes} from '#web'
 import {accountToSignIn} from './account.store.ts'
@@ -24,8 +24,8 @@ export function demoRoutes(router: Routes, deps: Deps): void {
 async function signInAs(ctx: Ctx, deps: Deps, accountName: string): Promise<void> {
   const account = await accountToSignIn(deps.db, accountName)
   if (!account || account.closedAt) throw notFound()
-  const signed = await inWork(deps, asOwner(ctx.state.caller, account), (work) =>
-    startSession(deps, work, account, browserOf(ctx), {gated: false}),
+  const signed = await transact(deps, asOwner(ctx.state.caller, account), (tx) =>
+    startSession(deps, tx, account, browserOf(ctx), {gated: false}),
   )
   giveSession(ctx, deps.config, signed)
 }

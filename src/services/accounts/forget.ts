@@ -1,6 +1,6 @@
 // Removes what identity no longer needs: expired sessions, ids of forms submitted long ago, failures that no longer
 // count.
-import {type Deps, inWork, system} from '#core'
+import {type Deps, system, transact} from '#core'
 import {removeEndedSessions} from './session.store.ts'
 import {removeOldFailures} from './sign-in-failure.store.ts'
 import {removeOldSubmissions} from './submission.store.ts'
@@ -11,7 +11,7 @@ export const submissionDays = 30
 /** Removes them and returns how many of each. These tables need no events. */
 export async function forgetOld(deps: Deps): Promise<{sessions: number; submissions: number; failures: number}> {
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
-  return inWork(deps, caller, async ({db, now, today}) => {
+  return transact(deps, caller, async ({db, now, today}) => {
     const before = new Date(Date.parse(now) - submissionDays * 86_400_000).toISOString()
     return {
       sessions: await removeEndedSessions(db, {now, today}),

@@ -1,4 +1,4 @@
-import {type Deps, inWork, langs} from '#core'
+import {type Deps, langs, transact} from '#core'
 import {newId, notFound} from '#lib'
 import {
   actionRoute,
@@ -95,8 +95,8 @@ async function ownPage(ctx: Ctx, deps: Deps) {
 async function submitSettings(ctx: Ctx, deps: Deps): Promise<Done> {
   const {lang} = readForm(ownSettings, ctx.state.body)
   const {id} = ownerOf(ctx)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await chooseLanguage(work, id, lang)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await chooseLanguage(tx, id, lang)
     return '/account'
   })
   ctx.state.lang = lang

@@ -1,4 +1,4 @@
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {accountById, changeOwn, passwordHashOf} from './account.store.ts'
 import {endLinks, linkOfToken, useLink} from './account-link.store.ts'
@@ -34,13 +34,13 @@ export async function setPasswordByLink(
   const link = await usableLink(deps, token)
   const passwordHash = await hashPassword(password)
   const owner = {id: link.accountId, name: link.name, officialId: link.officialId, passwordHash}
-  return inWork(deps, asOwner(caller, owner), async (work) => {
-    if (!(await useLink(work.db, link.id, work.now))) throw linkGone()
-    await changeOwn(work.db, owner.id, {passwordHash})
-    await endSessions(work.db, owner.id)
-    await endLinks(work.db, owner.id, work.now)
-    work.record({type: 'identity.account.link-used', subject: 'Account', subjectId: owner.id})
-    return startSession(deps, work, owner, browser)
+  return transact(deps, asOwner(caller, owner), async (tx) => {
+    if (!(await useLink(tx.db, link.id, tx.now))) throw linkGone()
+    await changeOwn(tx.db, owner.id, {passwordHash})
+    await endSessions(tx.db, owner.id)
+    await endLinks(tx.db, owner.id, tx.now)
+    tx.record({type: 'identity.account.link-used', subject: 'Account', subjectId: owner.id})
+    return startSession(deps, tx, owner, browser)
   })
 }
 
@@ -54,22 +54,22 @@ type Change = {accountId: string; sessionId: string; oldPassword: string; passwo
 export async function changePassword(deps: Deps, caller: Caller, change: Change, marks: string | undefined) {
   const {accountId, sessionId, oldPassword, password} = change
   const key = counted(deps, 'code', `old password ${accountId}`)
-  await inWork(deps, {...caller, submission: null}, async (work) => {
-    const seconds = await countAttempt(work.db, [key], work.now)
+  await transact(deps, {...caller, submission: null}, async (tx) => {
+    const seconds = await countAttempt(tx.db, [key], tx.now)
     if (seconds > 0) throw tooSoon(seconds)
   })
   const right = await verifyPassword(await passwordHashOf(deps.db, accountId), oldPassword)
   const passwordHash = right ? await hashPassword(password) : null
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     // checked after the submission id: when the form is sent twice, the old password is already the new one
     if (passwordHash === null) throw invalidField('oldPassword', 'identity.password.oldWrong')
-    const account = await accountById(work.db, accountId)
-    work.require('settle', 'Account', {...account})
-    await forgive(work.db, [key], [], work.now)
-    await changeOwn(work.db, accountId, {passwordHash})
-    await endSessions(work.db, accountId, sessionId)
-    await endLinks(work.db, accountId, work.now)
-    work.record({type: 'identity.account.password-changed', subject: 'Account', subjectId: accountId})
+    const account = await accountById(tx.db, accountId)
+    tx.require('settle', 'Account', {...account})
+    await forgive(tx.db, [key], [], tx.now)
+    await changeOwn(tx.db, accountId, {passwordHash})
+    await endSessions(tx.db, accountId, sessionId)
+    await endLinks(tx.db, accountId, tx.now)
+    tx.record({type: 'identity.account.password-changed', subject: 'Account', subjectId: accountId})
     return '/account'
   })
   return withMark(deps.keys, marks, {id: accountId, passwordHash})

@@ -1,4 +1,4 @@
-import type {Happening, Work} from '#core'
+import type {Happening, Tx} from '#core'
 import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {accountById, bumpAccess, otherHolder, visibleAccount} from './account.store.ts'
@@ -16,29 +16,29 @@ export type Second = {awaitsSecond: number; waived: Waived | null}
  * effect at once, and the grant says so for good. Returns the grant's id.
  * @throws Refusal forbidden for oneself; invalid when the account already has this role there at that time
  */
-export async function grantRole(work: Work, accountId: string, grant: NewGrant): Promise<string> {
-  const account = await visibleAccount(work.db, work.ability, accountId)
+export async function grantRole(tx: Tx, accountId: string, grant: NewGrant): Promise<string> {
+  const account = await visibleAccount(tx.db, tx.ability, accountId)
   if (!account) throw notFound()
-  if (accountId === work.actor.accountId) throw forbidden('identity.grant.notSelf')
-  work.require('grant', 'RoleGrant', {...grant, accountId})
+  if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
+  tx.require('grant', 'RoleGrant', {...grant, accountId})
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  const standing = await standingGrants(work.db, accountId)
+  const standing = await standingGrants(tx.db, accountId)
   if (standing.some((other) => isOver(other, grant) && overlaps(other, grant)))
     throw invalidField('role', 'identity.grant.hasAlready')
-  const second = await secondPerson(work, grant.role, accountId)
-  const id = await writeGrant(work, accountId, grant, second)
-  if (isPowerful(grant.role) && account.hasPassword) await endLinks(work.db, accountId, work.now)
+  const second = await secondPerson(tx, grant.role, accountId)
+  const id = await writeGrant(tx, accountId, grant, second)
+  if (isPowerful(grant.role) && account.hasPassword) await endLinks(tx.db, accountId, tx.now)
   return id
 }
 
 /** Writes a grant with its event. Permission must have been checked before. */
-export async function writeGrant(work: Work, accountId: string, grant: NewGrant, second: Second): Promise<string> {
+export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, second: Second): Promise<string> {
   const row: RoleGrantTable = {
     id: newId(),
     accountId,
     ...grant,
-    grantedBy: work.actor.accountId,
-    grantedAt: work.now,
+    grantedBy: tx.actor.accountId,
+    grantedAt: tx.now,
     ...second,
     confirmedBy: null,
     confirmedAt: null,
@@ -46,11 +46,11 @@ export async function writeGrant(work: Work, accountId: string, grant: NewGrant,
     revokedAt: null,
     version: 1,
   }
-  await insertGrant(work.db, row)
-  await bumpAccess(work.db, accountId)
+  await insertGrant(tx.db, row)
+  await bumpAccess(tx.db, accountId)
   const {scopeKind, scopeId, fromDay, toDay, reason} = grant
-  const {after, ...happening} = await happened(work, 'made', row)
-  work.record({
+  const {after, ...happening} = await happened(tx, 'made', row)
+  tx.record({
     ...happening,
     after: {...after, scopeKind, scopeId, fromDay, toDay, ...second},
     ...(reason ? {reason} : {}),
@@ -64,16 +64,16 @@ export async function writeGrant(work: Work, accountId: string, grant: NewGrant,
  * @throws Refusal forbidden for oneself; conflict when the account is closed or already has this role there at that
  * time
  */
-export async function grantOverRecord(work: Work, accountId: string, grant: NewGrant, unitId: string): Promise<string> {
-  if (accountId === work.actor.accountId) throw forbidden('identity.grant.notSelf')
-  work.require('grant', 'RoleGrant', {...grant, accountId, unitId})
-  const account = await accountById(work.db, accountId)
+export async function grantOverRecord(tx: Tx, accountId: string, grant: NewGrant, unitId: string): Promise<string> {
+  if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
+  tx.require('grant', 'RoleGrant', {...grant, accountId, unitId})
+  const account = await accountById(tx.db, accountId)
   if (!account) throw notFound()
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  const standing = await standingGrants(work.db, accountId)
+  const standing = await standingGrants(tx.db, accountId)
   if (standing.some((other) => isOver(other, grant) && overlaps(other, grant)))
     throw conflict('identity.grant.hasAlready')
-  return writeGrant(work, accountId, grant, {awaitsSecond: 0, waived: null})
+  return writeGrant(tx, accountId, grant, {awaitsSecond: 0, waived: null})
 }
 
 type OverRecord = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
@@ -83,26 +83,26 @@ const isOver = (grant: OverRecord, {role, scopeKind, scopeId}: OverRecord): bool
 
 /** Ends all of an account's grants over one record, from now on. */
 export async function endGrantsOverRecord(
-  work: Work,
+  tx: Tx,
   accountId: string,
   over: OverRecord,
   {unitId, reason}: {unitId: string; reason: string},
 ): Promise<void> {
-  const grants = (await standingGrants(work.db, accountId)).filter((grant) => isOver(grant, over))
+  const grants = (await standingGrants(tx.db, accountId)).filter((grant) => isOver(grant, over))
   for (const grant of grants) {
-    work.require('revoke', 'RoleGrant', {...grant, unitId})
-    await change(work, grant, revokedNow(work), 'revoked', reason)
+    tx.require('revoke', 'RoleGrant', {...grant, unitId})
+    await change(tx, grant, revokedNow(tx), 'revoked', reason)
   }
 }
 
-async function secondPerson(work: Work, role: NewGrant['role'], accountId: string): Promise<Second> {
+async function secondPerson(tx: Tx, role: NewGrant['role'], accountId: string): Promise<Second> {
   if (!isPowerful(role)) return {awaitsSecond: 0, waived: null}
-  const could = await otherHolder(work.db, [...confirmingRoles, role], [accountId, work.actor.accountId], work.today)
+  const could = await otherHolder(tx.db, [...confirmingRoles, role], [accountId, tx.actor.accountId], tx.today)
   return could ? {awaitsSecond: 1, waived: null} : {awaitsSecond: 0, waived: 'nobody-could'}
 }
 
-async function happened(work: Work, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
-  const unit = scopeKind === 'unit' ? (await unitNames(work.db, [scopeId])).get(scopeId ?? '') : undefined
+async function happened(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
+  const unit = scopeKind === 'unit' ? (await unitNames(tx.db, [scopeId])).get(scopeId ?? '') : undefined
   const happening: Happening = {
     type: `identity.role-grant.${verb}`,
     subject: 'RoleGrant',
@@ -115,47 +115,47 @@ async function happened(work: Work, verb: string, {id, scopeKind, scopeId, accou
 
 type Seen = {version: number}
 
-const load = async (work: Work, id: string) => {
-  const grant = await visibleGrant(work.db, work.ability, id)
+const load = async (tx: Tx, id: string) => {
+  const grant = await visibleGrant(tx.db, tx.ability, id)
   if (!grant) throw notFound()
   return grant
 }
 
 /** The second person must be a person: neither the console nor the system, whatever else they may do. */
-export function requirePerson(work: Work): void {
-  if (work.actor.accountId === null) throw forbidden('identity.grant.needsPerson')
+export function requirePerson(tx: Tx): void {
+  if (tx.actor.accountId === null) throw forbidden('identity.grant.needsPerson')
 }
 
 /**
  * The second person agrees: the role takes effect. The actor must be an account (`actorOfAccount`).
  * @throws Refusal forbidden to the console, to whoever granted the role and to whoever receives it
  */
-export async function confirmGrant(work: Work, id: string, {version}: Seen): Promise<void> {
-  requirePerson(work)
-  const grant = await load(work, id)
-  if (grantState(grant, work.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
-  work.require('confirm', 'RoleGrant', grant)
-  const confirmed = {confirmedBy: work.actor.accountId, confirmedAt: work.now}
-  await change(work, {...grant, version}, confirmed, 'confirmed')
+export async function confirmGrant(tx: Tx, id: string, {version}: Seen): Promise<void> {
+  requirePerson(tx)
+  const grant = await load(tx, id)
+  if (grantState(grant, tx.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
+  tx.require('confirm', 'RoleGrant', grant)
+  const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now}
+  await change(tx, {...grant, version}, confirmed, 'confirmed')
 }
 
 /** The second person refuses: the role never takes effect. */
-export async function refuseGrant(work: Work, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
-  const grant = await load(work, id)
-  if (grantState(grant, work.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
-  work.require('confirm', 'RoleGrant', grant)
-  await change(work, {...grant, version}, revokedNow(work), 'refused', reason)
+export async function refuseGrant(tx: Tx, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
+  const grant = await load(tx, id)
+  if (grantState(grant, tx.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
+  tx.require('confirm', 'RoleGrant', grant)
+  await change(tx, {...grant, version}, revokedNow(tx), 'refused', reason)
 }
 
 /** Revokes a role from today on. @throws Refusal conflict when nobody else could administer */
-export async function revokeGrant(work: Work, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
-  const grant = await load(work, id)
-  work.require('revoke', 'RoleGrant', grant)
-  const state = grantState(grant, work.today)
+export async function revokeGrant(tx: Tx, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
+  const grant = await load(tx, id)
+  tx.require('revoke', 'RoleGrant', grant)
+  const state = grantState(grant, tx.today)
   if (state === 'revoked' || state === 'refused' || state === 'ended') throw conflict('identity.grant.overAlready')
-  if (grant.role === 'administrator' && !(await otherHolder(work.db, ['administrator'], [grant.accountId], work.today)))
+  if (grant.role === 'administrator' && !(await otherHolder(tx.db, ['administrator'], [grant.accountId], tx.today)))
     throw conflict('identity.grant.lastAdministrator')
-  await change(work, {...grant, version}, revokedNow(work), 'revoked', reason)
+  await change(tx, {...grant, version}, revokedNow(tx), 'revoked', reason)
 }
 
 /**
@@ -164,33 +164,33 @@ export async function revokeGrant(work: Work, id: string, {version, reason}: See
  * because nobody else could give that role again.
  */
 export async function endWithDuty(
-  work: Work,
+  tx: Tx,
   accountId: string,
   {before, reason}: {before: Day | null; reason: string},
 ): Promise<void> {
-  const standing = (await standingGrants(work.db, accountId)).filter(
+  const standing = (await standingGrants(tx.db, accountId)).filter(
     (grant) =>
       !isOfOneRecord(grant.role) &&
-      grantState(grant, work.today) !== 'ended' &&
+      grantState(grant, tx.today) !== 'ended' &&
       (before === null || grant.fromDay < before),
   )
   for (const grant of standing) {
-    if (grant.role === 'administrator' && !(await otherHolder(work.db, ['administrator'], [accountId], work.today)))
+    if (grant.role === 'administrator' && !(await otherHolder(tx.db, ['administrator'], [accountId], tx.today)))
       continue
-    await change(work, grant, revokedNow(work), 'revoked', reason)
+    await change(tx, grant, revokedNow(tx), 'revoked', reason)
   }
 }
 
-const revokedNow = (work: Work) => ({revokedBy: work.actor.accountId, revokedAt: work.now})
+const revokedNow = (tx: Tx) => ({revokedBy: tx.actor.accountId, revokedAt: tx.now})
 
 async function change(
-  work: Work,
+  tx: Tx,
   grant: RoleGrantTable,
   changes: Parameters<typeof changeGrant>[2],
   verb: string,
   reason?: string,
 ): Promise<void> {
-  if (!(await changeGrant(work.db, grant, changes))) throw conflict('refusal.changed')
-  await bumpAccess(work.db, grant.accountId)
-  work.record({...(await happened(work, verb, grant)), ...(reason ? {reason} : {})})
+  if (!(await changeGrant(tx.db, grant, changes))) throw conflict('refusal.changed')
+  await bumpAccess(tx.db, grant.accountId)
+  tx.record({...(await happened(tx, verb, grant)), ...(reason ? {reason} : {})})
 }

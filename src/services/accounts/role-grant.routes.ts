@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {type Action, can, type Deps, inWork, type Work} from '#core'
+import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, invalid, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -81,8 +81,8 @@ async function submitGrant(ctx: Ctx, deps: Deps): Promise<Done> {
   if (problems.length > 0) throw invalid(problems)
   const scopeKind = scopeKindOf(input.role)
   const grant = {...input, scopeKind, scopeId: scopeKind === 'unit' ? unitId : null}
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await grantRole(work, account.id, grant)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await grantRole(tx, account.id, grant)
     return `/accounts/${account.id}`
   })
   return {location, said: {key: 'identity.grant.said.made', values: {name: account.name}}, created: true}
@@ -93,13 +93,13 @@ async function decide<S extends z.ZodType>(
   ctx: Ctx,
   deps: Deps,
   schema: S,
-  action: (work: Work, id: string, input: z.output<S>) => Promise<void>,
+  action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
   said: 'confirmed' | 'refused' | 'revoked',
 ): Promise<Done> {
   const {accountId, id} = await grantOf(ctx, deps)
   const input = readForm(schema, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await action(work, id, input)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await action(tx, id, input)
     return said === 'revoked' ? `/accounts/${accountId}` : '/accounts/confirmations'
   })
   return {location, said: {key: `identity.grant.said.${said}`}}

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {type Message, newId} from '#lib'
 import {
   actionRoute,
@@ -25,15 +25,15 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
   })
   actionRoute(router, '/account/sessions/removal', async (ctx) => {
     const {id} = ownerOf(ctx)
-    await inWork(deps, callerOf(ctx), (work) => signOutEverywhere(work, id))
+    await transact(deps, callerOf(ctx), (tx) => signOutEverywhere(tx, id))
     return leave(ctx, deps, {key: 'identity.session.endedAll'})
   })
   actionRoute(router, '/account/sessions/:id/removal', async (ctx) => {
     const {id, sessionId} = ownerOf(ctx)
     const ended = ctx.params.id ?? ''
     const here = ended === sessionId
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      await endOwnSession(work, id, ended)
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      await endOwnSession(tx, id, ended)
       return here ? '/sign-in' : '/account/sessions'
     })
     if (here) return leave(ctx, deps, {key: 'identity.signIn.signedOut'})

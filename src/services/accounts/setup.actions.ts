@@ -1,4 +1,4 @@
-import {type Actor, type Caller, type Deps, inWork, isDuplicate, type Work} from '#core'
+import {type Actor, type Caller, type Deps, isDuplicate, type Tx, transact} from '#core'
 import {conflict, invalidField, networkOf} from '#lib'
 import type {Lang} from '#thai'
 import {anyAccount, insertAccount} from './account.store.ts'
@@ -27,11 +27,11 @@ const firstRun: Actor = {
 export async function setUp(deps: Deps, caller: Caller, first: First, browser: Browser): Promise<SignedIn> {
   const key = await confirmSetupCode(deps, caller, first.code)
   const passwordHash = await hashPassword(first.password)
-  return inWork(deps, {...caller, actor: firstRun}, async (work) => {
-    await forgive(work.db, [key], [], work.now)
-    await makeFirst(work, first, passwordHash)
+  return transact(deps, {...caller, actor: firstRun}, async (tx) => {
+    await forgive(tx.db, [key], [], tx.now)
+    await makeFirst(tx, first, passwordHash)
     const {accountName: _, password: __, code: ___, ...owner} = first
-    return startSession(deps, work, {id: firstAccountId, officialId: null, passwordHash, ...owner}, browser)
+    return startSession(deps, tx, {id: firstAccountId, officialId: null, passwordHash, ...owner}, browser)
   })
 }
 
@@ -41,16 +41,16 @@ export async function setUp(deps: Deps, caller: Caller, first: First, browser: B
  */
 export async function confirmSetupCode(deps: Deps, caller: Caller, code: string): Promise<Counted> {
   const key = counted(deps, 'code', `setup ${networkOf(caller.address ?? '')}`)
-  await inWork(deps, {...caller, submission: null}, async (work) => {
-    const seconds = await countAttempt(work.db, [key], work.now)
+  await transact(deps, {...caller, submission: null}, async (tx) => {
+    const seconds = await countAttempt(tx.db, [key], tx.now)
     if (seconds > 0) throw tooSoon(seconds)
   })
   if (!isSetupCode(deps.keys, code)) throw invalidField('code', 'identity.setup.wrongCode')
   return key
 }
 
-async function makeFirst(work: Work, {accountName, name, lang}: First, passwordHash: string): Promise<void> {
-  if (await anyAccount(work.db)) throw conflict('identity.setup.tooLate')
+async function makeFirst(tx: Tx, {accountName, name, lang}: First, passwordHash: string): Promise<void> {
+  if (await anyAccount(tx.db)) throw conflict('identity.setup.tooLate')
   const account = {
     id: firstAccountId,
     accountName,
@@ -59,21 +59,21 @@ async function makeFirst(work: Work, {accountName, name, lang}: First, passwordH
     officialId: null,
     lang,
     accessVersion: 1,
-    createdAt: work.now,
+    createdAt: tx.now,
     lastSignInAt: null,
     closedAt: null,
     version: 1,
   }
-  await insertAccount(work.db, account).catch((error: unknown) => {
+  await insertAccount(tx.db, account).catch((error: unknown) => {
     throw isDuplicate(error) ? conflict('identity.setup.tooLate') : error
   })
-  work.record({type: 'identity.account.created', subject: 'Account', subjectId: account.id, after: {accountName, name}})
+  tx.record({type: 'identity.account.created', subject: 'Account', subjectId: account.id, after: {accountName, name}})
   const grant = {
     role: 'administrator',
     scopeKind: 'everywhere',
     scopeId: null,
-    fromDay: work.today,
+    fromDay: tx.today,
     toDay: null,
   } as const
-  await writeGrant(work, account.id, {...grant, reason: null}, {awaitsSecond: 0, waived: 'first-run'})
+  await writeGrant(tx, account.id, {...grant, reason: null}, {awaitsSecond: 0, waived: 'first-run'})
 }

@@ -1,4 +1,4 @@
-import {buildAbility, type Caller, type Deps, inWork, type Work} from '#core'
+import {buildAbility, type Caller, type Deps, type Tx, transact} from '#core'
 import {blindIndex, networkOf, Refusal} from '#lib'
 import {accountToSignIn, changeOwn} from './account.store.ts'
 import {knownDevice, withMark} from './known-device.ts'
@@ -48,30 +48,30 @@ export async function signIn(
   caller: Caller,
   {accountName, password}: {accountName: string; password: string},
   browser: Browser,
-  admit: (work: Work, owner: Owner) => Promise<void>,
+  admit: (tx: Tx, owner: Owner) => Promise<void>,
 ): Promise<SignedIn> {
   const account = await accountToSignIn(deps.db, accountName)
   const device = account ? knownDevice(deps.keys, browser.marks, account) : null
-  const keys = await inWork(deps, caller, (work) => countSignIn(deps, work, accountName, device))
+  const keys = await transact(deps, caller, (tx) => countSignIn(deps, tx, accountName, device))
   const right = await verifyPassword(account && !account.closedAt ? account.passwordHash : null, password)
   if (!account || !right) throw wrong()
-  return inWork(deps, asOwner(caller, account), async (work) => {
-    await admit(work, account)
-    await forgive(work.db, keys.own, keys.shared, work.now)
-    return startSession(deps, work, account, browser)
+  return transact(deps, asOwner(caller, account), async (tx) => {
+    await admit(tx, account)
+    await forgive(tx.db, keys.own, keys.shared, tx.now)
+    return startSession(deps, tx, account, browser)
   })
 }
 
 /** Counts the attempt under every key it belongs to. @throws Refusal too-many */
-async function countSignIn(deps: Deps, work: Work, accountName: string, device: string | null) {
-  const network = networkOf(work.caller.address ?? '')
+async function countSignIn(deps: Deps, tx: Tx, accountName: string, device: string | null) {
+  const network = networkOf(tx.caller.address ?? '')
   const account = counted(deps, 'account', accountName)
-  const attacked = (await failuresOf(work.db, account, work.now)) >= attackFrom
+  const attacked = (await failuresOf(tx.db, account, tx.now)) >= attackFrom
   const pair = counted(deps, 'pair', `${accountName} ${network}`)
   const limit: Limit = attacked ? limits.pairUnderAttack : limits.pair
   const own = device === null ? [{...pair, limit}] : [counted(deps, 'device', device)]
   const shared = device === null ? [counted(deps, 'address', network), account] : []
-  const seconds = await countAttempt(work.db, [...own, ...shared], work.now)
+  const seconds = await countAttempt(tx.db, [...own, ...shared], tx.now)
   if (seconds > 0) throw tooSoon(seconds)
   return {own, shared}
 }
@@ -88,16 +88,16 @@ export const asOwner = (caller: Caller, {id, name, officialId}: Omit<Owner, 'pas
  */
 export async function startSession(
   deps: Pick<Deps, 'keys'>,
-  work: Work,
+  tx: Tx,
   owner: Owner,
   {agent, sessionToken, marks}: Browser,
   {gated = true} = {},
 ): Promise<SignedIn> {
-  if (sessionToken) await endSessionOf(work.db, sessionToken)
-  const {now, caller} = work
-  const atGate = gated && (await stopsAtGate(work.db, owner.id, work))
-  const token = await openSession(work.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
-  await changeOwn(work.db, owner.id, {lastSignInAt: now})
-  work.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: owner.id})
+  if (sessionToken) await endSessionOf(tx.db, sessionToken)
+  const {now, caller} = tx
+  const atGate = gated && (await stopsAtGate(tx.db, owner.id, tx))
+  const token = await openSession(tx.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
+  await changeOwn(tx.db, owner.id, {lastSignInAt: now})
+  tx.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: owner.id})
   return {token, marks: withMark(deps.keys, marks, owner), accountId: owner.id}
 }

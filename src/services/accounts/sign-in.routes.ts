@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {Refusal} from '#lib'
 import {
   actionRoute,
@@ -37,7 +37,7 @@ export function signInRoutes(router: Routes, deps: Deps): void {
   })
   actionRoute(router, '/sign-out', async (ctx) => {
     const {sessionToken} = browserOf(ctx)
-    if (sessionToken) await inWork(deps, ctx.state.caller, (work) => signOut(work, sessionToken))
+    if (sessionToken) await transact(deps, ctx.state.caller, (tx) => signOut(tx, sessionToken))
     takeSession(ctx, deps.config)
     return {location: '/sign-in', said: {key: 'identity.signIn.signedOut'}}
   })

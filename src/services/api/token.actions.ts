@@ -1,4 +1,4 @@
-import {type Deps, type Recorded, translator, type Work} from '#core'
+import {type Deps, type Recorded, type Tx, translator} from '#core'
 import {conflict, hashToken, newToken, notFound} from '#lib'
 import {accountById, changedHands, lacksDemandedFactor} from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
@@ -12,51 +12,51 @@ export type MadeToken = {id: string; secret: string}
  * People make tokens only for themselves. One from the command line stands on its owner's first page until he has seen it.
  * @throws Refusal forbidden; conflict: the account is closed, has enough of them, or lacks a second factor that is due
  */
-export async function makeToken(work: Work, deps: Deps, accountId: string, given: TokenInput): Promise<MadeToken> {
-  const owner = await accountById(work.db, accountId)
+export async function makeToken(tx: Tx, deps: Deps, accountId: string, given: TokenInput): Promise<MadeToken> {
+  const owner = await accountById(tx.db, accountId)
   if (!owner) throw notFound()
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
-  if ((await liveTokensOf(work.db, accountId, work.today)).length >= mostTokens) throw conflict('token.tooMany')
-  if (work.actor.accountId === accountId && (await lacksDemandedFactor(work.db, accountId, work.today)))
+  if ((await liveTokensOf(tx.db, accountId, tx.today)).length >= mostTokens) throw conflict('token.tooMany')
+  if (tx.actor.accountId === accountId && (await lacksDemandedFactor(tx.db, accountId, tx.today)))
     throw conflict('factor.problem.demanded')
   const secret = tokenPrefix + newToken()
   const id = await tokens.add(
-    work,
+    tx,
     'make',
     {
       ...given,
       accountId,
       areas: JSON.stringify([...new Set(given.areas)]),
       tokenHash: hashToken(secret),
-      knownAt: work.actor.accountId === accountId ? work.now : null,
+      knownAt: tx.actor.accountId === accountId ? tx.now : null,
     },
     'made',
   )
   const t = translator(owner.lang)
   const text = t('token.mail.text', {link: mailLink(deps, tokensAddress)})
-  await queueMail(work, deps, {to: {accountId}, subject: t('token.mail.subject'), text})
+  await queueMail(tx, deps, {to: {accountId}, subject: t('token.mail.subject'), text})
   return {id, secret}
 }
 
 /** @returns the id of its owner */
-export async function revokeToken(work: Work, id: string): Promise<string> {
-  const token = await tokens.held(work, id, 'revoke', null)
+export async function revokeToken(tx: Tx, id: string): Promise<string> {
+  const token = await tokens.held(tx, id, 'revoke', null)
   if (token.endedAt !== null) throw conflict('token.endedAlready')
-  const isOwn = token.accountId === work.actor.accountId
-  await tokens.change(work, token, {endedAt: work.now, knownAt: token.knownAt ?? (isOwn ? work.now : null)}, 'revoked')
+  const isOwn = token.accountId === tx.actor.accountId
+  await tokens.change(tx, token, {endedAt: tx.now, knownAt: token.knownAt ?? (isOwn ? tx.now : null)}, 'revoked')
   return token.accountId
 }
 
 /** Its owner says that he has seen a token that was made for him. */
-export async function knowToken(work: Work, id: string): Promise<void> {
-  const token = await tokens.held(work, id, 'know', null)
-  if (token.knownAt === null) await tokens.change(work, token, {knownAt: work.now}, 'known')
+export async function knowToken(tx: Tx, id: string): Promise<void> {
+  const token = await tokens.held(tx, id, 'know', null)
+  if (token.knownAt === null) await tokens.change(tx, token, {knownAt: tx.now}, 'known')
 }
 
 /** Tokens end for good when their account is closed or may have changed hands. */
-export async function endWithAccount(work: Work, events: readonly Recorded[]): Promise<void> {
+export async function endWithAccount(tx: Tx, events: readonly Recorded[]): Promise<void> {
   for (const accountId of changedHands(events))
-    for (const token of await liveTokensOf(work.db, accountId, work.today))
-      await tokens.change(work, token, {endedAt: work.now}, 'ended')
-  await work.flush()
+    for (const token of await liveTokensOf(tx.db, accountId, tx.today))
+      await tokens.change(tx, token, {endedAt: tx.now}, 'ended')
+  await tx.flush()
 }

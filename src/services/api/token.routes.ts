@@ -1,4 +1,4 @@
-import {actorWords, can, type Deps, inWork, type Translate} from '#core'
+import {actorWords, can, type Deps, type Translate, transact} from '#core'
 import {notFound} from '#lib'
 import {accountNames, freshVisitOf, ownerOf, proofFor, visitOf} from '#services/accounts'
 import {type Day, formatDay} from '#thai'
@@ -44,13 +44,13 @@ export function tokenRoutes(router: Routes, deps: Deps): void {
     submit: (ctx) => submit(ctx, deps),
   })
   actionRoute(router, `${tokensAddress}/:id/revocation`, async (ctx) => {
-    const location = await inWork(deps, callerOf(ctx), async (work) =>
-      (await revokeToken(work, String(ctx.params.id))) === ownerOf(ctx).id ? tokensAddress : allTokensAddress,
+    const location = await transact(deps, callerOf(ctx), async (tx) =>
+      (await revokeToken(tx, String(ctx.params.id))) === ownerOf(ctx).id ? tokensAddress : allTokensAddress,
     )
     return {location, said: {key: 'token.revoked'}}
   })
   actionRoute(router, `${tokensAddress}/:id/acknowledgement`, async (ctx) => {
-    await inWork(deps, {...callerOf(ctx), submission: null}, (work) => knowToken(work, String(ctx.params.id)))
+    await transact(deps, {...callerOf(ctx), submission: null}, (tx) => knowToken(tx, String(ctx.params.id)))
     return {location: tokensAddress}
   })
 }
@@ -129,8 +129,8 @@ async function submit(ctx: Ctx, deps: Deps): Promise<null> {
   await freshVisitOf(ctx, deps, formAddress)
   const given = readForm(tokenInput(areasOf(deps.slices), deps.clock.today()), ctx.state.body)
   const made: Partial<MadeToken> = {}
-  await inWork(deps, callerOf(ctx), async (work) => {
-    Object.assign(made, await makeToken(work, deps, ownerOf(ctx).id, given))
+  await transact(deps, callerOf(ctx), async (tx) => {
+    Object.assign(made, await makeToken(tx, deps, ownerOf(ctx).id, given))
     return tokensAddress
   })
   const t = wordsFor(ctx)

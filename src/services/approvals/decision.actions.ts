@@ -1,4 +1,4 @@
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, Refusal} from '#lib'
 import type {Day} from '#thai'
 import {
@@ -28,11 +28,11 @@ type Proposal = {matter: string; subjectId: string; route: string | null; note: 
  * the paper's id.
  * @throws Refusal invalid at `route` when nobody can decide; conflict when a paper of this record is on its way already
  */
-export async function propose(work: Work, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
+export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
   const kind = await paperKind(deps.slices, matter)
-  const paper = await kind.draw(work.db, subjectId)
+  const paper = await kind.draw(tx.db, subjectId)
   if (!paper) throw notFound()
-  if (await openDecision(work.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
+  if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
   const template = kind.routes.find(({id}) => id === (route ?? kind.routes[0].id))
   if (!template) throw invalidField('route', 'form.choiceUnknown')
   const decision: DecisionTable = {
@@ -45,51 +45,51 @@ export async function propose(work: Work, deps: Deps, {matter, subjectId, route,
     amount: paper.amount,
     content: JSON.stringify(paper.document),
     contentHash: hashOf(paper),
-    names: JSON.stringify({...paper.names, ...(await headNames(deps, work.db, paper.unitId))}),
+    names: JSON.stringify({...paper.names, ...(await headNames(deps, tx.db, paper.unitId))}),
     note,
-    proposedBy: work.actor.accountId,
-    proposedByName: work.actor.name,
-    proposedAt: work.now,
-    proposedOn: work.today,
+    proposedBy: tx.actor.accountId,
+    proposedByName: tx.actor.name,
+    proposedAt: tx.now,
+    proposedOn: tx.today,
     state: 'open',
     closedAt: null,
     closedOn: null,
     version: 1,
   }
-  await insertDecision(work.db, decision)
+  await insertDecision(tx.db, decision)
   const steps = template.steps.map((step, at) => {
     // the author may sign for his own side; the last signature is the other side's
     const own = step.kind === 'signature' && at + 1 < template.steps.length
     const kind = step.kind === 'decision' ? (paper.asks ?? step.kind) : step.kind
     return newStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
   })
-  await insertSteps(work.db, steps)
-  await assertDecidable(work, deps, steps)
-  await moveOn(work, deps, steps, work.today)
-  work.record({...told('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
+  await insertSteps(tx.db, steps)
+  await assertDecidable(tx, deps, steps)
+  await moveOn(tx, deps, steps, tx.today)
+  tx.record({...told('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
   return decision.id
 }
 
 /** An opinion may be skipped, but not a decision or a side's signature. @throws Refusal invalid at `route` */
-async function assertDecidable(work: Work, deps: Deps, steps: DecisionStepTable[]): Promise<void> {
+async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[]): Promise<void> {
   for (const step of steps.filter(({kind}) => kind !== 'opinion')) {
-    if ((await entitled(deps, work.db, step, work.today)).length > 0) continue
-    const post = postOf(step.office, await officeNames(deps, work.db, step.unitId))
+    if ((await entitled(deps, tx.db, step, tx.today)).length > 0) continue
+    const post = postOf(step.office, await officeNames(deps, tx.db, step.unitId))
     throw invalidField('route', 'decision.problem.vacant', {post})
   }
 }
 
 /** The paper and its present step. @throws Refusal not-found; conflict when somebody else was first */
-async function atStep(work: Work, id: string, version: number, act: 'decide' | 'record') {
-  const known = await knownDecision(work.db, work.ability, id)
-  const decision = known && (await lockedDecision(work.db, id))
+async function atStep(tx: Tx, id: string, version: number, act: 'decide' | 'record') {
+  const known = await knownDecision(tx.db, tx.ability, id)
+  const decision = known && (await lockedDecision(tx.db, id))
   if (!decision) throw notFound()
-  const steps = await stepsOf(work.db, id)
+  const steps = await stepsOf(tx.db, id)
   const step = currentStep(steps)
   if (decision.state !== 'open' || !step || decision.version !== version) throw overtaken(steps)
-  if (decision.proposedBy === work.actor.accountId && step.proposedBy === decision.proposedBy)
+  if (decision.proposedBy === tx.actor.accountId && step.proposedBy === decision.proposedBy)
     throw forbidden('decision.problem.ownPaper')
-  work.require(act, 'DecisionStep', step)
+  tx.require(act, 'DecisionStep', step)
   return {decision, steps, step}
 }
 
@@ -101,13 +101,13 @@ function overtaken(steps: DecisionStepTable[]): Refusal {
 }
 
 /** Records an opinion or a decision given on the page. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function sign(work: Work, deps: Deps, id: string, signature: Signature): Promise<void> {
-  const found = await atStep(work, id, signature.version, 'decide')
+export async function sign(tx: Tx, deps: Deps, id: string, signature: Signature): Promise<void> {
+  const found = await atStep(tx, id, signature.version, 'decide')
   const problems = signatureProblems(signature, found.step)
   if (problems.length > 0) throw invalid(problems)
-  const signer = await entitlement(deps, work.db, work.actor, found.step)
+  const signer = await entitlement(deps, tx.db, tx.actor, found.step)
   if (!signer) throw forbidden()
-  await settle(work, deps, found, signature, {signer, signedOn: work.today, onPaper: false})
+  await settle(tx, deps, found, signature, {signer, signedOn: tx.today, onPaper: false})
 }
 
 type OnPaper = Signature & {signer: string; signedOn: Day}
@@ -117,63 +117,63 @@ type OnPaper = Signature & {signer: string; signedOn: Day}
  * @throws Refusal invalid when the day lies in the future or before the paper came there, or when the signer was not
  * entitled on that day
  */
-export async function recordOnPaper(work: Work, deps: Deps, id: string, given: OnPaper): Promise<DecisionTable> {
-  const found = await atStep(work, id, given.version, 'record')
+export async function recordOnPaper(tx: Tx, deps: Deps, id: string, given: OnPaper): Promise<DecisionTable> {
+  const found = await atStep(tx, id, given.version, 'record')
   const problems = signatureProblems(given, found.step)
   const earliest = found.step.sinceOn ?? found.decision.proposedOn
   if (given.signedOn < earliest)
     problems.push({field: 'signedOn', message: {key: 'decision.problem.beforeProposal', values: {day: earliest}}})
-  if (given.signedOn > work.today) problems.push({field: 'signedOn', message: {key: 'decision.problem.notYet'}})
+  if (given.signedOn > tx.today) problems.push({field: 'signedOn', message: {key: 'decision.problem.notYet'}})
   if (problems.length > 0) throw invalid(problems)
-  const able = await entitled(deps, work.db, found.step, given.signedOn)
+  const able = await entitled(deps, tx.db, found.step, given.signedOn)
   const signer = able.find(({accountId}) => accountId === given.signer)
   if (!signer) throw invalidField('signer', 'decision.problem.notEntitled')
-  await settle(work, deps, found, given, {signer, signedOn: given.signedOn, onPaper: true})
+  await settle(tx, deps, found, given, {signer, signedOn: given.signedOn, onPaper: true})
   return found.decision
 }
 
 /** Lets the proposer take his paper back before it is decided. */
 export async function recallPaper(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const known = await knownDecision(work.db, work.ability, id)
-  const decision = known && (await lockedDecision(work.db, id))
+  const known = await knownDecision(tx.db, tx.ability, id)
+  const decision = known && (await lockedDecision(tx.db, id))
   if (!decision) throw notFound()
-  work.require('recall', 'Decision', decision)
+  tx.require('recall', 'Decision', decision)
   if (decision.state !== 'open' || decision.version !== version) throw conflict('decision.problem.movedOn')
-  await close(work, decision, 'recalled', work.today)
-  work.record({...told('recalled', decision), reason})
-  const ended = {decisionId: id, state: 'recalled' as const, on: work.today, office: null, words: reason}
+  await close(tx, decision, 'recalled', tx.today)
+  tx.record({...told('recalled', decision), reason})
+  const ended = {decisionId: id, state: 'recalled' as const, on: tx.today, office: null, words: reason}
   const kind = await paperKind(deps.slices, decision.matter)
-  await kind.ended(work, decision.subjectId, ended, deps)
+  await kind.ended(tx, decision.subjectId, ended, deps)
 }
 
 /**
  * Closes the paper of a returned record that is given up. It waits for nobody any more, and stays for those who read
  * it.
  */
-export async function withdrawReturned(work: Work, subject: string, subjectId: string): Promise<void> {
-  const [latest] = await decisionsOf(work.db, subject, subjectId)
+export async function withdrawReturned(tx: Tx, subject: string, subjectId: string): Promise<void> {
+  const [latest] = await decisionsOf(tx.db, subject, subjectId)
   if (latest?.state !== 'returned') return
-  await updateDecision(work.db, latest, {state: 'withdrawn'})
-  work.record(told('withdrawn', latest))
+  await updateDecision(tx.db, latest, {state: 'withdrawn'})
+  tx.record(told('withdrawn', latest))
 }
 
 /** The same for a record that is given up or rewritten while its paper may still be on its way. */
-export async function withdrawPaper(work: Work, subject: string, subjectId: string): Promise<void> {
-  const open = await openDecision(work.db, subject, subjectId)
-  const decision = open && (await lockedDecision(work.db, open.id))
-  if (decision?.state !== 'open') return withdrawReturned(work, subject, subjectId)
-  await close(work, decision, 'recalled', work.today)
-  work.record(told('recalled', decision))
+export async function withdrawPaper(tx: Tx, subject: string, subjectId: string): Promise<void> {
+  const open = await openDecision(tx.db, subject, subjectId)
+  const decision = open && (await lockedDecision(tx.db, open.id))
+  if (decision?.state !== 'open') return withdrawReturned(tx, subject, subjectId)
+  await close(tx, decision, 'recalled', tx.today)
+  tx.record(told('recalled', decision))
 }
 
 /** Notes that somebody has opened the paper; only then may he sign it together with others. */
-export async function noteReading(work: Work, decision: DecisionTable): Promise<void> {
-  if (work.actor.accountId === null) return
-  await keepReading(work.db, decision.id, work.actor.accountId, work.now)
-  work.record(told('read', decision))
+export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void> {
+  if (tx.actor.accountId === null) return
+  await keepReading(tx.db, decision.id, tx.actor.accountId, tx.now)
+  tx.record(told('read', decision))
 }

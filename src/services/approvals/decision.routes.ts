@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, recordSeen} from '#core'
+import {can, type Deps, recordSeen, transact} from '#core'
 import {forbidden, idPattern, invalid, notFound} from '#lib'
 import {type Note, showDocument} from '#services/documents'
 import {filesFor, storeFile} from '#services/files'
@@ -112,7 +112,7 @@ async function showPaper(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     t,
   )
   if (mine && !(await hasRead(deps.db, mine.accountId, [decision.id])).has(decision.id))
-    await recordSeen(deps, caller, (work) => noteReading(work, decision))
+    await recordSeen(deps, caller, (tx) => noteReading(tx, decision))
   show(ctx, deps, 'approvals/paper/show', page, given.status)
 }
 
@@ -123,8 +123,8 @@ async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, rea
 
 async function signOne(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await paperOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await sign(work, deps, id, readForm(newSignature, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await sign(tx, deps, id, readForm(newSignature, ctx.state.body))
     return decisionAddress(id)
   })
   return {location, said: {key: 'decision.said.signed'}}
@@ -152,12 +152,12 @@ function noMore(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await paperOf(ctx, deps)
   const upload = ctx.state.uploads.find(({field}) => field === 'scan')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const missing = upload ? [] : [{field: 'scan', message: {key: 'decision.problem.scan'}}]
     const given = readForm(newPaperSignature, ctx.state.body, missing)
     if (!upload) throw invalid(missing)
-    const decision = await recordOnPaper(work, deps, id, given)
-    await storeFile(work, {
+    const decision = await recordOnPaper(tx, deps, id, given)
+    await storeFile(tx, {
       name: upload.name,
       bytes: upload.bytes,
       subject: 'Decision',
@@ -165,7 +165,7 @@ async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
       unitId: decision.unitId,
       kinds: scans,
       field: 'scan',
-      ...((await isSecretPaper({db: work.db, slices: deps.slices}, decision)) && {sealWith: deps.keys}),
+      ...((await isSecretPaper({db: tx.db, slices: deps.slices}, decision)) && {sealWith: deps.keys}),
     })
     return decisionAddress(id)
   })
@@ -181,8 +181,8 @@ async function showRecall(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function takeBack(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await paperOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await recallPaper(work, deps, id, readForm(recall, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await recallPaper(tx, deps, id, readForm(recall, ctx.state.body))
     return decisionAddress(id)
   })
   return {location, said: {key: 'decision.said.recalled'}}

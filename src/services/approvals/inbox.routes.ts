@@ -1,5 +1,5 @@
 // The lists of papers, and signing several of them at once.
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -50,7 +50,7 @@ async function signMany(ctx: Ctx, deps: Deps): Promise<Done> {
   const {caller} = ctx.state
   const ids = [readForm(manySignatures, ctx.state.body).ids ?? []].flat().filter((id) => idPattern.test(id))
   if (ids.length === 0) return {location: decisionsAddress, said: {key: 'decision.said.noneChosen'}}
-  await inWork(deps, callerOf(ctx), async () => decisionsAddress)
+  await transact(deps, callerOf(ctx), async () => decisionsAddress)
   const read = await hasRead(deps.db, caller.actor.accountId ?? '', ids)
   let count = 0
   for (const id of ids.filter((each) => read.has(each))) count += (await agree(deps, caller, id)) ? 1 : 0
@@ -63,12 +63,12 @@ async function signMany(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string): Promise<boolean> {
   try {
-    await inWork(deps, caller, async (work) => {
-      const known = await knownDecision(work.db, work.ability, id)
-      const step = currentStep(known ? await stepsOf(work.db, id) : [])
+    await transact(deps, caller, async (tx) => {
+      const known = await knownDecision(tx.db, tx.ability, id)
+      const step = currentStep(known ? await stepsOf(tx.db, id) : [])
       if (!known || !step) throw notFound()
       const [outcome] = outcomesOf(step.kind)
-      await sign(work, deps, id, {outcome, words: null, returnTo: null, version: known.version})
+      await sign(tx, deps, id, {outcome, words: null, returnTo: null, version: known.version})
     })
     return true
   } catch (error) {

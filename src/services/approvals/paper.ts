@@ -1,5 +1,5 @@
 // A paper submitted for decision: what a slice provides for it, and the form that all papers share.
-import type {Deps, Office, Reader, Translate, Work} from '#core'
+import type {Deps, Office, Reader, Translate, Tx} from '#core'
 import type {Note, PaperForm} from '#services/documents'
 import type {Day} from '#thai'
 
@@ -107,7 +107,7 @@ export type PaperKind = {
   /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
   /** Brings the record into the state that follows from the decision. */
-  ended(work: Work, subjectId: string, ended: Ended, deps: Deps): Promise<void>
+  ended(tx: Tx, subjectId: string, ended: Ended, deps: Deps): Promise<void>
 }
 
 export const heading = (text: string): PaperBlock => ({kind: 'heading', text})

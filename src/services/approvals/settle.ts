@@ -1,6 +1,6 @@
 // What follows from a signature: the paper goes to the next office, returns to an earlier one, or ends.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {keepIssued} from '#services/documents'
 import type {Day} from '#thai'
@@ -28,16 +28,16 @@ const endings: Partial<Record<Outcome, Ending>> = {
  * Records a signature and takes the step that follows. @throws Refusal conflict when the record is no longer what was
  * proposed
  */
-export async function settle(work: Work, deps: Deps, {decision, steps, step}: Found, given: Signature, pen: Pen) {
+export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, given: Signature, pen: Pen) {
   const kind = await paperKind(deps.slices, decision.matter)
   const {outcome, words} = given
-  if (outcome !== 'return') await assertUnchanged(work, deps, decision)
+  if (outcome !== 'return') await assertUnchanged(tx, deps, decision)
   const returnedTo = outcome === 'return' ? Number(given.returnTo) : null
   const {signer, signedOn, onPaper} = pen
   if (outcome === 'sign') assertOtherSide(steps, step, signer)
-  const names = await officeNames(deps, work.db, decision.unitId)
+  const names = await officeNames(deps, tx.db, decision.unitId)
   const signature = signatureLines(signer.name, step.office, signer.mandate, names)
-  await updateStep(work.db, step.id, {
+  await updateStep(tx.db, step.id, {
     state: 'done',
     outcome,
     words,
@@ -49,10 +49,10 @@ export async function settle(work: Work, deps: Deps, {decision, steps, step}: Fo
     signature: JSON.stringify(signature),
     signedOn,
     onPaper: onPaper ? 1 : 0,
-    recordedAt: work.now,
-    recordedByName: work.actor.name,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
   })
-  work.record({
+  tx.record({
     ...told(onPaper ? 'signed-on-paper' : 'signed', decision),
     ...(signer.capacity === 'holder' ? {} : {actingFor: postOf(step.office, names)}),
     after: {office: step.office, outcome, signedBy: signer.name, capacity: signer.capacity, signedOn},
@@ -61,18 +61,18 @@ export async function settle(work: Work, deps: Deps, {decision, steps, step}: Fo
   const all = outcome === 'sign' && comingUp(steps).length === 0
   const ended = returnedTo === 0 ? ('returned' as const) : all ? ('approved' as const) : endings[outcome]
   if (!ended) {
-    await updateDecision(work.db, decision, {})
-    const coming = returnedTo === null ? comingUp(steps) : await askedAgain(work, decision, steps, returnedTo)
-    const stopped = await moveOn(work, deps, coming, signedOn)
+    await updateDecision(tx.db, decision, {})
+    const coming = returnedTo === null ? comingUp(steps) : await askedAgain(tx, decision, steps, returnedTo)
+    const stopped = await moveOn(tx, deps, coming, signedOn)
     if (returnedTo !== null && stopped?.place !== returnedTo)
       throw invalidField('returnTo', 'decision.problem.nobodyThere')
     return
   }
   const office = ended === 'returned' ? null : step.office
   const how = {decisionId: decision.id, state: ended, on: signedOn, office, words, signature}
-  await kind.ended(work, decision.subjectId, how, deps)
-  if (kind.printed && wentOut(ended)) await keepIssued(work, deps, kind.printed, decision.subjectId, {on: signedOn})
-  await close(work, decision, ended, signedOn)
+  await kind.ended(tx, decision.subjectId, how, deps)
+  if (kind.printed && wentOut(ended)) await keepIssued(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
+  await close(tx, decision, ended, signedOn)
 }
 
 /** Nobody signs for both sides, whatever offices he holds or stands in for. @throws Refusal forbidden */
@@ -82,9 +82,9 @@ function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable,
 }
 
 /** Makes sure that what is decided is what was proposed, apart from names that changed. @throws Refusal conflict */
-async function assertUnchanged(work: Work, deps: Deps, decision: DecisionTable): Promise<void> {
+async function assertUnchanged(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const kind = await paperKind(deps.slices, decision.matter)
-  const now = await kind.draw(work.db, decision.subjectId, namesOf(decision))
+  const now = await kind.draw(tx.db, decision.subjectId, namesOf(decision))
   const frozen = {...decision, document: contentOf(decision)}
   if (!now || hashOf(frozen) !== decision.contentHash || !readsTheSame(frozen, now))
     throw conflict('decision.problem.changedSince')
@@ -93,18 +93,18 @@ async function assertUnchanged(work: Work, deps: Deps, decision: DecisionTable):
 const comingUp = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')
 
 /** Asks everybody again, from the office the paper is returned to. */
-async function askedAgain(work: Work, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
-  await dropSteps(work.db, decision.id)
+async function askedAgain(tx: Tx, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
+  await dropSteps(tx.db, decision.id)
   const round = Math.max(...steps.map((step) => step.round)) + 1
   const again = currentRound(steps)
     .filter(({place}) => place >= to)
     .map(({office, kind, place, proposedBy}) => newStep(decision, {office, kind, place, round, proposedBy}))
-  await insertSteps(work.db, again)
+  await insertSteps(tx.db, again)
   return again
 }
 
 /** Closes the paper. */
-export async function close(work: Work, decision: DecisionTable, state: DecisionTable['state'], closedOn: Day) {
-  await dropSteps(work.db, decision.id)
-  await updateDecision(work.db, decision, {state, closedAt: work.now, closedOn})
+export async function close(tx: Tx, decision: DecisionTable, state: DecisionTable['state'], closedOn: Day) {
+  await dropSteps(tx.db, decision.id)
+  await updateDecision(tx.db, decision, {state, closedAt: tx.now, closedOn})
 }

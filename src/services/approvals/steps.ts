@@ -1,6 +1,6 @@
 // Creates the steps of a paper and begins one after the other, skipping opinions that nobody can give.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {updateStep} from './decision.store.ts'
@@ -45,14 +45,14 @@ export const newStep = (
 
 /** Begins the next step on this day, skipping opinions that nobody can give. Returns the step it stops at. */
 export async function moveOn(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   coming: DecisionStepTable[],
   on: Day,
 ): Promise<DecisionStepTable | null> {
   for (const step of coming) {
-    const passed = step.kind === 'opinion' && (await entitled(deps, work.db, step, work.today)).length === 0
-    await updateStep(work.db, step.id, {state: passed ? 'passed-over' : 'current', since: work.now, sinceOn: on})
+    const passed = step.kind === 'opinion' && (await entitled(deps, tx.db, step, tx.today)).length === 0
+    await updateStep(tx.db, step.id, {state: passed ? 'passed-over' : 'current', since: tx.now, sinceOn: on})
     if (!passed) return step
   }
   return null

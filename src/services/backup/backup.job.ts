@@ -1,7 +1,7 @@
 // Backups in the folder that the administrator named. Each night's has its day in its name, and the oldest ones go.
 import {mkdir, readdir, rm} from 'node:fs/promises'
 import {join} from 'node:path'
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {readSetting} from '#services/settings'
@@ -14,8 +14,8 @@ const named = /^mukda-\d{4}-\d\d-\d\d\.backup$/
 export async function recordedBackup(deps: Deps, caller: Caller, file: string): Promise<Made> {
   const made = await makeBackup(deps, file)
   const {bytes, records, attachments} = made
-  await inWork(deps, caller, async (work) =>
-    work.record({
+  await transact(deps, caller, async (tx) =>
+    tx.record({
       type: backupMade,
       subject: backupSubject,
       subjectId: newId(),

@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, newId} from '#lib'
 import {planJob} from '#services/jobs'
 import {actionRoute, callerOf, type Routes} from '#web'
@@ -15,8 +15,8 @@ export function backupRoutes(router: Routes, deps: Deps): void {
   })
   actionRoute(router, '/health/key', async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'make', backupSubject)) throw forbidden()
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      work.record({type: keyCopied, subject: backupSubject, subjectId: newId(), unitId: null})
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      tx.record({type: keyCopied, subject: backupSubject, subjectId: newId(), unitId: null})
       return '/health'
     })
     return {location, said: {key: 'health.key.said'}}

@@ -1,5 +1,5 @@
 // The Monday page by mail: its four numbers and a link.
-import {can, type Deps, inWork, translator} from '#core'
+import {can, type Deps, transact, translator} from '#core'
 import {accountById, actorOfAccount} from '#services/accounts'
 import {type JobRunner, planJob} from '#services/jobs'
 import {addressesOf, hasMail, mailLink, queueMail} from '#services/mail'
@@ -31,7 +31,7 @@ export const mailMonday: JobRunner = async (deps, run) => {
     const numbers = page.parts.map(({heading}) => heading).join('\n')
     const text = `${page.week}\n\n${numbers}\n\n${t('monday.mail.open')}\n${mailLink(deps, '/monday')}`
     const mail = {to: {accountId}, subject: t('monday.mail.subject', {day}), text, once: `monday ${day}`}
-    await inWork(deps, run.caller, (work) => queueMail(work, deps, mail))
+    await transact(deps, run.caller, (tx) => queueMail(tx, deps, mail))
   }
   return {}
 }

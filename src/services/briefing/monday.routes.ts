@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, type Deps, inWork, translator} from '#core'
+import {can, type Deps, transact, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {hasMail} from '#services/mail'
@@ -25,9 +25,9 @@ export function mondayRoutes(router: Routes, deps: Deps): void {
     const subjectId = reader(ctx)
     if (!hasMail(deps)) throw notFound()
     const {monday} = readForm(wishInput, ctx.state.body)
-    await inWork(deps, callerOf(ctx), async (work) => {
-      await keepWish(work.db, subjectId, monday === 'on')
-      work.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
+    await transact(deps, callerOf(ctx), async (tx) => {
+      await keepWish(tx.db, subjectId, monday === 'on')
+      tx.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
     })
     return {location: back, said: {key: `monday.mail.said.${monday}`}}
   })

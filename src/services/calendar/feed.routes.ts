@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {ownerOf, publicAddress, refusedNotice} from '#services/accounts'
 import {formatInstant} from '#thai'
 import {
@@ -31,14 +31,14 @@ export function feedRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showPage(ctx, deps, given),
     async submit(ctx) {
       const version = Number(ctx.state.body.version ?? 0)
-      const {token} = await inWork(deps, callerOf(ctx), (work) => makeFeed(work, ownerOf(ctx).id, version))
+      const {token} = await transact(deps, callerOf(ctx), (tx) => makeFeed(tx, ownerOf(ctx).id, version))
       await showPage(ctx, deps, fresh, `${publicAddress(ctx, deps)}/calendar/${token}.ics`)
       return null
     },
   })
   actionRoute(router, `${address}/removal`, async (ctx) => {
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      await revokeFeed(work, ownerOf(ctx).id)
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      await revokeFeed(tx, ownerOf(ctx).id)
       return address
     })
     return {location, said: {key: 'calendar.revoked'}}

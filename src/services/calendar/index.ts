@@ -21,10 +21,10 @@ export const calendar: Slice = {
     {
       hears: ['Account'],
       // the address does not come back when the account is opened again
-      async listen(work, events) {
+      async listen(tx, events) {
         for (const accountId of changedHands(events)) {
-          await revokeFeed(work, accountId)
-          await work.flush()
+          await revokeFeed(tx, accountId)
+          await tx.flush()
         }
       },
     },

@@ -1,6 +1,6 @@
 // Sends a paper by mail. Whatever its slice offers, nothing with a mark of secrecy leaves here.
 
-import {type Caller, type Deps, translator, type Work} from '#core'
+import {type Caller, type Deps, type Tx, translator} from '#core'
 import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {entryForMail} from '#services/calendar'
@@ -32,11 +32,11 @@ type Given = {accounts: string[]; addresses: string | null; stand: string | null
 type Addressee = {name: string; address: string; accountId: string | null; content: Content}
 
 /** @throws Refusal as `paperToSend`; conflict: changed or sent meanwhile; invalid */
-export async function sendByMail(work: Work, all: Deps, of: Of, name: string, given: Given): Promise<Outgoing> {
-  const deps = {...all, db: work.db}
-  await (await dispatchingOf(deps, of.subject))?.lock?.(work, of.id)
-  const paper = await paperToSend(deps, work.caller, of, name)
-  const stand = standOf(paper, await waysOf(work.db, of))
+export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, given: Given): Promise<Outgoing> {
+  const deps = {...all, db: tx.db}
+  await (await dispatchingOf(deps, of.subject))?.lock?.(tx, of.id)
+  const paper = await paperToSend(deps, tx.caller, of, name)
+  const stand = standOf(paper, await waysOf(tx.db, of))
   const addressees = await addresseesOf(deps, paper, given)
   if (given.stand !== null && given.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper
@@ -53,10 +53,10 @@ export async function sendByMail(work: Work, all: Deps, of: Of, name: string, gi
       throw conflict('dispatch.problem.large')
     const from = deps.config.mail?.from.address ?? 'mukda@localhost'
     const entry = content.entry && (await entryForMail(deps, content.entry, {from, to: address}))
-    const id = await queueMail(work, deps, {
+    const id = await queueMail(tx, deps, {
       to: accountId ? {accountId} : {address},
       subject: content.subject,
-      text: textOf(deps, content, accountId !== null, work.actor.name),
+      text: textOf(deps, content, accountId !== null, tx.actor.name),
       attachments,
       ...(entry && {calendar: {method: entry.method, text: entry.content}}),
       once: `dispatch ${of.id} ${name} ${stand}`,
@@ -64,13 +64,13 @@ export async function sendByMail(work: Work, all: Deps, of: Of, name: string, gi
       secret: content.discreet ?? false,
     })
     if (id === null) throw conflict('dispatch.problem.meanwhile')
-    const by = {senderId: work.actor.accountId ?? '', recordedAt: work.now, recordedByName: work.actor.name}
+    const by = {senderId: tx.actor.accountId ?? '', recordedAt: tx.now, recordedByName: tx.actor.name}
     const what = {subject: of.subject, subjectId: of.id, unitId, href: paper.back, paper: name, label, edition}
-    await insertDispatch(work.db, {id, ...what, recipient, accountId, state: 'waiting', ...by})
+    await insertDispatch(tx.db, {id, ...what, recipient, accountId, state: 'waiting', ...by})
   }
   const after = {mailedPaper: label, edition, mailedTo: addressees.map((each) => each.name)}
-  work.record({type: 'dispatch.mail.queued', subject: of.subject, subjectId: of.id, unitId, after})
-  await planJob(work.db, {kind: followJob, slot: followJob, runAt: new Date(Date.parse(work.now) + 5000).toISOString()})
+  tx.record({type: 'dispatch.mail.queued', subject: of.subject, subjectId: of.id, unitId, after})
+  await planJob(tx.db, {kind: followJob, slot: followJob, runAt: new Date(Date.parse(tx.now) + 5000).toISOString()})
   return paper
 }
 

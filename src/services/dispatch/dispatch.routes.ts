@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {addressesOf} from '#services/mail'
 import {
   type Ctx,
@@ -37,8 +37,8 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     path: dispatchAddress({subject: ':subject', id: ':id'}, ':paper'),
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        const {back} = await sendByMail(work, deps, ...asked(ctx), readForm(dispatchInput, ctx.state.body))
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        const {back} = await sendByMail(tx, deps, ...asked(ctx), readForm(dispatchInput, ctx.state.body))
         return back
       })
       return {location, said: {key: 'dispatch.said'}}

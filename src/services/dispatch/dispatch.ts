@@ -1,5 +1,5 @@
 // A dispatch is one paper on its way to one recipient, by mail.
-import type {Ability, Caller, Deps, Work} from '#core'
+import type {Ability, Caller, Deps, Tx} from '#core'
 import type {CalendarEntry} from '#services/calendar'
 import type {Enclosure} from '#services/documents'
 import type {Day} from '#thai'
@@ -73,9 +73,9 @@ export type Dispatching = {
   /** Those that have gone out; none unless this caller sends them. */
   papers(deps: Deps, caller: Caller, id: string): Promise<Outgoing[]>
   /** Locks a record that could be destroyed while its paper is being sent. */
-  lock?(work: Work, id: string): Promise<unknown>
+  lock?(tx: Tx, id: string): Promise<unknown>
   /** Enters it in the record's own list of who got what. */
-  taken?(work: Work, taken: Taken): Promise<void>
+  taken?(tx: Tx, taken: Taken): Promise<void>
 }
 
 export const followJob = 'dispatch.follow'

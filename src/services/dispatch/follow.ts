@@ -1,6 +1,6 @@
 // Tells the trail, and the record's own lists, what the mail server made of each dispatch.
 
-import {inWork} from '#core'
+import {transact} from '#core'
 import {type JobRunner, planJob} from '#services/jobs'
 import {settle, stateOf, unsettled} from './dispatch.store.ts'
 import {followJob} from './dispatch.ts'
@@ -13,17 +13,17 @@ export const followDispatches: JobRunner = async (deps, {caller}) => {
   const ended = ways.filter((way) => stateOf(way) !== 'waiting')
   const alike = Map.groupBy(ended, (way) => [way.subjectId, way.paper, way.label, way.edition, stateOf(way)].join())
   for (const some of alike.values())
-    await inWork(deps, caller, async (work) => {
+    await transact(deps, caller, async (tx) => {
       const settled = []
-      for (const way of some) if (await settle(work.db, way, stateOf(way))) settled.push(way)
+      for (const way of some) if (await settle(tx.db, way, stateOf(way))) settled.push(way)
       const [first] = settled
       if (!first) return
       const {subject, subjectId, unitId, paper, label, edition} = first
       const recipients = settled.map(({recipient}) => recipient)
       const after = {mailedPaper: label, edition, mailedTo: recipients}
-      work.record({type: `dispatch.mail.${stateOf(first)}`, subject, subjectId, unitId, after})
+      tx.record({type: `dispatch.mail.${stateOf(first)}`, subject, subjectId, unitId, after})
       if (stateOf(first) === 'sent')
-        await (await dispatchingOf(deps, subject))?.taken?.(work, {id: subjectId, paper, recipients, on: work.today})
+        await (await dispatchingOf(deps, subject))?.taken?.(tx, {id: subjectId, paper, recipients, on: tx.today})
     })
   const latest = ways.findLast((way) => stateOf(way) === 'waiting')
   if (latest) {

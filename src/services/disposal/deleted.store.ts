@@ -8,8 +8,8 @@ import {
   type RowOf,
   type Subject,
   type Table,
+  type Tx,
   visible,
-  type Work,
 } from '#core'
 import {codeOf} from '#lib'
 import type {Day} from '#thai'
@@ -31,7 +31,7 @@ type Kind<Row> = {
   /** Where a name may stand beside the row's own words. */
   words?(row: Row, db: Reader): Promise<string[]>
   /** Wipes it, and deletes what belongs to it. */
-  clear(work: Work, row: Row): Promise<Counted>
+  clear(tx: Tx, row: Row): Promise<Counted>
 }
 
 export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind<RowOf<T>>): Disposable {
@@ -41,7 +41,7 @@ export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind
       .selectAll()
   const seen = (db: Reader, ability: Ability) => all(db).where(visible(ability, 'read', subject, table))
   const rowsOf = async (query: ReturnType<typeof all>) => (await query.execute()) as unknown as RowOf<T>[]
-  const lock = async ({db}: Work, id: string) => (await rowsOf(lockRow(db, all(db).where('id', '=', id))))[0]
+  const lock = async ({db}: Tx, id: string) => (await rowsOf(lockRow(db, all(db).where('id', '=', id))))[0]
   return {
     subject,
     async ended(db, ability, until, id) {
@@ -61,15 +61,15 @@ export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind
       return found
     },
     lock,
-    async destroy(work, id) {
-      const row = await lock(work, id)
+    async destroy(tx, id) {
+      const row = await lock(tx, id)
       if (!row) throw new Error(`${subject} ${id} is not there`)
-      const left = {...(await kind.clear(work, row)), id, subject, destroyedOn: work.today}
-      await anyTable(work.db)
+      const left = {...(await kind.clear(tx, row)), id, subject, destroyedOn: tx.today}
+      await anyTable(tx.db)
         .deleteFrom(table as 'any')
         .where('id', '=', id)
         .execute()
-      await work.db.insertInto('deletedRecord').values(left).execute()
+      await tx.db.insertInto('deletedRecord').values(left).execute()
     },
   }
 }

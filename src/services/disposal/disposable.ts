@@ -1,5 +1,5 @@
 // What a slice says of a kind of record, so that it can be put on a disposal list and destroyed.
-import type {Ability, Reader, Subject, Work} from '#core'
+import type {Ability, Reader, Subject, Tx} from '#core'
 import type {Keys} from '#lib'
 import type {Day} from '#thai'
 
@@ -23,9 +23,9 @@ export type Disposable = {
   /** Records of another kind that go with these, by the id of each of these. Their holds and period keep both. */
   takes?: {kind: string; of(db: Reader, ids: string[]): Promise<Map<string, string[]>>}
   /** Locks the record, so that nobody opens it again before it is destroyed. */
-  lock(work: Work, id: string): Promise<unknown>
+  lock(tx: Tx, id: string): Promise<unknown>
   /** Deletes or empties its rows, and calls `wipe` for what the platform keeps of them. */
-  destroy(work: Work, id: string): Promise<void>
+  destroy(tx: Tx, id: string): Promise<void>
 }
 
 declare module '#core' {

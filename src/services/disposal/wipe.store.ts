@@ -1,6 +1,6 @@
 // What the platform keeps of a record goes when the record is destroyed.
 
-import {inBatches, type Work} from '#core'
+import {inBatches, type Tx} from '#core'
 import {idsOf} from '#lib'
 import {forgetDispatches} from '#services/dispatch'
 import {deleteFiles} from '#services/files'
@@ -11,17 +11,17 @@ type Records = Readonly<Record<string, readonly string[]>>
  * Deletes the papers for decision, issued papers, files and payloads of records, given as ids by subject. Their events
  * stay with their hashes, and each record that had any gets a last one. `kept`: the records whose issued papers stay.
  */
-export async function wipe(work: Work, records: Records, kept: readonly string[] = []): Promise<void> {
-  await work.flush()
+export async function wipe(tx: Tx, records: Records, kept: readonly string[] = []): Promise<void> {
+  await tx.flush()
   for (const [subject, ids] of Object.entries(records))
     await inBatches([...ids], async (some) => {
-      const decisions = await wipeDecisions(work, subject, some)
-      if (decisions.length > 0) await wipeSome(work, 'Decision', decisions, kept)
-      await wipeSome(work, subject, some, kept)
+      const decisions = await wipeDecisions(tx, subject, some)
+      if (decisions.length > 0) await wipeSome(tx, 'Decision', decisions, kept)
+      await wipeSome(tx, subject, some, kept)
     })
 }
 
-async function wipeDecisions({db}: Work, subject: string, ids: string[]): Promise<string[]> {
+async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<string[]> {
   const rows = await db
     .selectFrom('decision')
     .select('id')
@@ -36,8 +36,8 @@ async function wipeDecisions({db}: Work, subject: string, ids: string[]): Promis
   return rows.map(({id}) => id)
 }
 
-async function wipeSome(work: Work, subject: string, ids: string[], kept: readonly string[]): Promise<void> {
-  const {db} = work
+async function wipeSome(tx: Tx, subject: string, ids: string[], kept: readonly string[]): Promise<void> {
+  const {db} = tx
   const of = <T extends 'file' | 'event'>(table: T) =>
     db
       .selectFrom(table as 'event')
@@ -52,17 +52,17 @@ async function wipeSome(work: Work, subject: string, ids: string[], kept: readon
     .execute()
   const payloads = events.flatMap(({eventId}) => eventId ?? [])
 
-  for (const subjectId of papers) work.record({type: 'trail.paper.disposed', subject: 'IssuedPaper', subjectId})
-  for (const subjectId of payloads) work.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
+  for (const subjectId of papers) tx.record({type: 'trail.paper.disposed', subject: 'IssuedPaper', subjectId})
+  for (const subjectId of payloads) tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
   for (const [subjectId, its] of Map.groupBy(events, (event) => event.subjectId))
-    work.record({
+    tx.record({
       type: 'trail.record.destroyed',
       subject,
       subjectId,
       unitId: its.find((it) => it.unitId)?.unitId ?? null,
     })
   // the database lets a paper go only when its event is there
-  await work.flush()
+  await tx.flush()
 
   await forgetDispatches(db, subject, ids)
   await inBatches(files, (some) => deleteFiles(db, some))
@@ -71,8 +71,8 @@ async function wipeSome(work: Work, subject: string, ids: string[], kept: readon
 }
 
 /** For a row that has no history of its own: deletes the payloads of these events of another's. */
-export async function wipePayloads(work: Work, ids: string[]): Promise<void> {
-  for (const subjectId of ids) work.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
-  await work.flush()
-  await inBatches(ids, (some) => work.db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
+export async function wipePayloads(tx: Tx, ids: string[]): Promise<void> {
+  for (const subjectId of ids) tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
+  await tx.flush()
+  await inBatches(ids, (some) => tx.db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
 }

@@ -1,6 +1,6 @@
 // A paper that went out stays as it was: what changes afterwards is told beside it.
 import {hash} from 'node:crypto'
-import type {Deps, Reader, Translate, Work} from '#core'
+import type {Deps, Reader, Translate, Tx} from '#core'
 import {newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, queryOf, show, wantsJson, wordsFor} from '#web'
@@ -35,14 +35,14 @@ type Issued = {on: Day; reason?: string | null; afterwards?: boolean}
  * Keeps a paper as it goes out, within the work that sends it. If it was kept before and says something else now, it is
  * the next edition.
  */
-export async function keepIssued(work: Work, deps: Deps, form: PaperForm, subjectId: string, issued: Issued) {
-  const drawn = await form.draw(deps, work.db, subjectId, issued.afterwards ? issued.on : undefined)
+export async function keepIssued(tx: Tx, deps: Deps, form: PaperForm, subjectId: string, issued: Issued) {
+  const drawn = await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined)
   if (!drawn) throw notFound()
   const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...noFrame}, 'th')))
   const digest = hash('sha256', sheet)
-  const last = (await editionsOf(work.db, form.name, subjectId)).at(-1)
+  const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
   if (last?.hash === digest) return
-  await insertIssued(work.db, {
+  await insertIssued(tx.db, {
     id: newId(),
     kind: form.name,
     subjectId,
@@ -54,8 +54,8 @@ export async function keepIssued(work: Work, deps: Deps, form: PaperForm, subjec
     sheet,
     hash: digest,
     named: JSON.stringify(drawn.named),
-    recordedAt: work.now,
-    recordedByName: work.actor.name,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
   })
 }
 

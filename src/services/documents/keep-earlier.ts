@@ -1,6 +1,6 @@
 // Draws and keeps the papers that went out before the program kept them.
 
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {keepIssued} from './issued.ts'
 
@@ -17,10 +17,10 @@ export const keepEarlier: JobRunner = async (deps, run) => {
       if (signal.aborted) return null
       const sent = await form.unkept(deps.db, after, atOnce)
       for (const {id, on} of sent) {
-        const keep = inWork(deps, caller, async (work) => {
-          await keepIssued(work, deps, form, id, {on, afterwards: true})
+        const keep = transact(deps, caller, async (tx) => {
+          await keepIssued(tx, deps, form, id, {on, afterwards: true})
           const after = {paper: form.name, day: on}
-          work.record({type: 'documents.paper.kept', subject: 'Job', subjectId: run.id, unitId: null, after})
+          tx.record({type: 'documents.paper.kept', subject: 'Job', subjectId: run.id, unitId: null, after})
         })
         await keep.then(
           () => kept++,

@@ -1,7 +1,7 @@
 // Writes a long list into a file that only the person who asked may download. After a crash it starts again from the
 // beginning.
 
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {Message} from '#lib'
 import {growFile, keepFile} from '#services/files'
 import type {JobRunner} from '#services/jobs'
@@ -31,14 +31,14 @@ export const exportJob =
     const made = {name, mediaType: mediaTypes[form], subject: 'Export', subjectId: id}
     const file = await growFile(deps, caller, made, piecesOf({...sheet, rows: rows()}, form))
     if (signal.aborted) return null
-    return inWork(deps, caller, async (work) => {
-      const days = await readSetting(work.db, 'exports.keptDays', work.today)
-      const until = new Date(Date.parse(work.now) + days * 86_400_000).toISOString()
-      await keepFile(work, file, until)
-      work.record(sheet.told(count))
+    return transact(deps, caller, async (tx) => {
+      const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
+      const until = new Date(Date.parse(tx.now) + days * 86_400_000).toISOString()
+      await keepFile(tx, file, until)
+      tx.record(sheet.told(count))
       const said = {key: 'export.ready', values: {name: sheet.name, count, until}}
       const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, said, rows: count}
-      await conclude(work, result)
+      await conclude(tx, result)
       return result
     })
   }

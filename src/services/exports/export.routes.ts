@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {planJob} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {
@@ -98,7 +98,7 @@ async function plan(ctx: Ctx, deps: Deps, {forms, job, sheetOf}: ExportOf): Prom
   const payload: ExportPayload = {query: queryOf({querystring: list}), form, lang}
   // whoever may not export learns it here, not from a failed job
   await sheetOf(deps, caller, payload)
-  const location = await inWork(deps, caller, async ({db, actor}) => {
+  const location = await transact(deps, caller, async ({db, actor}) => {
     const id = await planJob(db, {kind: job, payload, accountId: actor.accountId})
     return `/jobs/${id}`
   })

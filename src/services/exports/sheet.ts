@@ -1,6 +1,6 @@
 // A list for export: sent at once when it is short, written by a job when it is long.
 
-import type {Caller, Deps, Work} from '#core'
+import type {Caller, Deps, Tx} from '#core'
 import {csvPieces, type WrittenCell, workbookPieces} from '#lib/sheets'
 import type {Lang} from '#thai'
 
@@ -21,7 +21,7 @@ export type Sheet = {
   /** The number of rows, where it is known before they are read. */
   count: number | null
   /** The event recorded when somebody exports this many rows. */
-  told(count: number): Parameters<Work['record']>[0]
+  told(count: number): Parameters<Tx['record']>[0]
 }
 
 /** `query`: the query of the list as it was shown. */

@@ -1,4 +1,4 @@
-import {type Caller, type Deps, inWork} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {piecesOf, type Sheet, type SheetForm} from './sheet.ts'
 
 /** The whole file, recorded in the trail; null, and nothing recorded, when it has more than `most` rows. */
@@ -21,6 +21,6 @@ export async function takeSheet(
   }
   const bytes = Buffer.concat(await Array.fromAsync(piecesOf({...sheet, rows: rows()}, form)))
   if (more) return null
-  await inWork(deps, caller, async (work) => work.record(sheet.told(count)))
+  await transact(deps, caller, async (tx) => tx.record(sheet.told(count)))
   return {count, bytes}
 }

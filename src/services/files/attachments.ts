@@ -1,6 +1,6 @@
 // Files sent together with a form, none of which is stored twice.
 import {createHash} from 'node:crypto'
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import type {Upload} from '#web'
 import {fileName, type NewFile, storeFile, wholeFile} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
@@ -20,16 +20,16 @@ export type Attached = {kept: number; repeated: string[]}
  * @throws Refusal invalid at `files`: too large, or not an accepted type
  */
 export async function attachAll(
-  work: Work,
+  tx: Tx,
   uploads: readonly Upload[],
   {earlier = [], ...owner}: Owner,
 ): Promise<Attached> {
-  const known = uploads.length > 0 ? await filesOfRecords(work.db, owner.subject, [owner.subjectId, ...earlier]) : []
+  const known = uploads.length > 0 ? await filesOfRecords(tx.db, owner.subject, [owner.subjectId, ...earlier]) : []
   const there = new Set(known.map(({sha256}) => sha256))
   // the stored hash of an encrypted file is not that of its content
   for (const {id, sealed, size} of known) {
     if (!owner.sealWith || !sealed || !uploads.some(({bytes}) => bytes.length === size)) continue
-    const content = await wholeFile({db: work.db, keys: owner.sealWith}, id).catch(() => null)
+    const content = await wholeFile({db: tx.db, keys: owner.sealWith}, id).catch(() => null)
     if (content) there.add(createHash('sha256').update(content).digest('hex'))
   }
   const attached: Attached = {kept: 0, repeated: []}
@@ -40,7 +40,7 @@ export async function attachAll(
       continue
     }
     there.add(sha256)
-    await storeFile(work, {...owner, name, bytes, field: 'files'})
+    await storeFile(tx, {...owner, name, bytes, field: 'files'})
     attached.kept += 1
   }
   return attached

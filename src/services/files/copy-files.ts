@@ -1,6 +1,6 @@
 // Gives a record that was copied or carried on the attachments of its original.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {type Keys, Refusal, release} from '#lib'
 import {DamagedFile, fileName, storeFile, told, wholeFile} from './file.actions.ts'
 import type {FileOwner} from './seal-files.ts'
@@ -11,7 +11,7 @@ import type {FileTable} from './tables.ts'
  * checked again. A file that cannot be read does not stop the work: the new record's history says that it is missing.
  */
 export async function copyFiles(
-  work: Work,
+  tx: Tx,
   keys: Keys,
   files: readonly FileTable[],
   {secret = false, ...owner}: FileOwner & {secret?: boolean},
@@ -19,13 +19,13 @@ export async function copyFiles(
   for (const file of files) {
     const {id, mediaType, storedBy, storedByName, storedAt} = file
     const isSealed = secret || file.sealed === 1
-    const bytes = await wholeFile({db: work.db, keys}, id).catch(unlessUnreadable)
+    const bytes = await wholeFile({db: tx.db, keys}, id).catch(unlessUnreadable)
     if (!bytes) {
-      work.record({type: 'files.file.not-copied', ...owner, after: told({...file, sealed: Number(isSealed)})})
+      tx.record({type: 'files.file.not-copied', ...owner, after: told({...file, sealed: Number(isSealed)})})
       continue
     }
     const copy = {name: fileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}
-    await storeFile(work, {...owner, ...copy, ...(isSealed && {sealWith: keys})})
+    await storeFile(tx, {...owner, ...copy, ...(isSealed && {sealWith: keys})})
     release(bytes)
   }
 }

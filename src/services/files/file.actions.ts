@@ -1,5 +1,5 @@
 import {createHash} from 'node:crypto'
-import {type Deps, letOthersIn, type Work} from '#core'
+import {type Deps, letOthersIn, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Keys, newId, notFound, openBytes, release, sealBytes} from '#lib'
 import {type FileKind, knowFile, tidyName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
@@ -40,8 +40,8 @@ export type NewFile = {
  * record. Returns its id.
  * @throws Refusal invalid when it is too large, not of the kind its name says, or of a kind that is not accepted
  */
-export async function storeFile(work: Work, file: NewFile): Promise<string> {
-  const {name, mediaType} = await accepted(work, file)
+export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
+  const {name, mediaType} = await accepted(tx, file)
   const id = file.id ?? newId()
   const {subject, subjectId, unitId = null, sealWith, expiresAt = null} = file
   const sha256 = createHash('sha256')
@@ -56,29 +56,29 @@ export async function storeFile(work: Work, file: NewFile): Promise<string> {
     subject,
     subjectId,
     unitId,
-    storedBy: work.actor.accountId,
-    storedByName: work.actor.name,
-    storedAt: work.now,
+    storedBy: tx.actor.accountId,
+    storedByName: tx.actor.name,
+    storedAt: tx.now,
     ...file.copyOf,
     expiresAt,
   }
-  await addFile(work.db, row)
+  await addFile(tx.db, row)
   for (let position = 0; position < row.chunks; position += 1) {
     const piece = file.bytes.subarray(position * chunkSize, (position + 1) * chunkSize)
     const bytes = sealWith ? sealBytes(sealWith.file, placeOf(id, position), piece) : piece
     sha256.update(bytes)
-    await addChunk(work.db, {fileId: id, position, bytes})
+    await addChunk(tx.db, {fileId: id, position, bytes})
     if (sealWith) release(bytes)
     await letOthersIn()
   }
-  await finishFile(work.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
-  work.record({type: 'files.file.attached', subject, subjectId, unitId, after: told(row)})
+  await finishFile(tx.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
+  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: told(row)})
   return id
 }
 
-async function accepted(work: Work, {name, bytes, kinds, mediaType, field = 'file'}: NewFile) {
+async function accepted(tx: Tx, {name, bytes, kinds, mediaType, field = 'file'}: NewFile) {
   if (mediaType !== undefined) return {name: tidyName(name), mediaType}
-  const megabytes = await readSetting(work.db, 'files.megabytes', work.today)
+  const megabytes = await readSetting(tx.db, 'files.megabytes', tx.today)
   if (bytes.length > megabytes * 1024 * 1024)
     throw invalidField(field, 'file.tooLarge', {name, megabytes, size: Math.ceil(bytes.length / 1024 / 1024)})
   const known = await knowFile(name, bytes, kinds)
@@ -154,23 +154,23 @@ export async function wholeFile(deps: FileReader, id: string): Promise<Uint8Arra
  * Deletes an attachment. Whether that is allowed, and what it means for its record, must be settled before by the
  * owning slice.
  */
-export async function removeFile(work: Work, id: string, reason?: string): Promise<void> {
-  const file = await fileById(work.db, id)
+export async function removeFile(tx: Tx, id: string, reason?: string): Promise<void> {
+  const file = await fileById(tx.db, id)
   if (!file) throw notFound()
-  await deleteFiles(work.db, [id])
+  await deleteFiles(tx.db, [id])
   const {subject, subjectId, unitId} = file
   const because = reason === undefined ? {} : {reason}
-  work.record({type: 'files.file.removed', subject, subjectId, unitId, before: told(file), ...because})
+  tx.record({type: 'files.file.removed', subject, subjectId, unitId, before: told(file), ...because})
 }
 
 /** Deletes files whose time is up, each with its trail record. */
-export async function forgetFiles(work: Work, files: FileTable[]): Promise<void> {
+export async function forgetFiles(tx: Tx, files: FileTable[]): Promise<void> {
   await deleteFiles(
-    work.db,
+    tx.db,
     files.map(({id}) => id),
   )
   for (const file of files) {
     const {subject, subjectId, unitId} = file
-    work.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: told(file)})
+    tx.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: told(file)})
   }
 }

@@ -1,6 +1,6 @@
 // Writes a file piece by piece, each in a transaction of its own, so that the content is never in memory as a whole.
 import {createHash} from 'node:crypto'
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {newId, sealBytes} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {chunkSize, placeOf, sealedName, told} from './file.actions.ts'
@@ -24,7 +24,7 @@ export async function growFile(
 ): Promise<FileTable> {
   const id = newId()
   const sha256 = createHash('sha256')
-  const row = await inWork(deps, caller, async (work) => {
+  const row = await transact(deps, caller, async (tx) => {
     const begun: FileTable = {
       id,
       name: sealedName(deps.keys, id, tidyName(name)),
@@ -36,25 +36,25 @@ export async function growFile(
       subject,
       subjectId,
       unitId: null,
-      storedBy: work.actor.accountId,
-      storedByName: work.actor.name,
-      storedAt: work.now,
-      expiresAt: new Date(Date.parse(work.now) + unfinishedMs).toISOString(),
+      storedBy: tx.actor.accountId,
+      storedByName: tx.actor.name,
+      storedAt: tx.now,
+      expiresAt: new Date(Date.parse(tx.now) + unfinishedMs).toISOString(),
     }
-    const left = await filesOfRecord(work.db, subject, subjectId)
+    const left = await filesOfRecord(tx.db, subject, subjectId)
     if (left.length > 0)
       await deleteFiles(
-        work.db,
+        tx.db,
         left.map((file) => file.id),
       )
-    await addFile(work.db, begun)
-    work.record({type: 'files.file.begun', subject, subjectId})
+    await addFile(tx.db, begun)
+    tx.record({type: 'files.file.begun', subject, subjectId})
     return begun
   })
   for await (const piece of ofSize(pieces, chunkSize)) {
     const bytes = sealBytes(deps.keys.file, placeOf(id, row.chunks), piece)
     sha256.update(bytes)
-    await inWork(deps, caller, (work) => addChunk(work.db, {fileId: id, position: row.chunks, bytes}))
+    await transact(deps, caller, (tx) => addChunk(tx.db, {fileId: id, position: row.chunks, bytes}))
     row.size += piece.length
     row.chunks += 1
   }
@@ -79,8 +79,8 @@ async function* ofSize(pieces: AsyncIterable<Uint8Array>, size: number): AsyncGe
 }
 
 /** Marks the file as complete and sets how long it is kept. */
-export async function keepFile(work: Work, file: FileTable, expiresAt: string): Promise<void> {
+export async function keepFile(tx: Tx, file: FileTable, expiresAt: string): Promise<void> {
   const {id, size, sha256, chunks, subject, subjectId, unitId} = file
-  await finishFile(work.db, id, {size, sha256, chunks, expiresAt})
-  work.record({type: 'files.file.attached', subject, subjectId, unitId, after: told(file)})
+  await finishFile(tx.db, id, {size, sha256, chunks, expiresAt})
+  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: told(file)})
 }

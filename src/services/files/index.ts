@@ -1,4 +1,4 @@
-import {inWork, type Slice} from '#core'
+import {type Slice, transact} from '#core'
 import {type JobRunner, unlessCopiesHeld} from '#services/jobs'
 import {forgetFiles} from './file.actions.ts'
 import {expiredFiles} from './file.store.ts'
@@ -26,7 +26,7 @@ const forget: JobRunner = async (deps, {caller, signal}) => {
     if (signal.aborted) return null
     const files = await expiredFiles(deps.db, deps.clock.now(), atOnce)
     if (files.length === 0) return {forgotten}
-    await inWork(deps, caller, (work) => forgetFiles(work, files))
+    await transact(deps, caller, (tx) => forgetFiles(tx, files))
     forgotten += files.length
   }
 }

@@ -1,6 +1,6 @@
 // Encrypts the files that a record had before it became secret.
 import {createHash} from 'node:crypto'
-import {inWork, letOthersIn, type Work} from '#core'
+import {letOthersIn, type Tx, transact} from '#core'
 import {type Keys, release, sealBytes} from '#lib'
 import {recordKinds} from '#services/history'
 import type {JobRunner} from '#services/jobs'
@@ -15,15 +15,15 @@ export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string
  * Encrypts content and name of a record's plain files, which keep their addresses. From its event on, the history shows
  * no name of a file that the record had before. Call it in the transaction that makes the record secret.
  */
-export async function sealFiles(work: Work, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
+export async function sealFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
   const {subject, subjectId, unitId} = owner
-  const files = await lockPlainFiles(work.db, subject, subjectId)
-  if (files.length === 0 && !(await showsFileNames(work.db, subject, subjectId))) return
-  for (const file of files) await sealFile(work, keys, file)
-  work.record({type: 'files.file.sealed', subject, subjectId, unitId})
+  const files = await lockPlainFiles(tx.db, subject, subjectId)
+  if (files.length === 0 && !(await showsFileNames(tx.db, subject, subjectId))) return
+  for (const file of files) await sealFile(tx, keys, file)
+  tx.record({type: 'files.file.sealed', subject, subjectId, unitId})
 }
 
-async function sealFile({db}: Work, keys: Pick<Keys, 'file'>, {id, name, chunks, sha256}: FileTable): Promise<void> {
+async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, {id, name, chunks, sha256}: FileTable): Promise<void> {
   const plainHash = createHash('sha256')
   const sealedHash = createHash('sha256')
   for (let position = 0; position < chunks; position += 1) {
@@ -48,7 +48,7 @@ export const sealStoredFiles: JobRunner = async (deps, {caller, signal}) => {
     for (const record of await recordsWithFiles(deps.db, subject)) {
       if (signal.aborted) return null
       if (await isSecret(deps, record.subjectId))
-        await inWork(deps, caller, (work) => sealFiles(work, deps.keys, {subject, ...record}))
+        await transact(deps, caller, (tx) => sealFiles(tx, deps.keys, {subject, ...record}))
     }
   }
   return {}

@@ -22,8 +22,8 @@ export async function sendFile(ctx: Ctx, deps: Deps, file: FileTable, confidenti
 }
 
 const recordDownload = (ctx: Ctx, deps: Deps, {id, name, sealed, subject, subjectId, unitId}: FileTable) =>
-  recordSeen(deps, ctx.state.caller, async (work) =>
-    work.record({
+  recordSeen(deps, ctx.state.caller, async (tx) =>
+    tx.record({
       type: 'files.file.downloaded',
       subject,
       subjectId,

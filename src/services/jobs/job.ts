@@ -1,7 +1,7 @@
 // Long work is a row with a lease: any program may do it, the job of a program that died is taken over, and everybody
 // sees its progress.
 
-import type {Caller, Deps, Work} from '#core'
+import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
 
 export const jobStates = ['waiting', 'running', 'done', 'failed'] as const
@@ -28,7 +28,7 @@ export type JobRun = {
    * crash the work is neither done twice nor reported wrongly. @throws Error when another program has taken the job
    * over
    */
-  conclude(work: Pick<Work, 'db'>, result: JobResult): Promise<void>
+  conclude(tx: Pick<Tx, 'db'>, result: JobResult): Promise<void>
   /** Aborted when the program closes, or has lost the job: finish the present step and return null. */
   signal: AbortSignal
 }

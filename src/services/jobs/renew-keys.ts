@@ -1,5 +1,5 @@
 // Calculates stored keys for searching and sorting anew, after a version has changed how they are made.
-import {anyTable, changeMany, type Deps, differs, inWork, lockRow, type RowOf, type Table, type Work} from '#core'
+import {anyTable, changeMany, type Deps, differs, lockRow, type RowOf, type Table, type Tx, transact} from '#core'
 import type {JobRun} from './job.ts'
 
 const atOnce = 500
@@ -12,24 +12,24 @@ export async function renewKeys<T extends Table>(
   run: JobRun,
   table: T,
   keysOf: (row: RowOf<T>) => Partial<RowOf<T>>,
-  write = (db: Work['db'], changes: Renewed<T>[]) => changeMany(db, table, changes as never),
+  write = (db: Tx['db'], changes: Renewed<T>[]) => changeMany(db, table, changes as never),
 ): Promise<number> {
   let renewed = 0
   for (let after = ''; !run.signal.aborted; ) {
-    const {last, count} = await inWork(deps, run.caller, async (work) => {
-      const some = anyTable(work.db)
+    const {last, count} = await transact(deps, run.caller, async (tx) => {
+      const some = anyTable(tx.db)
         .selectFrom(table as 'any')
         .selectAll()
         .where('id', '>', after)
         .orderBy('id')
         .limit(atOnce)
-      const rows = (await lockRow(work.db, some).execute()) as unknown as RowOf<T>[]
+      const rows = (await lockRow(tx.db, some).execute()) as unknown as RowOf<T>[]
       const changes = rows
         .map((row) => ({row, next: {...row, ...keysOf(row)}}))
         .filter(({row, next}) => differs(row, next))
-      await write(work.db, changes)
+      await write(tx.db, changes)
       if (changes.length > 0)
-        work.record({
+        tx.record({
           type: 'jobs.keys.renewed',
           subject: 'Job',
           subjectId: run.id,

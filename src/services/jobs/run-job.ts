@@ -56,8 +56,8 @@ async function callerOf(deps: Deps, {id, accountId}: TakenJob): Promise<Caller |
 
 const concludeWith =
   (deps: Deps, lease: Lease) =>
-  async (work: Parameters<Parameters<JobRunner>[1]['conclude']>[0], result: JobResult): Promise<void> => {
-    if (await finishJob(work.db, lease, result, deps.clock.now())) return
+  async (tx: Parameters<Parameters<JobRunner>[1]['conclude']>[0], result: JobResult): Promise<void> => {
+    if (await finishJob(tx.db, lease, result, deps.clock.now())) return
     throw new Error(`job ${lease.id} was taken over by another program`)
   }
 

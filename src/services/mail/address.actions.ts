@@ -1,6 +1,6 @@
 // Only its owner sets an account's address: he asks for a link, and opens it while he is signed in.
 
-import {type Deps, type Translate, translator, type Work} from '#core'
+import {type Deps, type Translate, type Tx, translator} from '#core'
 import {conflict, hashToken, hinted, invalidField, newToken, notFound, Refusal} from '#lib'
 import {addressesOf, addWish, endWishes, lockAccount, mailAccount, putAddress, wishesSince} from './address.store.ts'
 import {forgetMailAbout, queueMail} from './mail.store.ts'
@@ -27,13 +27,13 @@ export async function wishOfToken(
   return wish
 }
 
-async function own(work: Work) {
-  const id = work.actor.accountId ?? ''
-  await lockAccount(work.db, id)
-  const account = await mailAccount(work.db, id)
+async function own(tx: Tx) {
+  const id = tx.actor.accountId ?? ''
+  await lockAccount(tx.db, id)
+  const account = await mailAccount(tx.db, id)
   if (!account) throw notFound()
-  work.require('settle', 'Account', account)
-  return {...account, address: (await addressesOf(work.db, [id])).get(id) ?? null, t: translator(account.lang)}
+  tx.require('settle', 'Account', account)
+  return {...account, address: (await addressesOf(tx.db, [id])).get(id) ?? null, t: translator(account.lang)}
 }
 
 type Own = Awaited<ReturnType<typeof own>>
@@ -43,51 +43,51 @@ const letter = (t: Translate, name: string, values: Record<string, string>) => (
   text: t(`mail.letter.${name}.text`, values),
 })
 
-async function endWish(work: Work, accountId: string): Promise<void> {
-  await endWishes(work.db, accountId)
-  await forgetMailAbout(work.db, aboutWish(accountId).subject, [accountId])
+async function endWish(tx: Tx, accountId: string): Promise<void> {
+  await endWishes(tx.db, accountId)
+  await forgetMailAbout(tx.db, aboutWish(accountId).subject, [accountId])
 }
 
 /** Until the link is used, mail goes to the address he has. @throws Refusal invalid; too-many */
-export async function askForAddress(work: Work, deps: Deps, address: string): Promise<void> {
-  const {id, address: present, t} = await own(work)
+export async function askForAddress(tx: Tx, deps: Deps, address: string): Promise<void> {
+  const {id, address: present, t} = await own(tx)
   if (address === present) throw invalidField('email', 'mail.problem.same')
-  const asked = await wishesSince(work.db, id, after(work.now, -dayMs))
+  const asked = await wishesSince(tx.db, id, after(tx.now, -dayMs))
   if (asked.length >= linksPerDay) {
-    const at = after(asked[0]?.askedAt ?? work.now, dayMs)
+    const at = after(asked[0]?.askedAt ?? tx.now, dayMs)
     throw new Refusal('too-many', {key: 'mail.problem.tooOften', values: {most: linksPerDay, at}})
   }
   const token = newToken()
-  await endWish(work, id)
-  await addWish(work.db, {accountId: id, address, tokenHash: hashToken(token), askedAt: work.now})
+  await endWish(tx, id)
+  await addWish(tx.db, {accountId: id, address, tokenHash: hashToken(token), askedAt: tx.now})
   // it names nobody: the address may be mistyped
   const words = letter(t, 'confirm', {link: mailLink(deps, `${confirmationPath}?token=${token}`)})
-  await queueMail(work, deps, {
+  await queueMail(tx, deps, {
     to: {accountId: id, address},
     about: aboutWish(id),
-    until: after(work.now, dayMs),
+    until: after(tx.now, dayMs),
     ...words,
   })
-  work.record({type: 'identity.account.mail-asked', subject: 'Account', subjectId: id, after: {email: address}})
+  tx.record({type: 'identity.account.mail-asked', subject: 'Account', subjectId: id, after: {email: address}})
 }
 
-export async function confirmAddress(work: Work, deps: Deps, token: string): Promise<void> {
-  const account = await own(work)
-  const {address} = await wishOfToken(work.db, account.id, work.now, token)
-  await change(work, deps, account, address)
-  await tryAgainFor(work.db, work.now, account.id)
+export async function confirmAddress(tx: Tx, deps: Deps, token: string): Promise<void> {
+  const account = await own(tx)
+  const {address} = await wishOfToken(tx.db, account.id, tx.now, token)
+  await change(tx, deps, account, address)
+  await tryAgainFor(tx.db, tx.now, account.id)
 }
 
 /** Also takes back a link that is not used yet. */
-export const removeAddress = async (work: Work, deps: Deps) => change(work, deps, await own(work), null)
+export const removeAddress = async (tx: Tx, deps: Deps) => change(tx, deps, await own(tx), null)
 
-async function change(work: Work, deps: Deps, {id, address: old, t}: Own, address: string | null): Promise<void> {
-  await endWish(work, id)
-  await putAddress(work.db, id, address, work.now)
+async function change(tx: Tx, deps: Deps, {id, address: old, t}: Own, address: string | null): Promise<void> {
+  await endWish(tx, id)
+  await putAddress(tx.db, id, address, tx.now)
   const type = `identity.account.mail-${address ? 'confirmed' : 'removed'}`
-  work.record({type, subject: 'Account', subjectId: id, before: {email: old}, after: {email: address}})
+  tx.record({type, subject: 'Account', subjectId: id, before: {email: old}, after: {email: address}})
   if (!old) return
-  const values = {at: work.now, address: hinted(address ?? old), link: mailLink(deps, '/account/mail')}
+  const values = {at: tx.now, address: hinted(address ?? old), link: mailLink(deps, '/account/mail')}
   // to the address and not the account, so that closing the account does not keep it back
-  await queueMail(work, deps, {to: {address: old}, ...letter(t, address ? 'changed' : 'removed', values)})
+  await queueMail(tx, deps, {to: {address: old}, ...letter(t, address ? 'changed' : 'removed', values)})
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {isMailAddress, longestAddress, notFound} from '#lib'
 import {
   actionRoute,
@@ -36,24 +36,24 @@ export function ownId(ctx: Ctx, deps: Deps): string {
 }
 
 export function addressRoutes(router: Routes, deps: Deps): void {
-  const changing = (said: string, act: (work: Work, ctx: Ctx) => Promise<void>) => async (ctx: Ctx) => {
+  const changing = (said: string, act: (tx: Tx, ctx: Ctx) => Promise<void>) => async (ctx: Ctx) => {
     ownId(ctx, deps)
-    const location = await inWork(deps, callerOf(ctx), (work) => act(work, ctx).then(() => path))
+    const location = await transact(deps, callerOf(ctx), (tx) => act(tx, ctx).then(() => path))
     return {location, said: {key: `mail.said.${said}`}}
   }
   formRoute(router, {
     path,
     show: (ctx, given) => showAddress(ctx, deps, given),
-    submit: changing('asked', (work, ctx) => askForAddress(work, deps, readForm(addressInput, ctx.state.body).email)),
+    submit: changing('asked', (tx, ctx) => askForAddress(tx, deps, readForm(addressInput, ctx.state.body).email)),
   })
   // opening the link changes nothing: mail scanners open links too
   router.get(confirmationPath, (ctx) => showConfirmation(ctx as Ctx, deps))
-  const confirm = changing('confirmed', (work, ctx) => confirmAddress(work, deps, String(ctx.state.body.token)))
+  const confirm = changing('confirmed', (tx, ctx) => confirmAddress(tx, deps, String(ctx.state.body.token)))
   actionRoute(router, confirmationPath, confirm)
   actionRoute(
     router,
     `${path}/removal`,
-    changing('removed', (work) => removeAddress(work, deps)),
+    changing('removed', (tx) => removeAddress(tx, deps)),
   )
 }
 

@@ -1,5 +1,5 @@
 // Mail as the other parts see it: queued with their work, and asked after.
-import {type Deps, isDuplicate, type Reader, type Work, type Writer} from '#core'
+import {type Deps, isDuplicate, type Reader, type Tx, type Writer} from '#core'
 import {blindIndex, type Keys, newId, seal, unseal} from '#lib'
 import {keepContent} from './content.store.ts'
 import {after, hasMail, type Mail, triedForMs} from './mail.ts'
@@ -17,7 +17,7 @@ export function openAddress(keys: Keys, sealed: string | null): string | null {
 
 /** Returns its id; null where the office has no mail, or where it was queued `once` before. */
 export async function queueMail(
-  {db, now}: Pick<Work, 'db' | 'now'>,
+  {db, now}: Pick<Tx, 'db' | 'now'>,
   deps: Pick<Deps, 'config' | 'keys'>,
   {to, once, about, secret, until, ...content}: Mail,
 ): Promise<string | null> {

@@ -1,5 +1,5 @@
 // The administrator's page: who could not be reached and who has no address. It shows nothing of what a mail says.
-import {can, type Deps, inWork, type Translate, type Work} from '#core'
+import {can, type Deps, type Translate, type Tx, transact} from '#core'
 import {forbidden, hinted, newId} from '#lib'
 import {
   actionRoute,
@@ -32,11 +32,11 @@ function administrator(ctx: Ctx, deps: Deps): string {
 
 export function outboxRoutes(router: Routes, deps: Deps): void {
   const doing =
-    (verb: string, act: (work: Work, ctx: Ctx, id: string) => Promise<{email: string} | null>) => async (ctx: Ctx) => {
+    (verb: string, act: (tx: Tx, ctx: Ctx, id: string) => Promise<{email: string} | null>) => async (ctx: Ctx) => {
       const id = administrator(ctx, deps)
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        const told = await act(work, ctx, id)
-        work.record({
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        const told = await act(tx, ctx, id)
+        tx.record({
           type: `identity.account.mail-${verb}`,
           subject: 'Account',
           subjectId: id,
@@ -50,21 +50,21 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
     path,
     action: `${path}/test`,
     show: (ctx, given) => showOutbox(ctx, deps, given),
-    submit: doing('tested', async (work, ctx, accountId) => {
+    submit: doing('tested', async (tx, ctx, accountId) => {
       const {email} = readForm(addressInput, ctx.state.body)
       const t = wordsFor(ctx)
       const about = aboutTest(accountId)
-      await forgetMailAbout(work.db, about.subject, [accountId])
+      await forgetMailAbout(tx.db, about.subject, [accountId])
       const words = {
         subject: t('mail.letter.test.subject'),
         text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
       }
       // its fate stands beside the form, not among those who could not be reached
-      await queueMail(work, deps, {
+      await queueMail(tx, deps, {
         to: {accountId, address: email},
         about,
         secret: true,
-        until: after(work.now, 10 * minute),
+        until: after(tx.now, 10 * minute),
         ...words,
       })
       return {email}
@@ -73,7 +73,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
   actionRoute(
     router,
     `${path}/retry`,
-    doing('retried', (work) => tryAgainFor(work.db, work.now).then(() => null)),
+    doing('retried', (tx) => tryAgainFor(tx.db, tx.now).then(() => null)),
   )
 }
 

@@ -1,5 +1,5 @@
 // Mandates given by an order kept here: the order creates them, and only another order ends them.
-import {differs, inBatches, type Reader, type Work, type Writer} from '#core'
+import {differs, inBatches, type Reader, type Tx, type Writer} from '#core'
 import type {MandateTable} from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates, renewAbility} from './mandate.store.ts'
@@ -26,37 +26,37 @@ export type OrderedMandate = Pick<
  * Creates the mandate that an order gives, from its first day to its last. `awaitsSecond`: only one person has
  * confirmed the order so far.
  */
-export async function giveByOrder(work: Work, given: OrderedMandate): Promise<void> {
-  await mandates.add(work, null, {...given, recordedBy: work.actor.accountId}, 'recorded')
-  await renewAbility(work.db, given.accountId)
+export async function giveByOrder(tx: Tx, given: OrderedMandate): Promise<void> {
+  await mandates.add(tx, null, {...given, recordedBy: tx.actor.accountId}, 'recorded')
+  await renewAbility(tx.db, given.accountId)
 }
 
-async function end(work: Work, row: MandateTable, on: Day): Promise<void> {
-  await mandates.change(work, row, {endedOn: on}, 'ended')
-  await renewAbility(work.db, row.accountId)
+async function end(tx: Tx, row: MandateTable, on: Day): Promise<void> {
+  await mandates.change(tx, row, {endedOn: on}, 'ended')
+  await renewAbility(tx.db, row.accountId)
 }
 
 /** Ends what an order gave on a day. What was signed before remains valid. */
-export async function endByOrder(work: Work, orderId: string, on: Day): Promise<void> {
-  for (const row of await givenBy(work.db, orderId, on)) await end(work, row, on)
+export async function endByOrder(tx: Tx, orderId: string, on: Day): Promise<void> {
+  for (const row of await givenBy(tx.db, orderId, on)) await end(tx, row, on)
 }
 
 /** Ends today what an order gave to some of its people. */
-export async function endByLines(work: Work, orderId: string, officialIds: readonly string[]): Promise<void> {
-  for (const row of await heldFrom(work.db, officialIds, work.today))
-    if (row.orderId === orderId) await end(work, row, work.today)
+export async function endByLines(tx: Tx, orderId: string, officialIds: readonly string[]): Promise<void> {
+  for (const row of await heldFrom(tx.db, officialIds, tx.today))
+    if (row.orderId === orderId) await end(tx, row, tx.today)
 }
 
 /** Lets what an order gave cite it by its corrected number and day. */
 export async function citeAnew(
-  work: Work,
+  tx: Tx,
   orderId: string,
   cited: Pick<MandateTable, 'orderNumber' | 'orderedOn'>,
 ): Promise<void> {
-  const rows = await work.db.selectFrom('mandate').selectAll().where('orderId', '=', orderId).execute()
+  const rows = await tx.db.selectFrom('mandate').selectAll().where('orderId', '=', orderId).execute()
   for (const row of rows.filter((each) => differs(each, cited))) {
-    await mandates.change(work, row, cited, 'cited-anew')
-    await renewAbility(work.db, row.accountId)
+    await mandates.change(tx, row, cited, 'cited-anew')
+    await renewAbility(tx.db, row.accountId)
   }
 }
 
@@ -65,14 +65,14 @@ export async function citeAnew(
  * @param begunBefore whoever went to another office keeps what he was given from the day he went
  */
 export async function endOfOfficials(
-  work: Work,
+  tx: Tx,
   officialIds: readonly string[],
   on: Day,
   begunBefore?: Day,
 ): Promise<void> {
-  const held = await heldFrom(work.db, officialIds, on)
+  const held = await heldFrom(tx.db, officialIds, on)
   for (const row of held.filter(({fromDay}) => begunBefore === undefined || fromDay < begunBefore))
-    await end(work, row, on)
+    await end(tx, row, on)
 }
 
 async function heldFrom(db: Writer, officialIds: readonly string[], on: Day): Promise<MandateTable[]> {

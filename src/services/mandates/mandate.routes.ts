@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {officeNames, paperKinds} from '#services/approvals'
@@ -37,12 +37,12 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${mandatesAddress}/:id`, (ctx) => showMandate(ctx as Ctx, deps))
   actionRoute(router, `${mandatesAddress}/:id/confirmation`, (ctx) =>
-    change(ctx, deps, 'mandate.said.confirmed', (work, id) =>
-      confirmMandate(work, id, readForm(mandateStep, ctx.state.body)),
+    change(ctx, deps, 'mandate.said.confirmed', (tx, id) =>
+      confirmMandate(tx, id, readForm(mandateStep, ctx.state.body)),
     ),
   )
   actionRoute(router, `${mandatesAddress}/:id/end`, (ctx) =>
-    change(ctx, deps, 'mandate.said.ended', (work, id) => endMandate(work, id, readForm(mandateEnd, ctx.state.body))),
+    change(ctx, deps, 'mandate.said.ended', (tx, id) => endMandate(tx, id, readForm(mandateEnd, ctx.state.body))),
   )
 }
 
@@ -117,11 +117,11 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'record', 'Mandate')) throw forbidden()
   const upload = ctx.state.uploads.find(({field}) => field === 'scan')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(newMandate([...(await paperKinds(deps.slices)).keys()]), ctx.state.body)
-    const id = await recordMandate(work, deps, given)
+    const id = await recordMandate(tx, deps, given)
     if (upload)
-      await storeFile(work, {
+      await storeFile(tx, {
         name: upload.name,
         bytes: upload.bytes,
         subject: 'Mandate',

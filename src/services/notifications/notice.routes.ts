@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, differs, inWork, unlessThere} from '#core'
+import {type Deps, differs, transact, unlessThere} from '#core'
 import {conflict, notFound} from '#lib'
 import {ownerOf} from '#services/accounts'
 import {qrPicture} from '#services/documents'
@@ -70,12 +70,12 @@ async function showChoices(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
   const {version, ...given} = readForm(chosen, ctx.state.body)
   const accountId = ownerOf(ctx).id
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const [there] = await choicesOf(work.db, [accountId])
-    const row = there && (await choices.held(work, there.id, 'keep', version))
-    const add = {execute: () => choices.add(work, 'keep', {...given, accountId})}
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const [there] = await choicesOf(tx.db, [accountId])
+    const row = there && (await choices.held(tx, there.id, 'keep', version))
+    const add = {execute: () => choices.add(tx, 'keep', {...given, accountId})}
     if (!row) await unlessThere(add, () => conflict('refusal.changed'))
-    else if (differs(row, given)) await choices.change(work, row, given)
+    else if (differs(row, given)) await choices.change(tx, row, given)
     return noticesAddress
   })
   return {location, said: {key: 'notice.said'}}

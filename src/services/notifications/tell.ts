@@ -1,5 +1,5 @@
 // The two jobs that tell people: soon after a change, and each morning.
-import {type Deps, inBatches, inWork} from '#core'
+import {type Deps, inBatches, transact} from '#core'
 import {actorOn} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {hasMail, mailLink, queueMail} from '#services/mail'
@@ -57,8 +57,8 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
   const found = new Map<string, Waiting[] | null>()
   for (const person of people) found.set(person.id, await lookAt(deps, person))
   const chosen = await choicesOf(deps.db, ids)
-  await inWork(deps, caller, async (work) => {
-    const rows = await heldTold(work.db, ids)
+  await transact(deps, caller, async (tx) => {
+    const rows = await heldTold(tx.db, ids)
     for (const {id, lang} of people) {
       const [row, waiting] = [rows.find(({accountId}) => accountId === id), found.get(id)]
       const {known: was = null, digestOn = null} = row ?? {}
@@ -66,11 +66,10 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
       const told =
         waiting && toTell(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
       const known = told?.known ? JSON.stringify(told.known) : was
-      if (known !== was || morning)
-        await keepTold(work.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
+      if (known !== was || morning) await keepTold(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
       if (!told || told.news.length === 0) continue
       const letter = letterOf(told, lang, (path) => mailLink(deps, path))
-      await queueMail(work, deps, {to: {accountId: id}, ...letter, secret: told.secret})
+      await queueMail(tx, deps, {to: {accountId: id}, ...letter, secret: told.secret})
     }
   })
 }

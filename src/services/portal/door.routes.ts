@@ -1,6 +1,6 @@
 // What every door has: a form that gives a receipt code, and the progress for whoever comes back with the code.
 import {z} from 'zod'
-import {type Deps, inWork, type Reader, type Work} from '#core'
+import {type Deps, type Reader, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {type CleanedUpload, cleanUploads, fileProblems, uploadsOf} from '#services/files'
 import {readSetting} from '#services/settings'
@@ -27,7 +27,7 @@ import {strangersFiles} from './strangers-files.ts'
 import {type Visit, visitsAt} from './visit.ts'
 
 /** What he adds, as it is kept, and what he is then told. */
-export type Addition = {keep(work: Work): Promise<unknown>; said: Message}
+export type Addition = {keep(tx: Tx): Promise<unknown>; said: Message}
 
 export type Counter<S extends Sender> = {
   door: Omit<Door, 'read'>
@@ -35,7 +35,7 @@ export type Counter<S extends Sender> = {
   area: string
   showForm(ctx: Ctx, given: Given, ticket: string): Promise<void>
   /** Reads the form. @returns what keeps the letter. @throws Refusal invalid */
-  readLetter(ctx: Ctx): Promise<(work: Work) => Promise<{code: string}>>
+  readLetter(ctx: Ctx): Promise<(tx: Tx) => Promise<{code: string}>>
   senderOf(db: Reader, receiptHash: string): Promise<S | undefined>
   showProgress(ctx: Ctx, following: Following<S>, sent: Sent): Promise<void>
   /** The forms on the page of the progress, by the last word of their addresses. */
@@ -58,7 +58,7 @@ export function doorRoutes<S extends Sender>(router: Routes, deps: Deps, counter
     show: (ctx, given) => counter.showForm(ctx, given, gate.ticketFor(ctx)),
     async submit(ctx) {
       const keep = await counter.readLetter(ctx)
-      const {code} = await gate.pass(ctx, () => inWork(deps, asSender(ctx.state.caller), keep))
+      const {code} = await gate.pass(ctx, () => transact(deps, asSender(ctx.state.caller), keep))
       return visiting.letIn(ctx, {code, isNew: true})
     },
   })
@@ -151,8 +151,8 @@ function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Cou
   async function add(ctx: Ctx, {sender, visit}: Following<S>, {keep, said}: Addition) {
     // another tab may have given another code since this page was shown
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
-    await inWork(deps, asSender(callerOf(ctx)), async (work) => {
-      await keep(work)
+    await transact(deps, asSender(callerOf(ctx)), async (tx) => {
+      await keep(tx)
       return address
     })
     return letIn(ctx, visit, said)

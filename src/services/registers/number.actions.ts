@@ -1,5 +1,5 @@
 // A number is given within the unit of work of its paper: no number without a paper, and no paper with two.
-import {type Deps, isDuplicate, type Work} from '#core'
+import {type Deps, isDuplicate, type Tx} from '#core'
 import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
 import {readableHolders} from './holders.ts'
@@ -33,50 +33,50 @@ export const told = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'uni
  * @throws Refusal invalid at `number`: it is taken (naming the paper to those who may see it), or was never skipped
  */
 export async function takeNumber(
-  work: Work,
+  tx: Tx,
   deps: Pick<Deps, 'slices'>,
   which: Which,
   wanted: WantedNumber,
   holder: Holder,
 ): Promise<Given> {
-  const kind = await kindOf(work, which)
-  const register = await heldRegister(work.db, kind, registerYear(holder.on))
-  return takeFrom(work, deps, register, wanted, holder)
+  const kind = await kindOf(tx, which)
+  const register = await heldRegister(tx.db, kind, registerYear(holder.on))
+  return takeFrom(tx, deps, register, wanted, holder)
 }
 
 /** The kind with this code, created if the province does not have it yet. */
-export async function kindOf(work: Work, {provinceId, code}: Which): Promise<RegisterKindTable> {
+export async function kindOf(tx: Tx, {provinceId, code}: Which): Promise<RegisterKindTable> {
   const first = firstKinds.find((kind) => kind.code === code)
   const named = first ?? {code, nameTh: code, nameEn: code}
-  return settledKind(work.db, {...named, unitId: provinceId, recordedAt: work.now})
+  return settledKind(tx.db, {...named, unitId: provinceId, recordedAt: tx.now})
 }
 
 /** The same, from a register whose row is locked. */
 export async function takeFrom(
-  work: Work,
+  tx: Tx,
   deps: Pick<Deps, 'slices'>,
   register: RegisterTable,
   wanted: WantedNumber,
   holder: Holder,
 ): Promise<Given> {
   const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
-  const known = wanted.manner === 'next' ? undefined : await numberIn(work.db, register.id, number)
-  if (known?.state === 'taken') throw await usedBy(work, deps, known, register.year)
-  const paper = wanted.manner === 'next' ? undefined : (await papersIn(work.db, register)).get(number)
-  if (paper) throw await usedBy(work, deps, paper, register.year)
+  const known = wanted.manner === 'next' ? undefined : await numberIn(tx.db, register.id, number)
+  if (known?.state === 'taken') throw await usedBy(tx, deps, known, register.year)
+  const paper = wanted.manner === 'next' ? undefined : (await papersIn(tx.db, register)).get(number)
+  if (paper) throw await usedBy(tx, deps, paper, register.year)
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
   if (wanted.manner === 'back-filled') assertPassedOver(register, known, number)
   const {on, ...given} = holder
-  const recorded = {...given, takenOn: on, recordedAt: work.now, recordedByName: work.actor.name}
+  const recorded = {...given, takenOn: on, recordedAt: tx.now, recordedByName: tx.actor.name}
   const reason = wanted.manner === 'next' ? null : wanted.reason
-  if (known) await updateNumber(work.db, known, {...recorded, state: 'taken', manner: wanted.manner, reason})
+  if (known) await updateNumber(tx.db, known, {...recorded, state: 'taken', manner: wanted.manner, reason})
   else
-    await insertNumbers(work.db, [
+    await insertNumbers(tx.db, [
       {...numberRow(register, number, wanted.manner), ...recorded, state: 'taken', reason, reservedBy: null},
     ])
-  if (number > register.lastNumber) await updateRegister(work.db, register, {lastNumber: number})
-  work.record({
+  if (number > register.lastNumber) await updateRegister(tx.db, register, {lastNumber: number})
+  tx.record({
     ...told('given', register),
     after: {number: writtenNumber({number, year: register.year}), numberManner: wanted.manner, label: holder.label},
     ...(reason === null ? {} : {reason}),
@@ -105,7 +105,7 @@ function assertPassedOver(register: RegisterTable, known: RegisterNumberTable | 
 
 /** The refusal of a number that is taken; it names the paper to those who may see it. */
 async function usedBy(
-  work: Work,
+  tx: Tx,
   {slices}: Pick<Deps, 'slices'>,
   {
     number,
@@ -119,7 +119,7 @@ async function usedBy(
   year: number,
 ): Promise<Refusal> {
   const written = writtenNumber({number, year})
-  const {db, ability} = work
+  const {db, ability} = tx
   const shown =
     subject === null || (await readableHolders({db, slices}, ability, [{id: '', subject, subjectId}])).size > 0
   return shown
@@ -132,34 +132,30 @@ async function usedBy(
  * @throws Refusal invalid at `number`: a paper with that number is here already
  */
 export async function keepOutsideNumber(
-  work: Work,
+  tx: Tx,
   deps: Pick<Deps, 'slices'>,
   from: {provinceId: string; issuer: string; year: number; number: string},
   {on, ...holder}: Holder,
 ): Promise<void> {
   const {provinceId: unitId, ...place} = from
-  const known = await outsideNumber(work.db, {unitId, ...place})
-  if (known) throw await usedBy(work, deps, known, place.year)
-  const recorded = {takenOn: on, recordedAt: work.now, recordedByName: work.actor.name}
+  const known = await outsideNumber(tx.db, {unitId, ...place})
+  if (known) throw await usedBy(tx, deps, known, place.year)
+  const recorded = {takenOn: on, recordedAt: tx.now, recordedByName: tx.actor.name}
   try {
-    await insertOutside(work.db, {id: newId(), unitId, ...place, ...holder, ...recorded}).execute()
+    await insertOutside(tx.db, {id: newId(), unitId, ...place, ...holder, ...recorded}).execute()
   } catch (error) {
     if (!isDuplicate(error)) throw error
     throw invalidField('number', 'register.problem.used', {number: writtenNumber(place)})
   }
   const running = Number(place.number)
-  if ((await ownPapers(work.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
+  if ((await ownPapers(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
   // the province's own paper cannot have a number that its register gave to another record
-  const register = await heldRegister(
-    work.db,
-    await kindOf(work, {provinceId: unitId, code: orderRegister}),
-    place.year,
-  )
-  const given = await numberIn(work.db, register.id, running)
-  if (given?.subject) throw await usedBy(work, deps, given, place.year)
+  const register = await heldRegister(tx.db, await kindOf(tx, {provinceId: unitId, code: orderRegister}), place.year)
+  const given = await numberIn(tx.db, register.id, running)
+  if (given?.subject) throw await usedBy(tx, deps, given, place.year)
 }
 
 /** Releases another office's number when its paper was never put in force, or has another one. */
-export async function freeOutsideNumber(work: Work, subject: string, subjectId: string): Promise<void> {
-  await deleteOutside(work.db, subject, subjectId)
+export async function freeOutsideNumber(tx: Tx, subject: string, subjectId: string): Promise<void> {
+  await deleteOutside(tx.db, subject, subjectId)
 }

@@ -1,4 +1,4 @@
-import {type Ability, can, type Deps, type Work} from '#core'
+import {type Ability, can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {type Given, kindOf, numberRow, takeFrom, told, type WantedNumber} from './number.actions.ts'
@@ -18,65 +18,65 @@ import {firstKinds, registerYear, writtenNumber} from './register.ts'
 import type {RegisterTable} from './tables.ts'
 
 /** Starts the registers of a year that do not exist yet. */
-export async function beginYear(work: Work, provinceId: string, year: number): Promise<void> {
-  work.require('keep', 'Register', {unitId: provinceId})
-  for (const {code} of firstKinds) await kindOf(work, {provinceId, code})
-  for (const kind of await kindsOf(work.db, provinceId)) {
+export async function beginYear(tx: Tx, provinceId: string, year: number): Promise<void> {
+  tx.require('keep', 'Register', {unitId: provinceId})
+  for (const {code} of firstKinds) await kindOf(tx, {provinceId, code})
+  for (const kind of await kindsOf(tx.db, provinceId)) {
     if (kind.closed === 1) continue
-    work.record(told('begun', await heldRegister(work.db, kind, year)))
+    tx.record(told('begun', await heldRegister(tx.db, kind, year)))
   }
 }
 
 /** Reserves numbers: they are skipped until they are given or released. @returns the numbers */
 export async function reserveNumbers(
-  work: Work,
+  tx: Tx,
   registerId: string,
   {count, label}: {count: number; label: string},
 ): Promise<number[]> {
-  const register = await registerFor(work, registerId)
+  const register = await registerFor(tx, registerId)
   const numbers = Array.from({length: count}, (_, at) => register.lastNumber + 1 + at)
   await insertNumbers(
-    work.db,
+    tx.db,
     numbers.map((number) => ({
       ...numberRow(register, number, 'reserved'),
       state: 'reserved' as const,
       reason: null,
-      reservedBy: work.actor.accountId,
+      reservedBy: tx.actor.accountId,
       subject: null,
       subjectId: null,
       label,
-      takenOn: work.today,
-      recordedAt: work.now,
-      recordedByName: work.actor.name,
+      takenOn: tx.today,
+      recordedAt: tx.now,
+      recordedByName: tx.actor.name,
     })),
   )
-  await updateRegister(work.db, register, {lastNumber: register.lastNumber + count})
-  work.record({...told('reserved', register), after: {number: `${numbers[0]}–${numbers.at(-1)}`, label}})
+  await updateRegister(tx.db, register, {lastNumber: register.lastNumber + count})
+  tx.record({...told('reserved', register), after: {number: `${numbers[0]}–${numbers.at(-1)}`, label}})
   return numbers
 }
 
 /** Releases a reserved number that is not needed. It may be given to something else later, with a reason. */
-export async function releaseNumber(work: Work, registerId: string, number: number): Promise<void> {
-  const register = await registerFor(work, registerId)
-  const known = await numberIn(work.db, register.id, number)
+export async function releaseNumber(tx: Tx, registerId: string, number: number): Promise<void> {
+  const register = await registerFor(tx, registerId)
+  const known = await numberIn(tx.db, register.id, number)
   if (known?.state !== 'reserved') throw conflict('register.problem.changed')
-  await updateNumber(work.db, known, {state: 'released'})
-  work.record({...told('released', register), after: {number: writtenNumber({number, year: register.year})}})
+  await updateNumber(tx.db, known, {state: 'released'})
+  tx.record({...told('released', register), after: {number: writtenNumber({number, year: register.year})}})
 }
 
 /** Gives a number to a paper that is kept outside this program. */
 export async function enterPaper(
-  work: Work,
+  tx: Tx,
   deps: Pick<Deps, 'slices'>,
   registerId: string,
   wanted: WantedNumber,
   {label, takenOn}: {label: string; takenOn: Day},
 ): Promise<Given> {
-  const register = await registerFor(work, registerId)
-  if (takenOn > work.today) throw invalidField('takenOn', 'register.problem.notYet')
+  const register = await registerFor(tx, registerId)
+  if (takenOn > tx.today) throw invalidField('takenOn', 'register.problem.notYet')
   if (registerYear(takenOn) !== register.year)
     throw invalidField('takenOn', 'register.problem.otherYear', {year: register.year})
-  return takeFrom(work, deps, register, wanted, {subject: null, subjectId: null, label, on: takenOn})
+  return takeFrom(tx, deps, register, wanted, {subject: null, subjectId: null, label, on: takenOn})
 }
 
 /**
@@ -84,42 +84,42 @@ export async function enterPaper(
  * @throws Refusal conflict when numbers have been given already
  */
 export async function settleStanding(
-  work: Work,
+  tx: Tx,
   registerId: string,
   {lastNumber, version}: {lastNumber: number; version: number},
 ): Promise<void> {
-  const register = await registerFor(work, registerId)
+  const register = await registerFor(tx, registerId)
   if (register.version !== version) throw conflict('register.problem.changed')
   if (register.lastNumber > register.begunAfter) throw conflict('register.problem.inUse')
-  const last = Math.max(0, ...(await papersIn(work.db, register)).keys())
+  const last = Math.max(0, ...(await papersIn(tx.db, register)).keys())
   if (lastNumber < last) throw invalidField('lastNumber', 'register.problem.belowRecorded', {last})
-  await updateRegister(work.db, register, {lastNumber, begunAfter: lastNumber})
-  work.record({...told('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})
+  await updateRegister(tx.db, register, {lastNumber, begunAfter: lastNumber})
+  tx.record({...told('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})
 }
 
 /** Adds another kind of numbered paper, with its register of the year. */
 export async function addKind(
-  work: Work,
+  tx: Tx,
   provinceId: string,
   {nameTh, nameEn}: {nameTh: string; nameEn: string},
   year: number,
 ): Promise<string> {
-  work.require('keep', 'Register', {unitId: provinceId})
-  const known = await kindsOf(work.db, provinceId)
+  tx.require('keep', 'Register', {unitId: provinceId})
+  const known = await kindsOf(tx.db, provinceId)
   if (known.some((kind) => kind.nameTh === nameTh)) throw invalidField('nameTh', 'register.problem.kindThere')
   const id = newId()
-  const kind = {id, unitId: provinceId, code: id, nameTh, nameEn, closed: 0, recordedAt: work.now, version: 1}
-  await insertKind(work.db, kind).execute()
-  const register = await heldRegister(work.db, kind, year)
-  work.record({...told('kind-added', register), after: {name: nameTh}})
+  const kind = {id, unitId: provinceId, code: id, nameTh, nameEn, closed: 0, recordedAt: tx.now, version: 1}
+  await insertKind(tx.db, kind).execute()
+  const register = await heldRegister(tx.db, kind, year)
+  tx.record({...told('kind-added', register), after: {name: nameTh}})
   return register.id
 }
 
-async function registerFor(work: Work, id: string): Promise<RegisterTable> {
-  if (!(await visibleRegister(work.db, work.ability, id))) throw notFound()
-  const register = await lockedRegister(work.db, id)
+async function registerFor(tx: Tx, id: string): Promise<RegisterTable> {
+  if (!(await visibleRegister(tx.db, tx.ability, id))) throw notFound()
+  const register = await lockedRegister(tx.db, id)
   if (!register) throw notFound()
-  work.require('keep', 'Register', register)
+  tx.require('keep', 'Register', register)
   return register
 }
 

@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork, type Work} from '#core'
+import {canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -63,7 +63,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
       submit: (ctx) => submitForm(ctx, deps, form),
     })
   actionRoute(router, `${one}/reservations/:number/removal`, (ctx) =>
-    change(ctx, deps, 'released', (work, id) => releaseNumber(work, id, Number(ctx.params.number))),
+    change(ctx, deps, 'released', (tx, id) => releaseNumber(tx, id, Number(ctx.params.number))),
   )
 }
 
@@ -90,8 +90,8 @@ async function showRegisters(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function begin(ctx: Ctx, deps: Deps): Promise<Done> {
   const unitId = await provinceKept(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await beginYear(work, unitId, registerYear(work.today))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await beginYear(tx, unitId, registerYear(tx.today))
     return registersAddress
   })
   return {location, said: {key: 'register.said.begun'}, created: true}
@@ -110,8 +110,8 @@ async function showNewKind(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitKind(ctx: Ctx, deps: Deps): Promise<Done> {
   const unitId = await provinceKept(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    registerAddress(await addKind(work, unitId, readForm(newKind, ctx.state.body), registerYear(work.today))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    registerAddress(await addKind(tx, unitId, readForm(newKind, ctx.state.body), registerYear(tx.today))),
   )
   return {location, said: {key: 'register.said.kindAdded'}, created: true}
 }
@@ -136,12 +136,12 @@ async function showForm(ctx: Ctx, deps: Deps, form: RegisterForm, given: Given):
   show(ctx, deps, 'form', registerFormPage(form, row, given, ctx.state.lang, wordsFor(ctx)), given.status)
 }
 
-type Act = (work: Work, id: string) => Promise<unknown>
+type Act = (tx: Tx, id: string) => Promise<unknown>
 
 async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
   const {id} = await registerOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, id)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, id)
     return registerAddress(id)
   })
   return {location, said: {key: `register.said.${said}`}}
@@ -150,15 +150,13 @@ async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Don
 function submitForm(ctx: Ctx, deps: Deps, form: RegisterForm): Promise<Done> {
   const {body} = ctx.state
   if (form === 'entries')
-    return change(ctx, deps, 'given', (work, id) =>
-      enterPaper(work, deps, id, {manner: 'next'}, readForm(newEntry, body)),
-    )
+    return change(ctx, deps, 'given', (tx, id) => enterPaper(tx, deps, id, {manner: 'next'}, readForm(newEntry, body)))
   if (form === 'reservations')
-    return change(ctx, deps, 'reserved', (work, id) => reserveNumbers(work, id, readForm(newReservation, body)))
+    return change(ctx, deps, 'reserved', (tx, id) => reserveNumbers(tx, id, readForm(newReservation, body)))
   if (form === 'standing')
-    return change(ctx, deps, 'settled', (work, id) => settleStanding(work, id, readForm(standingOf, body)))
-  return change(ctx, deps, 'given', (work, id) => {
+    return change(ctx, deps, 'settled', (tx, id) => settleStanding(tx, id, readForm(standingOf, body)))
+  return change(ctx, deps, 'given', (tx, id) => {
     const {number, reason, ...entry} = readForm(lateEntry, body)
-    return enterPaper(work, deps, id, {manner: 'back-filled', number, reason}, entry)
+    return enterPaper(tx, deps, id, {manner: 'back-filled', number, reason}, entry)
   })
 }

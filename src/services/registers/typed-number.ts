@@ -1,5 +1,5 @@
 // A number that somebody types must agree with the register. One with letters before it belongs to another book.
-import type {Deps, Reader, Work} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {type Holder, keepOutsideNumber, type Which} from './number.actions.ts'
@@ -34,13 +34,13 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
 
 /** The register of orders goes on after this number. @throws Refusal invalid: another paper took it meanwhile */
 export async function keepTypedOrderNumber(
-  work: Work,
+  tx: Tx,
   deps: Pick<Deps, 'slices'>,
   {provinceId, text}: {provinceId: string; text: string},
   holder: Holder,
 ): Promise<void> {
   const running = runningNumber({text, on: holder.on})
   if (!running) return
-  const issuer = await provinceName(work.db, provinceId)
-  await keepOutsideNumber(work, deps, {provinceId, issuer, year: running.year, number: String(running.number)}, holder)
+  const issuer = await provinceName(tx.db, provinceId)
+  await keepOutsideNumber(tx, deps, {provinceId, issuer, year: running.year, number: String(running.number)}, holder)
 }

@@ -13,8 +13,8 @@ const listenersOf = (slices: Slice[]): Listener[] =>
     const sources = once(() => search.sources(slices))
     return {
       hears: search.hears,
-      async listen(work, events) {
-        for (const {index} of await sources()) await index?.follow(work, events)
+      async listen(tx, events) {
+        for (const {index} of await sources()) await index?.follow(tx, events)
       },
     } satisfies Listener
   })

@@ -1,5 +1,5 @@
 // What a slice tells the search about one sort of its records.
-import type {Ability, Reader, Recorded, Work, Writer} from '#core'
+import type {Ability, Reader, Recorded, Tx, Writer} from '#core'
 import type {Day, Lang} from '#thai'
 
 /** In the order in which they are shown. Words `search.kind.<kind>`. */
@@ -43,7 +43,7 @@ export type Hit = {
 /** The work on the platform's index for one source. The last two do a batch each. */
 export type Index = {
   part: number
-  follow(work: Work, events: readonly Recorded[]): Promise<void>
+  follow(tx: Tx, events: readonly Recorded[]): Promise<void>
   /** Takes everything off the shelves, if what was erased from these records must leave no trace there. */
   forget(db: Writer): Promise<void>
   /** Enters records that have no entry. @returns the last id; null when there was none */

@@ -1,5 +1,5 @@
 // Asks the sources of all slices, and keeps their index.
-import {type Ability, type Deps, inWork, letOthersIn, type Slice} from '#core'
+import {type Ability, type Deps, letOthersIn, type Slice, transact} from '#core'
 import {keptFor} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import type {Hit, Kind, Question, Source} from './source.ts'
@@ -21,12 +21,12 @@ export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, question:
 export const indexAll: JobRunner = async (deps, {caller, signal}) => {
   for (const {index} of await sourcesOf(deps)) {
     if (!index) continue
-    await inWork(deps, caller, ({db}) => index.forget(db))
+    await transact(deps, caller, ({db}) => index.forget(db))
     for (let after: string | null = ''; after !== null && !signal.aborted; await letOthersIn()) {
       const from: string = after
-      after = await inWork(deps, caller, ({db}) => index.enterMissing(db, from))
+      after = await transact(deps, caller, ({db}) => index.enterMissing(db, from))
     }
-    while (!signal.aborted && (await inWork(deps, caller, ({db}) => index.shelve(db))) > 0) await letOthersIn()
+    while (!signal.aborted && (await transact(deps, caller, ({db}) => index.shelve(db))) > 0) await letOthersIn()
     if (signal.aborted) return null
   }
   return {}

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Work} from '#core'
+import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
 import {buddhistOffset, type Day, isDay, yearOf} from '#thai'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -72,8 +72,8 @@ async function listHolidays(ctx: Ctx, deps: Deps): Promise<void> {
 async function submitDay(ctx: Ctx, deps: Deps): Promise<Done> {
   const input = readForm(newHoliday, ctx.state.body)
   const location = `${list}/${input.day}`
-  await inWork(deps, callerOf(ctx), async (work) => {
-    await addHoliday(work, input)
+  await transact(deps, callerOf(ctx), async (tx) => {
+    await addHoliday(tx, input)
     return location
   })
   return {location, said: {key: 'setting.holiday.added', values: {day: input.day}}, created: true}
@@ -90,8 +90,8 @@ async function submitYear(ctx: Ctx, deps: Deps): Promise<Done> {
   const input = readForm(newYear, ctx.state.body)
   const location = `${list}?year=${input.year}`
   let count = 0
-  await inWork(deps, callerOf(ctx), async (work) => {
-    count = await addHolidayYear(work, input)
+  await transact(deps, callerOf(ctx), async (tx) => {
+    count = await addHolidayYear(tx, input)
     return location
   })
   return {location, said: {key: 'setting.holiday.yearAdded', values: {year: input.year, count}}, created: true}
@@ -113,14 +113,14 @@ async function showHoliday(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   show(ctx, deps, 'settings/holiday/show', model, given.status)
 }
 
-type Act = (work: Work, day: Day, change: {reason: string; version: number}) => Promise<void>
+type Act = (tx: Tx, day: Day, change: {reason: string; version: number}) => Promise<void>
 
 async function submitChange(ctx: Ctx, deps: Deps, act: Act, said: Message): Promise<Done> {
   const {day} = await lineAsked(ctx, deps)
   const change = readForm(holidayChange, ctx.state.body)
   const location = `${list}/${day}`
-  await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, day, change)
+  await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, day, change)
     return location
   })
   return {location, said}

@@ -1,4 +1,4 @@
-import {isDuplicate, type Work} from '#core'
+import {isDuplicate, type Tx} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {addSetting, readSetting, settingRows} from './setting.store.ts'
 import {definitionOf, type SettingChange, type SettingKey, wrongDays} from './setting.ts'
@@ -7,17 +7,17 @@ import {definitionOf, type SettingChange, type SettingKey, wrongDays} from './se
  * Changes a setting from a day on (today by default), until another day or for good. Earlier values stay on record.
  * @throws Refusal invalid; conflict with the other person's row when it was changed meanwhile
  */
-export async function changeSetting(work: Work, key: SettingKey, change: SettingChange): Promise<void> {
-  work.require('change', 'Setting', {settingKey: key})
-  const from = change.from ?? work.today
-  const wrong = wrongDays(from, change.to, work.today)
+export async function changeSetting(tx: Tx, key: SettingKey, change: SettingChange): Promise<void> {
+  tx.require('change', 'Setting', {settingKey: key})
+  const from = change.from ?? tx.today
+  const wrong = wrongDays(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
-  const before = await readSetting(work.db, key, from)
-  const [latest] = await settingRows(work.db, key)
+  const before = await readSetting(tx.db, key, from)
+  const [latest] = await settingRows(tx.db, key)
   if ((latest?.version ?? 0) !== change.version) throw changedMeanwhile(latest)
   const {value, to, reason} = change
   try {
-    await addSetting(work.db, {
+    await addSetting(tx.db, {
       id: newId(),
       settingKey: key,
       value: JSON.stringify(value),
@@ -25,15 +25,15 @@ export async function changeSetting(work: Work, key: SettingKey, change: Setting
       toDay: to,
       version: change.version + 1,
       reason,
-      ...said(work),
+      ...said(tx),
     })
   } catch (error) {
-    if (isDuplicate(error)) throw changedMeanwhile((await settingRows(work.db, key))[0])
+    if (isDuplicate(error)) throw changedMeanwhile((await settingRows(tx.db, key))[0])
     throw error
   }
   // the trail has words for the values of a field by this name
   const field = definitionOf(key).kind === 'roles' ? 'role' : 'value'
-  work.record({
+  tx.record({
     type: 'settings.setting.changed',
     subject: 'Setting',
     subjectId: key,
@@ -46,4 +46,4 @@ export async function changeSetting(work: Work, key: SettingKey, change: Setting
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
 /** Who changes the setting, and when. */
-export const said = ({actor, now}: Work) => ({setBy: actor.accountId, setByName: actor.name, setAt: now})
+export const said = ({actor, now}: Tx) => ({setBy: actor.accountId, setByName: actor.name, setAt: now})

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -45,8 +45,8 @@ async function submitSetting(ctx: Ctx, deps: Deps): Promise<Done> {
   const key = keyOf(ctx)
   const change = readForm(changeOf(definitionOf(key)), ctx.state.body)
   const location = `/settings/${key}`
-  await inWork(deps, callerOf(ctx), async (work) => {
-    await changeSetting(work, key, change)
+  await transact(deps, callerOf(ctx), async (tx) => {
+    await changeSetting(tx, key, change)
     return location
   })
   return {location, said: {key: 'setting.changed', values: {label: settingLabel(key, wordsFor(ctx))}}}

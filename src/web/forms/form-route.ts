@@ -1,6 +1,6 @@
 // The two routes of a form: GET shows it, POST acts on it. A refused form comes back with everything the person typed.
 
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {idPattern, type Message, type Problem, Refusal, type RefusalKind, statusOf} from '#lib'
 import {wrongKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
@@ -96,10 +96,10 @@ export function callerOf(ctx: Ctx): Caller {
  */
 export const changing =
   (of: (ctx: Ctx, deps: Deps) => Promise<{id: string}>, leadsTo: (id: string) => string, words = '') =>
-  async (ctx: Ctx, deps: Deps, said: string, act: (work: Work, id: string) => Promise<unknown>): Promise<Done> => {
+  async (ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<unknown>): Promise<Done> => {
     const {id} = await of(ctx, deps)
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      await act(work, id)
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      await act(tx, id)
       return leadsTo(id)
     })
     return {location, said: {key: words + said}}

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {allDone, insertMany, inWork} from '#core'
+import {allDone, insertMany, transact} from '#core'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -10,13 +10,13 @@ test('when one of several statements fails, none of them leaves anything', async
   const row = () => ({id: newId(), accountId: null, at: '', location: null})
   const taken = row()
   const rows = Array.from({length: 20}, row)
-  const act = inWork(deps, caller, ({db}) =>
+  const act = transact(deps, caller, ({db}) =>
     allDone([
       insertMany(db, 'submission', [taken, taken]),
       ...rows.map((each) => insertMany(db, 'submission', [each])),
     ]),
   )
   await t.throwsAsync(act, {message: /unique|duplicate/i})
-  await inWork(deps, caller, ({db}) => insertMany(db, 'submission', [taken]))
+  await transact(deps, caller, ({db}) => insertMany(db, 'submission', [taken]))
   t.deepEqual(await deps.db.selectFrom('submission').selectAll().execute(), [taken])
 })

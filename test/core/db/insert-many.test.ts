@@ -1,5 +1,5 @@
 import test from 'ava'
-import {changeMany, insertMany, inWork, overwriteMany} from '#core'
+import {changeMany, insertMany, overwriteMany, transact} from '#core'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -16,9 +16,9 @@ test('many rows arrive whole and in order, also when they fill no batch', async 
   const deps = await testDeps(t, {slices: []})
   const {caller} = await person(deps)
   const rows = submissions(777)
-  await inWork(deps, caller, (work) => insertMany(work.db, 'submission', rows))
+  await transact(deps, caller, (tx) => insertMany(tx.db, 'submission', rows))
   t.deepEqual(await deps.db.selectFrom('submission').selectAll().orderBy('id').execute(), rows)
-  await inWork(deps, caller, (work) => insertMany(work.db, 'submission', []))
+  await transact(deps, caller, (tx) => insertMany(tx.db, 'submission', []))
 })
 
 test('many rows overwrite those of the same id, and nothing else', async (t) => {
@@ -26,7 +26,7 @@ test('many rows overwrite those of the same id, and nothing else', async (t) => 
   const {caller} = await person(deps)
   const rows = submissions(300)
   const written = rows.map((row, at) => (at % 3 ? row : {...row, location: `/changed/${at}`}))
-  await inWork(deps, caller, async ({db}) => {
+  await transact(deps, caller, async ({db}) => {
     await insertMany(db, 'submission', rows)
     await overwriteMany(
       db,
@@ -42,7 +42,7 @@ test('of rows that are known as they were, only the columns that differ in one o
   const {caller} = await person(deps)
   const rows = submissions(300)
   const changes = rows.map((row, at) => ({row, next: at === 7 ? {...row, location: '/changed'} : row}))
-  await inWork(deps, caller, async ({db}) => {
+  await transact(deps, caller, async ({db}) => {
     await insertMany(db, 'submission', rows)
     await db.updateTable('submission').set({at: '2000-01-01T00:00:00.000Z'}).execute()
     await changeMany(db, 'submission', changes)
@@ -62,8 +62,8 @@ test('many rows written and nothing recorded are not committed', async (t) => {
   const now = deps.clock.now()
   const account = {accountName: 'x', name: 'x', passwordHash: null, officialId: null, lang: 'th'}
   const rest = {accessVersion: 1, createdAt: now, closedAt: null, version: 1}
-  const write = inWork(deps, caller, (work) =>
-    insertMany(work.db, 'account', [{id: newId(), ...account, ...rest}] as never),
+  const write = transact(deps, caller, (tx) =>
+    insertMany(tx.db, 'account', [{id: newId(), ...account, ...rest}] as never),
   )
   await t.throwsAsync(write, {message: /without a trail record: account/})
 })
@@ -77,7 +77,7 @@ test('many events are appended with their payloads', async (t) => {
     subjectId: String(at),
     ...(at % 3 ? {after: {at}} : {}),
   }))
-  await inWork(deps, caller, async (work) => work.record(...happenings))
+  await transact(deps, caller, async (tx) => tx.record(...happenings))
   const events = await deps.db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')

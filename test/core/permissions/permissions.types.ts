@@ -1,6 +1,6 @@
 // Never run: the type check fails if one of these mistakes compiles.
 
-import {type Abilities, type Ability, can, canOn, canSome, type TiesOf, visible, type Work} from '#core'
+import {type Abilities, type Ability, can, canOn, canSome, type TiesOf, type Tx, visible} from '#core'
 import {gifts} from '#modules/integrity/gift/gift.store.ts'
 
 export function misspeltRules({allow, forbid, tied}: Abilities): void {
@@ -17,7 +17,7 @@ export function misspeltRules({allow, forbid, tied}: Abilities): void {
   forbid('correct', 'Official', {id: {$in: tied('committee.bared-items')}})
 }
 
-export function misspeltQuestions(ability: Ability, work: Work): void {
+export function misspeltQuestions(ability: Ability, tx: Tx): void {
   // @ts-expect-error an action of another subject
   can(ability, 'decide', 'Official', {})
   // @ts-expect-error an action of another subject
@@ -29,9 +29,9 @@ export function misspeltQuestions(ability: Ability, work: Work): void {
   // @ts-expect-error an action of another subject
   ability.can('decide', 'Official')
   // @ts-expect-error an action of another subject
-  work.require('decide', 'Official', {})
+  tx.require('decide', 'Official', {})
   // @ts-expect-error an action of another subject
-  gifts.held(work, 'a', 'correct', null)
+  gifts.held(tx, 'a', 'correct', null)
 }
 
 // @ts-expect-error a misspelt tie

@@ -54,8 +54,8 @@ test('no sequence of what anybody does leaves somebody reviewing himself, a clos
         today = addDays(today, days)
         if (scene.today !== today) scene = await sceneOf(office, id, today)
         const {who, verb, pick, much} = {...blind, ...wayOf[kind](scene, blind)}
-        const done = await attempt(office, who, today, async (work, then) => {
-          const made = await deeds[verb](scene, {pick, much})(work, then)
+        const done = await attempt(office, who, today, async (tx, then) => {
+          const made = await deeds[verb](scene, {pick, much})(tx, then)
           wrote(hands, scene, {verb, pick, much}, made, office.people[who].accountId)
         })
         if (!done) continue

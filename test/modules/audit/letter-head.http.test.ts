@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {officeNames, postOf} from '#services/approvals'
 import {auditOffice} from '../../support/audit-office.ts'
@@ -13,8 +13,8 @@ type Office = Pick<Awaited<ReturnType<typeof auditOffice>>, 'deps'>
 const directing = {positionType: 'อำนวยการ', levelLow: 'สูง', levelHigh: null} as const
 
 const post = async ({deps}: Office, unitId: string, title: string) =>
-  inWork(deps, await consoleCaller(deps), (work) =>
-    createPosition(work, {...positionInput(unitId, {...directing, title}), since: null}),
+  transact(deps, await consoleCaller(deps), (tx) =>
+    createPosition(tx, {...positionInput(unitId, {...directing, title}), since: null}),
   )
 
 test('the letters of an audit have room for the garuda, their number, and the title of the head', async (t) => {

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {newId} from '#lib'
 import {longTermPlansFor} from '#modules/audit/long-term-plan/long-term-audit-plan.store.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit-merger.actions.ts'
@@ -62,9 +62,9 @@ const stateOf = async (staff: Staff, address: string): Promise<string> => (await
 
 /** Merges one agency into another, as recorded in the register of units. */
 const merge = async ({deps, id}: Office, from: string, into: string) =>
-  inWork(deps, await consoleCaller(deps), async (work) => {
-    const row = await work.db.selectFrom('unit').selectAll().where('id', '=', id(from)).executeTakeFirstOrThrow()
-    await mergeUnit(work, row.id, {intoId: id(into), since: work.today, version: row.version})
+  transact(deps, await consoleCaller(deps), async (tx) => {
+    const row = await tx.db.selectFrom('unit').selectAll().where('id', '=', id(from)).executeTakeFirstOrThrow()
+    await mergeUnit(tx, row.id, {intoId: id(into), since: tx.today, version: row.version})
   })
 
 test('a plan is drafted, proposed, sent back, proposed again and approved; then the annual plan may cite it', async (t) => {

@@ -44,8 +44,8 @@ test('a programme is written, ordered, left undone in part, and what papers rest
   await send(t, aide, `${base}/procedures/${second?.id}/not-done`, {reason: 'ไม่มีเงินยืมในปีนี้', version: '1'})
   t.is((await items(aide, base))[0]?.progress.label, 'ไม่ได้ดำเนินการ')
   await send(t, aide, `${base}/procedures/${second?.id}/not-done/removal`, {version: '2'})
-  await set(deps, (work) =>
-    work.db
+  await set(deps, (tx) =>
+    tx.db
       .insertInto('workingPaper')
       .values({
         id: newId(),
@@ -57,7 +57,7 @@ test('a programme is written, ordered, left undone in part, and what papers rest
         hands: '[]',
         title: 'ตรวจสัญญา',
         state: 'draft',
-        recordedAt: work.now,
+        recordedAt: tx.now,
         recordedByName: 'ปิติ',
         version: 1,
       } as never)
@@ -298,8 +298,8 @@ test('whoever served at the agency within the year reviews nothing of it, and th
   await notify()
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
   await send(t, aide, `${base}/submission`)
-  await set(deps, (work) =>
-    work.db.updateTable('officialPosting').set({unitId: agency}).where('officialId', '=', headId).execute(),
+  await set(deps, (tx) =>
+    tx.db.updateTable('officialPosting').set({unitId: agency}).where('officialId', '=', headId).execute(),
   )
   const refused = await head.client.post(`${base}/review`, {content: '', note: ''})
   t.is(refused.status, 403)
@@ -388,9 +388,9 @@ test('a programme of a hundred procedures asks as much of the database as one of
   }
   await send(t, aide, `${base}/procedures`, procedure())
   const few = await asked()
-  await set(deps, async (work) => {
+  await set(deps, async (tx) => {
     for (let at = 0; at < 100; at += 1)
-      await work.db
+      await tx.db
         .insertInto('auditProcedure')
         .values({
           id: newId(),

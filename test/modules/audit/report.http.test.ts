@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {newId, Refusal} from '#lib'
 import {proposeReport} from '#modules/audit/report/report.actions.ts'
 import {ordered, read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
@@ -138,7 +138,7 @@ test('a report dated before fieldwork ended is refused, and so is one over a gat
   t.regex(early.text, /ก่อนวันปฏิบัติงานเสร็จสิ้น/)
   await bring({fieldworkEndedOn: '2026-12-30', conclusion: null})
   const refused = await t.throwsAsync(
-    inWork(deps, chief.caller, (work) => proposeReport(work, deps, engagementId, {route: null, note: null})),
+    transact(deps, chief.caller, (tx) => proposeReport(tx, deps, engagementId, {route: null, note: null})),
     {instanceOf: Refusal},
   )
   t.is(refused?.told.key, 'engagement.problem.blocked')

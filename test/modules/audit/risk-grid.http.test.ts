@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {findings} from '#modules/audit/finding/finding.store.ts'
 import {factorKeys} from '#modules/audit/plan/planning-basis.ts'
 import type {FindingTable} from '#modules/audit/tables.ts'
@@ -152,8 +152,8 @@ test('last year stands beside the scores, and what others found raises the sugge
     ...{agencyId: agency, auditableId: idIn(road), damage: '250,000', toReturn: '200,000'},
   })
   const amend = (changes: Partial<FindingTable>) =>
-    inWork(deps, chief.caller, async (work) =>
-      findings.change(work, await findings.locked(work, idIn(found), null), changes),
+    transact(deps, chief.caller, async (tx) =>
+      findings.change(tx, await findings.locked(tx, idIn(found), null), changes),
     )
   t.regex((await rowOf(chief, copy, 2572)).track, /หน่วยตรวจอื่นพบในเรื่องนี้ 1 ข้อ \(250,000 บาท\)$/)
   t.regex((await rowOf(chief, well, 2572)).track, /หน่วยตรวจอื่นพบทั้งหน่วยงาน 1 ข้อ \(250,000 บาท\)$/)

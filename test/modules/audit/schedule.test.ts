@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {inWork, type Work} from '#core'
+import {type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {moveSlot, placeSlot, removeSlot, splitSlot} from '#modules/audit/schedule/slot.actions.ts'
 import {problemsOf, splitAt, type WarningKind, warningKinds, warningsOf} from '#modules/audit/schedule/slot.ts'
@@ -116,7 +116,7 @@ test('whatever is placed, moved, split and removed: no two slots of an auditor l
   const {deps, chief, head, other, what, special} = await toPlace(t)
   const works = [what, await special('ตรวจสอบ ก'), await special('ตรวจสอบ ข')]
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
-  const act = async (one: Step, work: Work) => {
+  const act = async (one: Step, tx: Tx) => {
     const rows = await slots()
     const placing = (of: Extract<Step, {accept: boolean}>) => ({
       officialId: [head, other][of.who] ?? head,
@@ -126,14 +126,14 @@ test('whatever is placed, moved, split and removed: no two slots of an auditor l
       accept: (of.accept ? warningKinds : []) as readonly WarningKind[],
       reason: of.accept ? 'เร่งด่วน' : null,
     })
-    if (one.verb === 'place') return placeSlot(work, {what: works[one.what] ?? what, ...placing(one)})
+    if (one.verb === 'place') return placeSlot(tx, {what: works[one.what] ?? what, ...placing(one)})
     const row = rows[one.which % Math.max(1, rows.length)]
     if (!row) return null
-    if (one.verb === 'move') return moveSlot(work, row.id, {...placing(one), version: row.version})
-    if (one.verb === 'remove') return removeSlot(work, row.id, row.version)
+    if (one.verb === 'move') return moveSlot(tx, row.id, {...placing(one), version: row.version})
+    if (one.verb === 'remove') return removeSlot(tx, row.id, row.version)
     const before = rows.reduce((sum, {personDays}) => sum + personDays, 0)
-    await splitSlot(work, row.id, {onDay: addDays(row.fromDay, one.after), version: row.version})
-    const after = await work.db.selectFrom('engagementSlot').select('personDays').execute()
+    await splitSlot(tx, row.id, {onDay: addDays(row.fromDay, one.after), version: row.version})
+    const after = await tx.db.selectFrom('engagementSlot').select('personDays').execute()
     t.is(after.length, rows.length + 1)
     t.is(
       after.reduce((sum, {personDays}) => sum + personDays, 0),
@@ -144,11 +144,10 @@ test('whatever is placed, moved, split and removed: no two slots of an auditor l
   let [done, over] = [0, 0]
   await fc.assert(
     fc.asyncProperty(fc.array(step, {minLength: 10, maxLength: 16, size: 'max'}), async (steps) => {
-      for (const {id, version} of await slots())
-        await inWork(deps, chief.caller, (work) => removeSlot(work, id, version))
+      for (const {id, version} of await slots()) await transact(deps, chief.caller, (tx) => removeSlot(tx, id, version))
       for (const one of steps) {
         try {
-          await inWork(deps, chief.caller, (work) => act(one, work))
+          await transact(deps, chief.caller, (tx) => act(one, tx))
           done += 1
         } catch (error) {
           if (!(error instanceof Refusal)) throw error

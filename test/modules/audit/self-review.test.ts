@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {inWork, type Work} from '#core'
+import {type Tx, transact} from '#core'
 import {clockOn, newId, Refusal} from '#lib'
 import {reviewPaper, signPaper} from '#modules/audit/paper/paper-sign-off.actions.ts'
 import {addNote, answerNote, clearNote} from '#modules/audit/paper/review-note.actions.ts'
@@ -60,8 +60,8 @@ test('no sequence of allowed actions leaves a paper reviewed by who had a hand i
       const away = new Set<number>(absent)
       for (const who of away) await leave(people[who]?.accountId ?? '', true)
       number += 1
-      const id = await inWork(deps, auditor.caller, (work) =>
-        openPaper(work, engagementId, {...written, procedureId: null, reference: `A-${number}`, version: 0}),
+      const id = await transact(deps, auditor.caller, (tx) =>
+        openPaper(tx, engagementId, {...written, procedureId: null, reference: `A-${number}`, version: 0}),
       )
       const hands = new Set([auditor.accountId])
       for (const {who, verb, day} of sequence) {
@@ -80,17 +80,17 @@ test('no sequence of allowed actions leaves a paper reviewed by who had a hand i
           .executeTakeFirstOrThrow()
         const note = await deps.db.selectFrom('reviewNote').selectAll().where('paperId', '=', id).executeTakeFirst()
         const {version} = paper
-        const acts: Record<Exclude<(typeof verbs)[number], 'leave' | 'return'>, (work: Work) => Promise<void>> = {
-          edit: (work) =>
-            editPaper(work, engagementId, id, {
+        const acts: Record<Exclude<(typeof verbs)[number], 'leave' | 'return'>, (tx: Tx) => Promise<void>> = {
+          edit: (tx) =>
+            editPaper(tx, engagementId, id, {
               ...written,
               procedureId: null,
               reference: paper.reference,
               result: newId(),
               version,
             }),
-          sample: (work) =>
-            samplePaper(work, engagementId, id, {
+          sample: (tx) =>
+            samplePaper(tx, engagementId, id, {
               ...{
                 population: 'numbers',
                 source: null,
@@ -102,14 +102,14 @@ test('no sequence of allowed actions leaves a paper reviewed by who had a hand i
                 version,
               },
             }),
-          sign: (work) => signPaper(work, engagementId, id, {version}),
-          review: (work) => reviewPaper(work, engagementId, id, {version, note: null, checklist: secondLookChecklist}),
-          note: (work) => addNote(work, engagementId, id, {note: 'ถาม'}),
-          answer: (work) =>
-            answerNote(work, engagementId, id, note?.id ?? '', {answer: 'ตอบ', version: note?.version ?? 0}),
-          clear: (work) => clearNote(work, engagementId, id, note?.id ?? '', {version: note?.version ?? 0}),
+          sign: (tx) => signPaper(tx, engagementId, id, {version}),
+          review: (tx) => reviewPaper(tx, engagementId, id, {version, note: null, checklist: secondLookChecklist}),
+          note: (tx) => addNote(tx, engagementId, id, {note: 'ถาม'}),
+          answer: (tx) =>
+            answerNote(tx, engagementId, id, note?.id ?? '', {answer: 'ตอบ', version: note?.version ?? 0}),
+          clear: (tx) => clearNote(tx, engagementId, id, note?.id ?? '', {version: note?.version ?? 0}),
         }
-        const done = await inWork({...deps, clock: clockOn(day)}, person.caller, acts[verb]).then(
+        const done = await transact({...deps, clock: clockOn(day)}, person.caller, acts[verb]).then(
           () => true,
           (error: unknown) => {
             if (error instanceof Refusal) return false

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
 import {findings} from '#modules/audit/finding/finding.store.ts'
 import type {EngagementTable, FindingState} from '#modules/audit/tables.ts'
@@ -17,12 +17,12 @@ async function underWay(t: ExecutionContext) {
   const office = await opened(t)
   const {deps, chief, engagement, agency} = office
   const bring = (changes: Partial<EngagementTable>) =>
-    inWork(deps, chief.caller, async (work) =>
-      engagements.change(work, await engagements.locked(work, idIn(engagement), null), changes),
+    transact(deps, chief.caller, async (tx) =>
+      engagements.change(tx, await engagements.locked(tx, idIn(engagement), null), changes),
     )
   const found = (...states: FindingState[]) =>
-    inWork(deps, chief.caller, async (work) => {
-      const {id: engagementId, unitId, provinceId} = await engagements.locked(work, idIn(engagement), null)
+    transact(deps, chief.caller, async (tx) => {
+      const {id: engagementId, unitId, provinceId} = await engagements.locked(tx, idIn(engagement), null)
       const row = {
         unitId,
         provinceId,
@@ -33,7 +33,7 @@ async function underWay(t: ExecutionContext) {
         closureVerified: 0,
       }
       return findings.addAll(
-        work,
+        tx,
         states.map((state, number) => ({...row, number, state, title: `ข้อ ${number}`})),
       )
     })

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {newId} from '#lib'
 import {membersOn} from '#modules/committee/committee/member.store.ts'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
@@ -20,8 +20,8 @@ async function house(t: ExecutionContext) {
   const committee = await committeeIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))
   const on = async (day: string) => membersOn(deps.db, [committee], day)
   const acts = async (accountId: string, more: Partial<OrderedMandate>) =>
-    inWork(deps, await consoleCaller(deps), (work) =>
-      giveByOrder(work, {
+    transact(deps, await consoleCaller(deps), (tx) =>
+      giveByOrder(tx, {
         id: newId(),
         kind: 'acting-for',
         office: 'governor',
@@ -84,8 +84,8 @@ test('the seat of the governor is that of whoever is governor; who acts for him 
 test('the seat of a post follows its holder, with his account', async (t) => {
   const {deps, id, committee, on, acts} = await house(t)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
-  const positionId = await inWork(deps, await consoleCaller(deps), (work) =>
-    createPosition(work, {...positionInput(unitId, {number: '77', positionType: 'อำนวยการ'}), since: null}),
+  const positionId = await transact(deps, await consoleCaller(deps), (tx) =>
+    createPosition(tx, {...positionInput(unitId, {number: '77', positionType: 'อำนวยการ'}), since: null}),
   )
   await memberOf(deps, committee, {positionId, name: 'หัวหน้าสำนักงานจังหวัด'})
   t.like((await on('2027-01-15'))[0], {name: null, counted: false})
@@ -101,8 +101,8 @@ test('who has a seat by his post and another by name is one member', async (t) =
   const {deps, id, committee, on} = await house(t)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
   const officialId = await officialIn(deps, unitId, {positionNumber: '88'})
-  const positionId = await inWork(deps, await consoleCaller(deps), (work) =>
-    createPosition(work, {...positionInput(unitId, {number: '88'}), since: null}),
+  const positionId = await transact(deps, await consoleCaller(deps), (tx) =>
+    createPosition(tx, {...positionInput(unitId, {number: '88'}), since: null}),
   )
   await memberOf(deps, committee, {positionId})
   await memberOf(deps, committee, {officialId})

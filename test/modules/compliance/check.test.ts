@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {type Deps, inWork, system} from '#core'
+import {type Deps, system, transact} from '#core'
 import {newId} from '#lib'
 import {checkAll, compliance, loadRules} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
@@ -99,9 +99,9 @@ onBoth(test)('more than five hundred changes at once are a walk over everything'
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit)
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     for (let place = 0; place < 501; place++)
-      work.record({
+      tx.record({
         type: 'personnel.official.corrected',
         subject: 'Official',
         subjectId: id.slice(0, 22) + String(1000 + place),
@@ -117,9 +117,9 @@ test('looking at a record, and changing another thing, plans no check', async (t
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit)
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
-  await inWork(deps, caller, async (work) => {
-    work.record({type: 'personnel.official.revealed', subject: 'Official', subjectId: id})
-    work.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id})
+  await transact(deps, caller, async (tx) => {
+    tx.record({type: 'personnel.official.revealed', subject: 'Official', subjectId: id})
+    tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id})
   })
   t.deepEqual(await deps.db.selectFrom('job').select('kind').execute(), [])
 })
@@ -291,9 +291,9 @@ test('looking only at what can have changed finds what a full check finds, throu
 onBoth(test)('an import of more officials than a statement holds values marks them all at once', async (t) => {
   const {deps} = await province(t)
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     for (let count = 0; count < 33_000; count++)
-      work.record({type: 'personnel.official.imported', subject: 'Official', subjectId: newId()})
+      tx.record({type: 'personnel.official.imported', subject: 'Official', subjectId: newId()})
     return null
   })
   const marks = await deps.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()

@@ -1,5 +1,5 @@
 import type {Insertable} from 'kysely'
-import {type Deps, inWork, system} from '#core'
+import {type Deps, system, transact} from '#core'
 import type {Rule} from '#core/rules'
 import {clockOn, newId} from '#lib'
 import {catalogueOf} from '#modules/compliance/catalogue.ts'
@@ -76,9 +76,9 @@ export async function officialIn(deps: Deps, unitId: string, own: Partial<Insert
 /** Writes to an official as his register does: with an event of his. */
 export async function changeOfficial(deps: Deps, id: string, set: Partial<Insertable<OfficialTable>>) {
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
-  await inWork(deps, caller, async (work) => {
-    await work.db.updateTable('official').set(set).where('id', '=', id).execute()
-    work.record({type: 'personnel.official.corrected', subject: 'Official', subjectId: id, after: set})
+  await transact(deps, caller, async (tx) => {
+    await tx.db.updateTable('official').set(set).where('id', '=', id).execute()
+    tx.record({type: 'personnel.official.corrected', subject: 'Official', subjectId: id, after: set})
   })
 }
 

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {judgedReport} from '#modules/control/judged.ts'
 import {dutyAddress, openDuty} from '#modules/duties'
 import {auditOffice} from '../../support/audit-office.ts'
@@ -277,7 +277,7 @@ test('a signature with a pen is recorded by the front office, and the year of th
   t.is(await state(), 'ลงนามแล้ว')
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ผู้ว่า\).*10 ธันวาคม พ.ศ. 2569/s)
   const year = {unitId: id('จังหวัดมุกดาหาร'), kind: 'control', fiscalYear: 2569, copy: false} as const
-  const duty = dutyAddress(await inWork(deps, secretary.caller, (work) => openDuty(work, deps, year)))
+  const duty = dutyAddress(await transact(deps, secretary.caller, (tx) => openDuty(tx, deps, year)))
   t.true((await secretary.client.get(duty)).text.includes(`href="${report}"`))
   t.false((await (await staff('hr-officer', 'บุคคล')).client.get(duty)).text.includes(report))
 })

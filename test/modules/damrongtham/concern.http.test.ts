@@ -185,7 +185,7 @@ test('what remains of a destroyed matter is not opened to the governor whom it c
   const {enter, bySystem, officer, governor, statuses} = await office(t)
   const barred = await enter({named: ['governor']})
   const other = await enter({named: ['nobody']})
-  for (const {id} of [barred, other]) await bySystem((work) => disposableMatters.destroy(work, id))
+  for (const {id} of [barred, other]) await bySystem((tx) => disposableMatters.destroy(tx, id))
   t.deepEqual(await statuses(barred.address, governor, officer), [404, 200])
   t.deepEqual(await statuses(other.address, governor), [200])
 })

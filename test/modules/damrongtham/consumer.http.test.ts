@@ -182,7 +182,7 @@ test('the example takes disputes to every end', async (t) => {
   for (let count = 0; count < 6; count++) all.push(await matter({nature: 'consumer', receivedOn: '2026-12-01'}))
   for (const {put} of all) await put({state: 'ours'})
   const rows = await deps.db.selectFrom('matter').selectAll().orderBy('number').execute()
-  await bySystem((work) => consumerDemo(work, deps, rows))
+  await bySystem((tx) => consumerDemo(tx, deps, rows))
   const states = await Promise.all(all.map(async ({page}) => (await page()).state))
   t.deepEqual(states, ['checked', 'ours', 'ours', 'ours', 'checked', 'ours'])
 })

@@ -126,8 +126,8 @@ test("the head hides a third person's data in text, notes, joined letters and se
   const [main, joined] = [await matter({title: 'คำมี ใจเย็น', what}), await matter({what})]
   await joined.put({state: 'joined', joinedToId: main.id})
   const uploads = [{field: 'files', name: 'ใบรับรองแพทย์.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
-  await bySystem(async (work) =>
-    addNote(work, deps, await matters.locked(work, main.id, null), {kind: 'note', words: 'พบคำมีใจเย็นแล้ว', uploads}),
+  await bySystem(async (tx) =>
+    addNote(tx, deps, await matters.locked(tx, main.id, null), {kind: 'note', words: 'พบคำมีใจเย็นแล้ว', uploads}),
   )
   const [file] = (await head.getJson(`${main.address}/hiding`)).json().form.fields.fileIds.options
   const sent = {phrases: 'คำมี ใจเย็น\n0861112222', fileIds: file.value, reason: 'คำมี ใจเย็น ขอให้ปกปิด'}

@@ -22,7 +22,7 @@ async function bothGroups(t: ExecutionContext) {
   const lastDocket = () => deps.db.selectFrom('docket').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
   const write = async (step: NewStep) => {
     const {id} = await lastDocket()
-    return bySystem(async (work) => (await writeStep(work, atWork(work, deps, await lockDocket(work, id)), step)).id)
+    return bySystem(async (tx) => (await writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step)).id)
   }
   const matters = () => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
   const names = async () =>

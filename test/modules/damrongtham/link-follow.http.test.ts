@@ -175,8 +175,8 @@ test('the open letters of a merged agency reach its successor; those of a closed
   const [one, other] = [await sorted(), await sorted()]
   const [moved, back] = [await one.sent(), await other.sent({agencyId: land})]
   const {dueOn} = await moved.row()
-  await bySystem((work) => mergeUnit(work, district, {intoId: heir, since: work.today, version: 1}))
-  await bySystem((work) => closeUnit(work, land, {since: work.today, version: 1}))
+  await bySystem((tx) => mergeUnit(tx, district, {intoId: heir, since: tx.today, version: 1}))
+  await bySystem((tx) => closeUnit(tx, land, {since: tx.today, version: 1}))
   const successor = await as('centre-contact', heir)
   t.like(await moved.page(successor), {dueOn, entries: [{kind: 'moved'}]})
   t.deepEqual(

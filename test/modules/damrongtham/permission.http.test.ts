@@ -140,7 +140,7 @@ test('a request whose papers do not come is returned, but not before its day', a
 
 test('the example has requests under way and ended, and one can be withdrawn', async (t) => {
   const {deps, bySystem, officer} = await centreOffice(t)
-  await bySystem((work) => permissionDemo(work, deps))
+  await bySystem((tx) => permissionDemo(tx, deps))
   const listed = async (query = '') => (await officer.getJson(requestsAddress + query)).json().items
   const [latest, ...others] = await listed()
   t.deepEqual(

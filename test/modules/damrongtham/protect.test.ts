@@ -19,14 +19,14 @@ test('matters that an earlier version joined are separated, and files and letter
   const {follow, rowOf} = await petitionsIn(t, office)
   // these write as that version did
   const change = ({id}: {id: string}, changes: Partial<MatterTable>, verb: string) =>
-    bySystem(async (work) => matters.change(work, await matters.locked(work, id, null), changes, verb))
+    bySystem(async (tx) => matters.change(tx, await matters.locked(tx, id, null), changes, verb))
   const join = (one: {id: string}, {id}: {id: string}) => change(one, {state: 'joined', joinedToId: id}, 'joined')
   const tell = ({id}: {id: string}, words: string, stands: number) =>
-    bySystem(async (work) => {
-      const noteId = await addNote(work, deps, await matters.locked(work, id, null), {kind: 'told', words})
+    bySystem(async (tx) => {
+      const noteId = await addNote(tx, deps, await matters.locked(tx, id, null), {kind: 'told', words})
       await tellings.add(
-        work,
-        {matterId: id, noteId, what: stands ? 'result' : 'progress', way: 'phone', onDay: work.today, stands},
+        tx,
+        {matterId: id, noteId, what: stands ? 'result' : 'progress', way: 'phone', onDay: tx.today, stands},
         'told',
       )
     })
@@ -54,8 +54,8 @@ test('matters that an earlier version joined are separated, and files and letter
     {field: 'files', name: 'ไฟล์-1.pdf', bytes: pdf(`6 0 obj\n<</Type/Annot/Subtype/Text/T(${maker})>>\nendobj\n`)},
     {field: 'files', name: `${maker}.jpg`, bytes: jpeg()},
   ]
-  await bySystem(async (work) =>
-    addNote(work, deps, await matters.locked(work, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
+  await bySystem(async (tx) =>
+    addNote(tx, deps, await matters.locked(tx, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
   )
 
   for (const _ of ['once', 'again after a stop']) {

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {clockOn} from '#lib'
 import {readSheets, textOf} from '#lib/sheets'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
@@ -17,8 +17,8 @@ async function office(t: ExecutionContext) {
   return {
     ...centre,
     on: (day: string, id: string, changes: Partial<MatterTable>) =>
-      inWork({...centre.deps, clock: clockOn(day)}, caller, async (work) =>
-        matters.change(work, await matters.locked(work, id, null), changes),
+      transact({...centre.deps, clock: clockOn(day)}, caller, async (tx) =>
+        matters.change(tx, await matters.locked(tx, id, null), changes),
       ),
     report: async (query: string) => (await centre.governor.getJson(`/damrongtham/reports?${query}`)).json(),
   }

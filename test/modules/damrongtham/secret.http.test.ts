@@ -93,7 +93,7 @@ test('sealed files are destroyed with their matter', async (t) => {
   const {id, visitor, reference} = await send()
   await visitor.upload('/tell/follow/files', {reference}, commented)
   t.is((await sealed()).length, 1)
-  await bySystem((work) => disposableMatters.destroy(work, id))
+  await bySystem((tx) => disposableMatters.destroy(tx, id))
   t.deepEqual(await sealed(), [])
 })
 

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork, system} from '#core'
+import {system, transact} from '#core'
 import {openDuty} from '#modules/duties'
 import {appraisalOffice, culture, moved, provinceName, sendNow, treasury} from '../../support/appraisals.ts'
 import {course, development, read} from '../../support/development.ts'
@@ -103,7 +103,7 @@ test('a closed year takes no course, name or budget, but its results can still b
   await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง'})
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   const year = {unitId: id(provinceName), kind: 'development', fiscalYear: 2570, copy: false} as const
-  await inWork(deps, caller, (work) => openDuty(work, deps, year))
+  await transact(deps, caller, (tx) => openDuty(tx, deps, year))
   await deps.db.updateTable('duty').set({closedOn: '2027-04-05'}).execute()
   t.is((await hr.post(`${development}/courses/new`, course())).status, 422)
   t.is((await hr.post(`${development}/edit`, {aims: 'พัฒนาทีม', budget: '1'})).status, 409)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {type DutyKind, itemsOf} from '#modules/duties'
 import {listFor} from '#modules/duties/list/list.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
@@ -90,8 +90,8 @@ async function governorsOffice(t: ExecutionContext) {
   const office = await controlOffice(t, await auditOffice(t, {today: '2026-12-10'}))
   const {deps, id} = office
   const open = async (kind: DutyKind, fiscalYear: number) =>
-    inWork(deps, await consoleCaller(deps), (work) =>
-      openDuty(work, deps, {unitId: id('จังหวัดมุกดาหาร'), kind, fiscalYear}),
+    transact(deps, await consoleCaller(deps), (tx) =>
+      openDuty(tx, deps, {unitId: id('จังหวัดมุกดาหาร'), kind, fiscalYear}),
     )
   return {...office, open}
 }

@@ -31,10 +31,9 @@ async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffic
   const {deps, as, bySystem} = office
   const [lister, chief, governor] = [await as('hr-head'), await as('head-of-office'), await as('governor')]
   const close = (id: string, reason = word) =>
-    bySystem(async (work) => {
-      for (const item of await itemsOf(work.db, id))
-        if (item.state === 'open') await waiveItem(work, item.id, null, reason)
-      await closeDuty(work, deps, id)
+    bySystem(async (tx) => {
+      for (const item of await itemsOf(tx.db, id)) if (item.state === 'open') await waiveItem(tx, item.id, null, reason)
+      await closeDuty(tx, deps, id)
     })
   return {...office, ...destroying(t, deps, {head: lister, chief, governor}), lister, chief, close}
 }
@@ -55,7 +54,7 @@ async function ethicsOffice(t: ExecutionContext) {
       await hr.upload(`${item.address}/file`, {title: words, onDay: '1/1/2570'}, file),
     ]
     t.deepEqual(new Set(answers.map(({status}) => status)), new Set([303]))
-    await bySystem((work) => addEvidence(work, deps, item.id, {form: 'page', page: 'ethics-report', fiscalYear}))
+    await bySystem((tx) => addEvidence(tx, deps, item.id, {form: 'page', page: 'ethics-report', fiscalYear}))
     return {...year, at, item}
   }
   return {...office, filled}
@@ -85,7 +84,7 @@ test('a closed year goes with all it holds; its row says so, and nothing opens i
   for (const page of [`${year.address}/print`, `${year.address}/reopening`, `${year.at}/report`, year.item.address])
     t.is((await hr.get(page)).status, 404, page)
   t.like((await hr.getJson('/duties?year=2568')).json().kinds, [{counts: null, badge: {label: 'ทำลายแล้ว'}}])
-  await t.throwsAsync(bySystem((work) => reopenDuty(work, year.id, null, 'อีกครั้ง')))
+  await t.throwsAsync(bySystem((tx) => reopenDuty(tx, year.id, null, 'อีกครั้ง')))
   t.is((await hr.postJson('/duties/years/new', {kind: 'ethics', fiscalYear: 2568})).status, 422)
   t.deepEqual([await offered('duty'), (await hr.get(next.address)).status], [[], 200])
 })
@@ -95,7 +94,7 @@ test('a year stays while it is held, opened again, or evidence in an open year',
   const {deps, lister, filled, close, on, offered, listed, hold, bySystem} = office
   const [year, next] = [await filled(2568, 'นางบัว ที่ก'), await filled(2569, other)]
   await close(year.id)
-  await bySystem((work) => addEvidence(work, deps, next.item.id, {form: 'page', page: 'ethics-code', fiscalYear: 2568}))
+  await bySystem((tx) => addEvidence(tx, deps, next.item.id, {form: 'page', page: 'ethics-code', fiscalYear: 2568}))
   on(runOut)
   t.deepEqual(await offered('duty'), [])
   await close(next.id)
@@ -110,7 +109,7 @@ test('a year stays while it is held, opened again, or evidence in an open year',
   }
   const list = await listed('duty')
   await list.approve()
-  await bySystem((work) => reopenDuty(work, year.id, null, 'แก้ไข'))
+  await bySystem((tx) => reopenDuty(tx, year.id, null, 'แก้ไข'))
   t.deepEqual(await list.destroy(), ['changed'])
 })
 
@@ -147,7 +146,7 @@ test('a self-assessment goes with its paper for decision, and with what the next
   await decide('approve', {words: word})
   await step('submission', {submittedOn: '15/1/2570'})
   const [{id}, gap] = [await year.item('1.1'), {opportunity: other, action: other, dueOn: '2027-03-01'}]
-  await bySystem((work) => planGap(work, id, {...gap, ownerId: hr.accountId}))
+  await bySystem((tx) => planGap(tx, id, {...gap, ownerId: hr.accountId}))
   const {close, on, destroyed} = await withLists(t, office)
   await close(year.id)
   const next = await office.open('pmqa', 2570, true)

@@ -209,9 +209,7 @@ test('a page with nothing to tell is no evidence', async (t) => {
   const {deps, duty, live, bySystem} = await office(t)
   live.blocks = null
   const {id} = await duty.item('ก')
-  await t.throwsAsync(
-    bySystem((work) => addEvidence(work, deps, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})),
-  )
+  await t.throwsAsync(bySystem((tx) => addEvidence(tx, deps, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})))
 })
 
 test('all in the province read; only its owner and the keepers of its kind write an item', async (t) => {

@@ -265,7 +265,7 @@ inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', asyn
   for (const [code, text] of Object.entries(cases)) {
     const link = {form: 'link', title: prose.slice(0, 240), url: 'https://example.org/a'} as const
     const {id} = await year.item(code)
-    await bySystem((work) => addEvidence(work, deps, id, link))
+    await bySystem((tx) => addEvidence(tx, deps, id, link))
     const {address} = await answer(code, all, {
       approach: text,
       deployment: text,

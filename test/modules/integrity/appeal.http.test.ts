@@ -152,7 +152,7 @@ test('who had left does not come back, and is tried anew for two years from the 
 test('whose post was filled meanwhile comes back to another', async (t) => {
   const {serious, colleague, bySystem, treasury, file} = await decidingOffice(t)
   const post = (number: string) =>
-    bySystem((work) => createPosition(work, {...positionInput(treasury, {number}), since: null}))
+    bySystem((tx) => createPosition(tx, {...positionInput(treasury, {number}), since: null}))
   const [, vacant] = [await post('71'), await post('72')]
   const who = await colleague('เดิม ครองอยู่', [], {positionNumber: '71'})
   const {take, send} = await serious('ไล่ออก', who)

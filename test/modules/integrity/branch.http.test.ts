@@ -14,7 +14,7 @@ const away = {...clerk, administration: 'elsewhere', commander: 'ผู้ว่
 
 /** What holds of the first accused. */
 async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> {
-  const dossier = await bySystem((work) => lockDocket(work, id))
+  const dossier = await bySystem((tx) => lockDocket(tx, id))
   const whose = {...dossier, who: dossier.accused[0] ?? null}
   const holding = [isSerious, isCorruption, needsResolution, awaitsDecision].filter((holds) => holds(whose))
   return [basisOf(whose), ...holding.map(({name}) => name)].join(' ')

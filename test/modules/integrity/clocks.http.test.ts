@@ -222,7 +222,7 @@ test('my work has the clocks that are mine, by reference and step', async (t) =>
     await taken(),
     await docket({receivedOn: '2027-01-14'}),
   ]
-  await bySystem(async (work) => giveDuty(work, await lockDocket(work, inquiry.id), investigator, 'investigator'))
+  await bySystem(async (tx) => giveDuty(tx, await lockDocket(tx, inquiry.id), investigator, 'investigator'))
   const work = async (who: Client): Promise<string[]> =>
     (await who.getJson('/'))
       .json()

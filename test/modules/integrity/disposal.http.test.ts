@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {allRecorded, type Deps, inWork} from '#core'
+import {allRecorded, type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {destroyDockets} from '#modules/integrity/disposal/destroy.store.ts'
@@ -36,14 +36,14 @@ type Office = Awaited<ReturnType<typeof docketOffice>>
 async function openAllDay(t: ExecutionContext): Promise<Office> {
   const office = await docketOffice(t)
   const late = {value: '24:00', from: null, to: null, reason: 'เปิดทั้งวัน', version: 0}
-  await office.bySystem((work) => changeSetting(work, 'office.closesAt', late))
+  await office.bySystem((tx) => changeSetting(tx, 'office.closesAt', late))
   return office
 }
 
 function within(t: ExecutionContext, office: Office) {
   const {deps, bySystem} = office
   const write = (id: string, step: NewStep) =>
-    bySystem(async (work) => writeStep(work, atWork(work, deps, await lockDocket(work, id)), step))
+    bySystem(async (tx) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step))
   async function closed(...given: Parameters<Office['docket']>) {
     const docket = await office.docket(...given)
     await write(docket.id, shelved)
@@ -71,7 +71,7 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
   const {deps, bySystem, head, officer, chief, governor, accused, nobody} = office
   const {closed, destroyAll, offered} = within(t, office)
   const open = {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}
-  await bySystem((work) => changeSetting(work, 'report.open', open))
+  await bySystem((tx) => changeSetting(tx, 'report.open', open))
   const texts = {title: word, what: word, whenWhere: word, evidence: word, witnesses: word, category: 'corruption'}
   const writer = {signed: 'yes', name: 'นางสมศรี กล้าพูด', phone: '081-234-5678'}
   const letter = {...texts, ...writer, channel: 'nacc', letter: word, receivedOn: '1/12/2569', accused: accused.name}
@@ -145,7 +145,7 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
   for (const who of [officer, chief, accused]) t.is((await who.get(address)).status, 404)
   for (const form of ['steps/new/note', 'steps/new/screened', 'accused/new'])
     t.is((await head.postJson(`${address}/${form}`, {words: word, end: 'ours'})).status, 404, form)
-  await t.throwsAsync(bySystem((work) => lockDocket(work, id)))
+  await t.throwsAsync(bySystem((tx) => lockDocket(tx, id)))
   t.is((await nobody.postJson('/report/follow', {code})).status, 422)
 })
 
@@ -380,7 +380,7 @@ test('what is left of the example’s dockets gives the same figures and none of
   const matters = await db.selectFrom('matter').select('what').execute()
   const ids = dockets.map(({id}) => id)
   await db.updateTable('docket').set({state: 'final'}).execute()
-  await inWork(deps, await consoleCaller(deps), (work) => destroyDockets(work, ids))
+  await transact(deps, await consoleCaller(deps), (tx) => destroyDockets(tx, ids))
   await night(t, deps)
   t.deepEqual(await figures(), before)
   const all = (await rowsWith(deps, '')).join()

@@ -119,13 +119,13 @@ test('accused of two commanders get a joint order, which may have a member from 
   const {caseOf, colleague, order, accused, deps, named, bySystem} = await inquiryOffice(t)
   const other = await colleague('ต่าง กระทรวง', [], {unitId: named('สำนักงานเกษตรจังหวัดมุกดาหาร').id})
   const {send, take, paper, accusedIds} = await caseOf('serious', {}, [accused, other])
-  await bySystem(async (work) => {
-    await work.db
+  await bySystem(async (tx) => {
+    await tx.db
       .updateTable('accused')
       .set({administration: 'central'})
       .where('officialId', '=', other.officialId)
       .execute()
-    work.record({type: 'test.official.made', subject: 'Official', subjectId: other.officialId, unitId: null})
+    tx.record({type: 'test.official.made', subject: 'Official', subjectId: other.officialId, unitId: null})
   })
   const fields = {...order, outside: 'นางกลาง กรมดี, นิติกรชำนาญการ กรมส่งเสริมการเกษตร'}
   t.deepEqual(refusedAt(await send('inquiry-ordered', {...fields, accused: accusedIds})), ['together'])

@@ -23,11 +23,11 @@ async function orderOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, province, bySystem} = office
   const order = (head: Parameters<typeof orderHead>[0], ...lines: ReturnType<typeof lineOf>[]) =>
-    bySystem(async (work) => {
-      const id = await recordOrder(work, deps, province, orderHead(head))
-      for (const line of lines) await addLine(work, id, line)
-      await enforceRecorded(work, id, {version: 1})
-      await applyOrder(work, id)
+    bySystem(async (tx) => {
+      const id = await recordOrder(tx, deps, province, orderHead(head))
+      for (const line of lines) await addLine(tx, id, line)
+      await enforceRecorded(tx, id, {version: 1})
+      await applyOrder(tx, id)
       return id
     })
   const listed = async () => (await office.officer.getJson('/integrity/interests')).json().items

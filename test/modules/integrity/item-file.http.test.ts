@@ -19,7 +19,7 @@ const statuses = (people: Client[], address: string) =>
 async function office(t: ExecutionContext) {
   const made = await subcommitteeOffice(t)
   const bar = (id: string, who: Colleague) =>
-    made.bySystem(async (work) => addBar(work, (await lockDocket(work, id)).docket, who, 'named'))
+    made.bySystem(async (tx) => addBar(tx, (await lockDocket(tx, id)).docket, who, 'named'))
   return {...made, bar, members: made.members as [Seated, Seated, Seated, Seated, Seated]}
 }
 type Seated = Colleague & {memberId: string}
@@ -29,10 +29,10 @@ test("members read the accused's file from the invitation to the end of each mee
   const docket = await reported({what: 'ผู้ร้องเป็นผู้รับเหมา'}, [accused, await colleague('ร่วม กระทำ')])
   const [own = '', other = ''] = docket.accusedIds
   const write = (accusedId: string | null, step: Partial<NewStep>) =>
-    bySystem(async (work) => {
+    bySystem(async (tx) => {
       const uploads = [{field: 'files', name: `${step.words}.pdf`, bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
-      const at = atWork(work, deps, await lockDocket(work, docket.id), accusedId)
-      await writeStep(work, at, {details: {}, uploads, ...step} as never)
+      const at = atWork(tx, deps, await lockDocket(tx, docket.id), accusedId)
+      await writeStep(tx, at, {details: {}, uploads, ...step} as never)
     })
   await write(null, {kind: 'evidence', words: 'ใบโอนเงิน'})
   await write(own, {kind: 'statement', words: 'ถ้อยคำของเขา'})

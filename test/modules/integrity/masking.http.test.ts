@@ -39,7 +39,7 @@ test('a writer who calls himself by his first name is taken out of his text, and
 test('who sends the same letter, or is joined, reads nothing from before and no name of another', async (t) => {
   const {deps, head, report, bySystem} = await openOffice(t)
   const write = (id: string, step: object) =>
-    bySystem(async (work) => writeStep(work, atWork(work, deps, await lockDocket(work, id)), step as never))
+    bySystem(async (tx) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step as never))
   const first = await report(writer)
   await write(first.id, {kind: 'told', details: {what: 'result'}, words: 'ก่อนหน้า'})
   const same = await report()

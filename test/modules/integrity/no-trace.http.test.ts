@@ -133,8 +133,8 @@ async function secretDockets(
 once('nobody concerned and nobody unassigned finds a trace of a docket, at any address', async (t) => {
   const office = await docketOffice(t)
   const {deps, bySystem, officer, accused, head, chief} = office
-  await bySystem((work) =>
-    changeSetting(work, 'report.open', {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}),
+  await bySystem((tx) =>
+    changeSetting(tx, 'report.open', {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}),
   )
   for (const name of Object.values(members)) await office.colleague(name, [], {positionTitle: 'นิติกร'})
   const outsiders = await outsidersOf(t, office)

@@ -106,13 +106,13 @@ test('a member whom the register shows to be kin stops the work, and is out by t
 
 test('a member whom the register shows to have left is not counted, and is out by the next morning', async (t) => {
   const {bySystem, lawyer, send, meeting, night, next, dossier} = await posted(t)
-  await bySystem(async (work) => {
-    await work.db
+  await bySystem(async (tx) => {
+    await tx.db
       .updateTable('officialStatus')
       .set({status: 'พ้นจากราชการ'})
       .where('officialId', '=', lawyer.officialId)
       .execute()
-    work.record({type: 'test.official.made', subject: 'Official', subjectId: lawyer.officialId, unitId: null})
+    tx.record({type: 'test.official.made', subject: 'Official', subjectId: lawyer.officialId, unitId: null})
   })
   t.deepEqual(refusedAt(await send('meeting', await meeting('charge'))), ['present'])
   await night()

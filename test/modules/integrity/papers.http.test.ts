@@ -22,8 +22,8 @@ inLibreOffice(test)('every page of each form of paper is marked secret in Word, 
     const blocks = lines('ข้อความ\n'.repeat(60))
     const signers = form === 'record' ? ['ประธาน', 'กรรมการ', 'เลขานุการ'].map((post) => ['(นายสอบ สวน)', post]) : []
     const paper: StepPaper = {form, title: 'เรื่อง', to: 'ผู้รับ', opening: 'ด้วย', blocks, closing: 'จบ', signers}
-    const step = await bySystem(async (work) =>
-      writeStep(work, atWork(work, deps, await lockDocket(work, id)), {kind: 'note', details: {}, paper}),
+    const step = await bySystem(async (tx) =>
+      writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
     )
     files.push(await wordFile(readSheet((await officer.get(`${address}/steps/${step.id}/paper`)).text), form))
   }

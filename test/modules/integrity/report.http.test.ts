@@ -111,8 +111,8 @@ test('the same letter five times is one docket, and each code opens it', async (
 test('the progress follows a joined docket, and tells only what was written for the complainant', async (t) => {
   const {deps, head, bySystem, docket, report} = await openOffice(t)
   const [{id, visitor, reference}, first] = [await report(writer), await docket()]
-  await bySystem(async (work) =>
-    writeStep(work, atWork(work, deps, await lockDocket(work, id)), {kind: 'joined', details: {docketId: first.id}}),
+  await bySystem(async (tx) =>
+    writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details: {docketId: first.id}}),
   )
   await first.put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await first.take('told', {what: 'progress', words: 'ถึงผู้ร้องคนแรก'})

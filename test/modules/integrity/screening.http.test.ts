@@ -49,7 +49,7 @@ test('the governor takes up nobody outside his power, and passes on nobody withi
 test('what the register does not tell of a post is asked of the officer', async (t) => {
   const {docket, bySystem, officer} = await screeningOffice(t)
   const {id, page, send, take} = await docket({}, [])
-  await bySystem(async (work) => addAccused(work, await lockDocket(work, id), {name: 'นายนอก ทะเบียน'}))
+  await bySystem(async (tx) => addAccused(tx, await lockDocket(tx, id), {name: 'นายนอก ทะเบียน'}))
   t.true(nextOn(await page()).includes('post-stated'))
   t.deepEqual(refusedAt(await send('screened', ours)), ['end'])
   t.deepEqual(refusedAt(await send('post-stated', {...clerk, administration: '', source: words})), ['administration'])
@@ -162,8 +162,7 @@ test('a complaint does not join a docket that is open to somebody who is barred 
   const {docket, chief, bySystem} = await screeningOffice(t)
   const earlier = await docket()
   const later = await docket({receivedOn: '2026-10-05'})
-  const bar = (id: string) =>
-    bySystem(async (work) => addBar(work, (await lockDocket(work, id)).docket, chief, 'named'))
+  const bar = (id: string) => bySystem(async (tx) => addBar(tx, (await lockDocket(tx, id)).docket, chief, 'named'))
   await bar(later.id)
   t.deepEqual(refusedAt(await later.send('joined', {reference: earlier.reference})), ['reference'])
   await bar(earlier.id)

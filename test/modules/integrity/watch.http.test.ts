@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork, type Role} from '#core'
+import {type Role, transact} from '#core'
 import {readableNationalId} from '#modules/personnel'
 import {confirmGrant, grantRole} from '#services/accounts'
 import {revokeGrant} from '#services/accounts/role-grant.actions.ts'
@@ -21,13 +21,13 @@ async function changing(t: ExecutionContext) {
   await deps.db.deleteFrom('roleGrant').where('accountId', '=', second.accountId).execute()
   async function appoint({accountId}: Colleague, role: Role, fromDay = '2027-01-01') {
     const grant = {role, scopeKind: 'unit', scopeId: province, fromDay, toDay: null, reason: 'คำสั่ง'}
-    const id = await bySystem((work) => grantRole(work, accountId, grant))
-    await inWork(deps, second.caller, (work) => confirmGrant(work, id, {version: 1}))
+    const id = await bySystem((tx) => grantRole(tx, accountId, grant))
+    await transact(deps, second.caller, (tx) => confirmGrant(tx, id, {version: 1}))
   }
   async function dismiss({accountId}: Colleague) {
     const grant = deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId)
     const {id, version} = await grant.executeTakeFirstOrThrow()
-    await bySystem((work) => revokeGrant(work, id, {version, reason: 'ย้าย'}))
+    await bySystem((tx) => revokeGrant(tx, id, {version, reason: 'ย้าย'}))
   }
   async function standIn({accountId}: Colleague, kind: 'acting-for' | 'delegated', of = 'governor') {
     const order = {
@@ -38,8 +38,8 @@ async function changing(t: ExecutionContext) {
       position: 'ปลัดจังหวัด',
     }
     const given = {...order, kind, office: of, accountId, unitId: province, matters: [], agencies: [], limit: null}
-    const id = await bySystem((work) => recordMandate(work, deps, given as never))
-    await bySystem((work) => confirmMandate(work, id, {version: 1}))
+    const id = await bySystem((tx) => recordMandate(tx, deps, given as never))
+    await bySystem((tx) => confirmMandate(tx, id, {version: 1}))
   }
   return {...office, governor, appoint, dismiss, standIn, admin: await colleague('แอด ระบบ', ['administrator'])}
 }

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -62,9 +62,9 @@ test('an official asks for a certificate with his salary, HR issues it with a nu
   t.regex(paper.text[0], /นายสมชาย ใจดี เป็นข้าราชการพลเรือนสามัญ ตำแหน่งนักวิชาการเงินและบัญชีชำนาญการ/)
   t.is(paper.text[1], 'หนังสือรับรองฉบับนี้ออกให้เพื่อประกอบการขอสินเชื่อ')
 
-  await inWork(deps, await consoleCaller(deps), async (work) => {
-    await work.db.updateTable('official').set({surname: 'เปลี่ยนแล้ว', salary: 1}).where('id', '=', official.id).execute()
-    work.record({type: 'test.official.made', subject: 'Official', subjectId: official.id})
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await tx.db.updateTable('official').set({surname: 'เปลี่ยนแล้ว', salary: 1}).where('id', '=', official.id).execute()
+    tx.record({type: 'test.official.made', subject: 'Official', subjectId: official.id})
   })
   t.deepEqual((await owner.getJson(`${list}/${id}/print`)).json().text, paper.text)
   t.is((await auditor.get(`${list}/${id}/print`)).status, 404)

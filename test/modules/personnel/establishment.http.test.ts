@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {newId} from '#lib'
 import {storedValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
@@ -36,16 +36,16 @@ async function province(t: ExecutionContext) {
   const client = await serve(t, deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const add = (inputs: Parameters<typeof positionInput>[]) =>
-    inWork(deps, caller, (work) => {
-      const rows = inputs.map(([unitId, more]) => positionRow(positionInput(unitId, more), work.now))
-      return addPositions(work, rows, null)
+    transact(deps, caller, (tx) => {
+      const rows = inputs.map(([unitId, more]) => positionRow(positionInput(unitId, more), tx.now))
+      return addPositions(tx, rows, null)
     })
   /** From a day on, the official has another post, title or status. */
   const change = async (id: string, fields: Record<string, string>) => {
     const row = await visibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
     const body = {...storedValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...fields}
-    await inWork(deps, caller, (work) => correctOfficial(work, deps.keys, id, body as Record<string, string>))
+    await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, id, body as Record<string, string>))
   }
   return {deps, named, units, caller, client: client.as(cookie), add, change}
 }

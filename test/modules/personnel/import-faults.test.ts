@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {type Deps, inWork, isFull, isServer} from '#core'
+import {type Deps, isFull, isServer, transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
@@ -123,8 +123,8 @@ test('two imports of the same new officials at the same moment bring each of the
 test('two imports that change the same officials at the same moment follow one another', async (t) => {
   const {deps} = await clerk(t)
   const caller = await consoleCaller(deps)
-  await inWork(deps, caller, (work) =>
-    changeSetting(work, 'imports.movedRows', {value: 300, from: null, to: null, reason: 'ปรับฐานข้อมูล', version: 0}),
+  await transact(deps, caller, (tx) =>
+    changeSetting(tx, 'imports.movedRows', {value: 300, from: null, to: null, reason: 'ปรับฐานข้อมูล', version: 0}),
   )
   const everybody = (salary: number) => fileOf(Array.from({length: 300}, (_, at) => person(at, {salary})))
   await importOfficials(deps, caller, await everybody(20_000))

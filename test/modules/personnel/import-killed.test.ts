@@ -2,7 +2,7 @@ import {spawn} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, inWork, openDatabase} from '#core'
+import {type Deps, openDatabase, transact} from '#core'
 import {planImport} from '#modules/personnel/import/import.actions.ts'
 import {runJobs} from '#services/jobs'
 import {depsOn, serve} from '../../support/app.ts'
@@ -59,7 +59,7 @@ test('a program killed while it applies an import leaves nothing half-written, a
   const {address, deps, caller, importId} = await sent(t)
   await runJobs(deps)
   t.is(await stateOf(deps, importId), 'previewed')
-  await inWork(deps, caller, (work) => planImport(work, {id: importId, version: 2}, 'apply'))
+  await transact(deps, caller, (tx) => planImport(tx, {id: importId, version: 2}, 'apply'))
   await killedDoing('personnel.apply-import', address, deps)
   t.is(await count(deps, 'official'), 0)
   t.is(await count(deps, 'officialPosting'), 0)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {planImport} from '#modules/personnel/import/import.actions.ts'
 import {openNationalId} from '#modules/personnel/official/official-row.ts'
@@ -153,7 +153,7 @@ test('whatever is imported and taken back in whatever order, the register is wha
         t.like(await importOfficials(deps, caller, bytes), {...(expected as object), refused: 0})
       } else if (expected !== null) {
         const [id, version] = await ofImport(deps, given.which)
-        await inWork(deps, caller, (work) => planImport(work, {id, version}, 'reverse'))
+        await transact(deps, caller, (tx) => planImport(tx, {id, version}, 'reverse'))
         await runJobs(deps)
         const after = (await importsOf(deps))[given.which]
         t.is(after?.state, expected ? 'reversed' : 'applied')

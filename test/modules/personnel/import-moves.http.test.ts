@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {Refusal} from '#lib'
 import {importOfficials} from '#modules/personnel/import/import-officials.ts'
 import {runJobs} from '#services/jobs'
@@ -74,8 +74,8 @@ test('the command line tells the same, and writes nothing', async (t) => {
 
 test('the number is the office’s own', async (t) => {
   const {deps, client, sent} = await house(t)
-  await inWork(deps, await consoleCaller(deps), (work) =>
-    changeSetting(work, 'imports.movedRows', {value: 100, from: null, to: null, reason: 'ปรับฐานข้อมูล', version: 0}),
+  await transact(deps, await consoleCaller(deps), (tx) =>
+    changeSetting(tx, 'imports.movedRows', {value: 100, from: null, to: null, reason: 'ปรับฐานข้อมูล', version: 0}),
   )
   const at = await sent(await book(() => ({salary: 26_000})))
   t.true((await client.getJson(at)).json().can.apply)

@@ -1,6 +1,6 @@
 // A workbook is often older than the latest orders, and must not undo them.
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
@@ -30,10 +30,10 @@ async function house(t: ExecutionContext) {
   const row = () => deps.db.selectFrom('official').selectAll().orderBy('id').executeTakeFirstOrThrow()
   const official = await row()
   const order = async (head: Partial<RecordedOrder>, line: Partial<NewLine> = {}) => {
-    const made = await inWork(deps, hr.caller, async (work) => {
-      const orderId = await recordOrder(work, deps, provinceId, orderHead(head))
-      if (head.kind !== 'cancel') await addLine(work, orderId, lineOf(official.id, line))
-      await enforceRecorded(work, orderId, {version: 1})
+    const made = await transact(deps, hr.caller, async (tx) => {
+      const orderId = await recordOrder(tx, deps, provinceId, orderHead(head))
+      if (head.kind !== 'cancel') await addLine(tx, orderId, lineOf(official.id, line))
+      await enforceRecorded(tx, orderId, {version: 1})
       return orderId
     })
     const run = {caller, signal: new AbortController().signal} as JobRun

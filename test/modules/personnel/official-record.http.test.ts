@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork, type Role} from '#core'
+import {type Role, transact} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addLine} from '#modules/personnel/order/line/line.actions.ts'
@@ -24,10 +24,10 @@ async function house(t: ExecutionContext) {
     served.as((await person(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
   const keeper = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const pay = async (effectiveOn: string, toSalary: number, more = {}) => {
-    await inWork(deps, keeper.caller, async (work) => {
-      const orderId = await recordOrder(work, deps, provinceId, orderHead({effectiveOn, ...more}))
-      await addLine(work, orderId, lineOf(official.id, {toSalary}))
-      await enforceRecorded(work, orderId, {version: 1})
+    await transact(deps, keeper.caller, async (tx) => {
+      const orderId = await recordOrder(tx, deps, provinceId, orderHead({effectiveOn, ...more}))
+      await addLine(tx, orderId, lineOf(official.id, {toSalary}))
+      await enforceRecorded(tx, orderId, {version: 1})
     })
     await applyOrders(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   }

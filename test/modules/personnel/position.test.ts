@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {can, inWork, roles, type Work} from '#core'
+import {can, roles, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {
   abolishPosition,
@@ -23,8 +23,8 @@ async function office(t: ExecutionContext) {
   const {named} = await seededUnits(deps)
   const unitId = named(treasury).id
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
-  const act = <T>(what: (work: Work) => Promise<T>) => inWork(deps, caller, what)
-  const refused = async (what: (work: Work) => Promise<unknown>) => {
+  const act = <T>(what: (tx: Tx) => Promise<T>) => transact(deps, caller, what)
+  const refused = async (what: (tx: Tx) => Promise<unknown>) => {
     const error = await t.throwsAsync(act(what), {instanceOf: Refusal})
     return [error?.kind, error?.told.key, ...(error?.problems ?? []).map(({field}) => field)]
   }
@@ -41,12 +41,12 @@ test('a post gives itself to whoever was written with its number, and to nobody 
     positionType: null,
     positionLevel: null,
   })
-  const id = await act((work) => createPosition(work, {...positionInput(unitId), since: null}))
-  const other = await act((work) => createPosition(work, {...positionInput(unitId, {number: '7'}), since: null}))
+  const id = await act((tx) => createPosition(tx, {...positionInput(unitId), since: null}))
+  const other = await act((tx) => createPosition(tx, {...positionInput(unitId, {number: '7'}), since: null}))
   t.is((await holdersOf(deps.db, ability, [id])).get(id)?.[0]?.id, holder)
   t.is((await holdersOf(deps.db, ability, [other])).size, 0, twin)
   const elsewhere = positionInput(named(health).id, {department: 'สำนักงานปลัด', ministry: 'กระทรวงสาธารณสุข'})
-  await act((work) => createPosition(work, {...elsewhere, since: null}))
+  await act((tx) => createPosition(tx, {...elsewhere, since: null}))
   const late = await officialIn(deps, named(health).id, {positionNumber: '1001'})
   const {positionId} = await deps.db
     .selectFrom('official')
@@ -61,8 +61,8 @@ test('a post gives itself to whoever was written with its number, and to nobody 
 
 test('a number stands once in a department, and a second one is refused at its field', async (t) => {
   const {unitId, act, refused} = await office(t)
-  await act((work) => createPosition(work, {...positionInput(unitId), since: null}))
-  t.deepEqual(await refused((work) => createPosition(work, {...positionInput(unitId), since: null})), [
+  await act((tx) => createPosition(tx, {...positionInput(unitId), since: null}))
+  t.deepEqual(await refused((tx) => createPosition(tx, {...positionInput(unitId), since: null})), [
     'invalid',
     'refusal.invalid',
     'number',
@@ -71,11 +71,11 @@ test('a number stands once in a department, and a second one is refused at its f
 
 test('a change counts from its day and keeps what was before; a correction takes its place', async (t) => {
   const {deps, unitId, act, refused, row, named} = await office(t)
-  const id = await act((work) => createPosition(work, {...positionInput(unitId), since: '2020-10-01'}))
+  const id = await act((tx) => createPosition(tx, {...positionInput(unitId), since: '2020-10-01'}))
   const input = {...positionInput(named(health).id), reason: 'ตัดโอนตำแหน่ง', version: 1}
-  await act((work) => changePosition(work, id, {...input, manner: 'change', since: '2026-10-01'}))
-  await act((work) =>
-    changePosition(work, id, {...input, title: 'เจ้าพนักงาน', manner: 'correction', since: null, version: 2}),
+  await act((tx) => changePosition(tx, id, {...input, manner: 'change', since: '2026-10-01'}))
+  await act((tx) =>
+    changePosition(tx, id, {...input, title: 'เจ้าพนักงาน', manner: 'correction', since: null, version: 2}),
   )
   const states = await statesOf(deps.db, id)
   t.deepEqual(
@@ -86,38 +86,31 @@ test('a change counts from its day and keeps what was before; a correction takes
     ],
   )
   const before = {...input, number: '9', manner: 'change' as const, since: '2019-01-01', version: 3}
-  t.deepEqual(await refused((work) => changePosition(work, id, before)), ['invalid', 'refusal.invalid', 'since'])
-  t.is((await refused((work) => changePosition(work, id, {...before, version: 1})))[0], 'conflict')
+  t.deepEqual(await refused((tx) => changePosition(tx, id, before)), ['invalid', 'refusal.invalid', 'since'])
+  t.is((await refused((tx) => changePosition(tx, id, {...before, version: 1})))[0], 'conflict')
   t.is((await row(id)).version, 3)
 })
 
 test('a post is frozen and released with a reason, and abolished only when nobody holds it', async (t) => {
   const {deps, unitId, act, refused, row} = await office(t)
-  const id = await act((work) => createPosition(work, {...positionInput(unitId), since: null}))
+  const id = await act((tx) => createPosition(tx, {...positionInput(unitId), since: null}))
   const input = {since: '2027-01-01', reason: 'มาตรการบริหารกำลังคน'}
-  await act((work) => freezePosition(work, id, {...input, version: 1}))
-  t.is((await refused((work) => freezePosition(work, id, {...input, version: 2})))[1], 'position.problem.frozenAlready')
-  await act((work) => releasePosition(work, id, {...input, version: 2}))
+  await act((tx) => freezePosition(tx, id, {...input, version: 1}))
+  t.is((await refused((tx) => freezePosition(tx, id, {...input, version: 2})))[1], 'position.problem.frozenAlready')
+  await act((tx) => releasePosition(tx, id, {...input, version: 2}))
   const holder = await officialIn(deps, unitId, {positionNumber: '1001'})
-  t.is(
-    (await refused((work) => abolishPosition(work, id, {...input, version: 3})))[1],
-    'position.problem.occupied',
-    holder,
-  )
-  const empty = await act((work) => createPosition(work, {...positionInput(unitId, {number: '1002'}), since: null}))
-  await act((work) => abolishPosition(work, empty, {...input, version: 1}))
+  t.is((await refused((tx) => abolishPosition(tx, id, {...input, version: 3})))[1], 'position.problem.occupied', holder)
+  const empty = await act((tx) => createPosition(tx, {...positionInput(unitId, {number: '1002'}), since: null}))
+  await act((tx) => abolishPosition(tx, empty, {...input, version: 1}))
   t.is((await row(empty)).abolishedOn, '2027-01-01')
-  t.is(
-    (await refused((work) => freezePosition(work, empty, {...input, version: 2})))[1],
-    'position.problem.isAbolished',
-  )
+  t.is((await refused((tx) => freezePosition(tx, empty, {...input, version: 2})))[1], 'position.problem.isAbolished')
 })
 
 test('for every role, a list of posts holds those its ability allows one by one, and nobody but a registrar keeps one', async (t) => {
   const {deps, named, act} = await office(t)
   const units = ['จังหวัดมุกดาหาร', treasury, health, 'หน่วยงานตรวจสอบภายใน'].map((name) => named(name))
   for (const [at, unit] of units.entries())
-    await act((work) => createPosition(work, {...positionInput(unit.id, {number: String(at + 1)}), since: null}))
+    await act((tx) => createPosition(tx, {...positionInput(unit.id, {number: String(at + 1)}), since: null}))
   const rows = await deps.db.selectFrom('position').selectAll().orderBy('id').execute()
   for (const role of roles)
     for (const unit of units.slice(0, 2)) {

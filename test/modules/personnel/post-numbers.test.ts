@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {grouped, plainNumber} from '#thai'
@@ -34,7 +34,7 @@ async function register(t: ExecutionContext) {
     post(unit: string, number: string) {
       const {id, ministry} = named(unit)
       const input = positionInput(id, {number, title, ministry, department: unit})
-      return inWork(deps, caller, (work) => createPosition(work, {...input, since: null}))
+      return transact(deps, caller, (tx) => createPosition(tx, {...input, since: null}))
     },
     official: (unit: string, positionNumber: string, more = {}) =>
       officialIn(deps, named(unit).id, {positionNumber, positionTitle: title, ...more}),

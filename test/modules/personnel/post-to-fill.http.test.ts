@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork, type Work} from '#core'
+import {type Tx, transact} from '#core'
 import type {Refusal} from '#lib'
 import {storedValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
@@ -21,16 +21,16 @@ async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
   const caller = await consoleCaller(deps)
-  const act = <T>(what: (work: Work) => Promise<T>) => inWork(deps, caller, what)
+  const act = <T>(what: (tx: Tx) => Promise<T>) => transact(deps, caller, what)
   const post = (number: string, unit = treasury) =>
-    act((work) => createPosition(work, {...positionInput(named(unit).id, {number}), since: null}))
+    act((tx) => createPosition(tx, {...positionInput(named(unit).id, {number}), since: null}))
   const move = async (id: string, positionNumber: string, more = {}) => {
     const row = await visibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
     const way = {postingManner: 'change', postingSince: '1/1/2569'}
     const body = {...storedValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...way}
-    return act((work) =>
-      correctOfficial(work, deps.keys, id, {...body, positionNumber, ...more} as unknown as Record<string, string>),
+    return act((tx) =>
+      correctOfficial(tx, deps.keys, id, {...body, positionNumber, ...more} as unknown as Record<string, string>),
     )
   }
   return {deps, named, caller, act, post, move}
@@ -54,8 +54,8 @@ test('a frozen or abolished post cannot be filled', async (t) => {
   const official = await officialIn(deps, named(treasury).id, {positionNumber: '1'})
   const input = {since: deps.clock.today(), reason: 'มติ', version: 1}
   const [frozen, gone] = [await post('2'), await post('3')]
-  await act((work) => freezePosition(work, frozen, input))
-  await act((work) => abolishPosition(work, gone, input))
+  await act((tx) => freezePosition(tx, frozen, input))
+  await act((tx) => abolishPosition(tx, gone, input))
   t.is(keysOf(await t.throwsAsync<Refusal>(move(official, '2')))?.[0]?.key, 'position.problem.frozen')
   t.is(keysOf(await t.throwsAsync<Refusal>(move(official, '3')))?.[0]?.key, 'position.problem.abolished')
 })
@@ -65,9 +65,9 @@ test('a unit with posts is not closed; merged into another, its posts stand ther
   const id = await post('1', labour)
   const unit = named(labour)
   const since = deps.clock.today()
-  const closing = act((work) => closeUnit(work, unit.id, {since, version: 1}))
+  const closing = act((tx) => closeUnit(tx, unit.id, {since, version: 1}))
   t.like(await t.throwsAsync<Refusal>(closing), {told: {key: 'personnel.unit.notEmpty'}})
-  await act((work) => mergeUnit(work, unit.id, {intoId: named(treasury).id, since, version: 1}))
+  await act((tx) => mergeUnit(tx, unit.id, {intoId: named(treasury).id, since, version: 1}))
   const row = await deps.db.selectFrom('position').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   t.is(row.unitId, named(treasury).id)
   const states = await deps.db

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {type Caller, can, type Deps, historyOf, inWork, type Work} from '#core'
+import {type Caller, can, type Deps, historyOf, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {closeUnit, moveUnit, openUnit, renameUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {statesOf, unitsOn, visibleUnit} from '#modules/personnel/unit/unit.store.ts'
@@ -28,7 +28,7 @@ async function office(t: ExecutionContext) {
   return {deps, named, units, caller, now}
 }
 
-const doing = <T>(deps: Deps, caller: Caller, act: (work: Work) => Promise<T>) => inWork(deps, caller, act)
+const doing = <T>(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<T>) => transact(deps, caller, act)
 
 async function refusal(t: ExecutionContext, promise: Promise<unknown>): Promise<Refusal> {
   const error = await t.throwsAsync(promise, {instanceOf: Refusal})
@@ -58,7 +58,7 @@ test('the internal audit unit cannot be made to report to the Provincial Office'
   const place = {parentId: named(provincialOffice).id, reportsToId: null, since: today, version: 1}
   const error = await refusal(
     t,
-    doing(deps, caller, (work) => moveUnit(work, named(auditUnit).id, place)),
+    doing(deps, caller, (tx) => moveUnit(tx, named(auditUnit).id, place)),
   )
   t.deepEqual(keysOf(error), ['refusal.invalid', 'reportsToId personnel.unit.auditReportsToGovernor'])
 })
@@ -75,7 +75,7 @@ test('a unit opened from a day stands under its parent, and who may reach it rea
     since: '1/10/2569',
   })
   const before = await deps.db.selectFrom('account').select(['id', 'accessVersion']).execute()
-  const id = await doing(deps, caller, (work) => openUnit(work, input))
+  const id = await doing(deps, caller, (tx) => openUnit(tx, input))
   const after = await deps.db.selectFrom('account').select(['id', 'accessVersion']).execute()
   t.deepEqual(
     after.map(({accessVersion}) => accessVersion),
@@ -91,7 +91,7 @@ test('a unit renamed from a day is called by its old name on the day before', as
   const {deps, named, caller, now} = await office(t)
   const unit = named(treasury)
   const naming = {...unit, name: 'สำนักงานคลังและพัสดุ', manner: 'change' as const, since: '2026-10-01'}
-  await doing(deps, caller, (work) => renameUnit(work, unit.id, naming))
+  await doing(deps, caller, (tx) => renameUnit(tx, unit.id, naming))
   t.is((await now(unit)).name, 'สำนักงานคลังและพัสดุ')
   const nameOn = async (day: string) => (await unitsOn(deps.db, day)).find(({id}) => id === unit.id)?.name
   t.is(await nameOn('2026-09-30'), treasury)
@@ -105,7 +105,7 @@ test('a name put right was never otherwise', async (t) => {
   const {deps, named, caller} = await office(t)
   const unit = named(treasury)
   const naming = {...unit, name: 'คลังจังหวัด', manner: 'correction' as const, since: null}
-  await doing(deps, caller, (work) => renameUnit(work, unit.id, naming))
+  await doing(deps, caller, (tx) => renameUnit(tx, unit.id, naming))
   t.is((await statesOf(deps.db, unit.id)).length, 1)
   t.is((await unitsOn(deps.db, '2000-01-01')).find(({id}) => id === unit.id)?.name, 'คลังจังหวัด')
 })
@@ -114,9 +114,7 @@ test('a change counts from a day that has come, and not from before the last one
   const {deps, named, caller, now} = await office(t)
   const unit = named(treasury)
   const rename = async (since: string, name: string) =>
-    doing(deps, caller, async (work) =>
-      renameUnit(work, unit.id, {...(await now(unit)), name, manner: 'change', since}),
-    )
+    doing(deps, caller, async (tx) => renameUnit(tx, unit.id, {...(await now(unit)), name, manner: 'change', since}))
   t.deepEqual(keysOf(await refusal(t, rename('2027-01-16', 'ก'))), ['refusal.invalid', 'since personnel.unit.dayAhead'])
   await rename('2026-10-01', 'ข')
   t.deepEqual(keysOf(await refusal(t, rename('2026-09-30', 'ค'))), [
@@ -134,10 +132,10 @@ test('who saw an older version of a unit is told, and nothing is lost', async (t
   const {deps, named, caller} = await office(t)
   const unit = named(treasury)
   const naming = {...unit, manner: 'correction' as const, since: null}
-  await doing(deps, caller, (work) => renameUnit(work, unit.id, {...naming, name: 'หนึ่ง'}))
+  await doing(deps, caller, (tx) => renameUnit(tx, unit.id, {...naming, name: 'หนึ่ง'}))
   const error = await refusal(
     t,
-    doing(deps, caller, (work) => renameUnit(work, unit.id, {...naming, name: 'สอง'})),
+    doing(deps, caller, (tx) => renameUnit(tx, unit.id, {...naming, name: 'สอง'})),
   )
   t.is(error.kind, 'conflict')
   t.like(error.detail, {theirs: {name: 'หนึ่ง', version: 2}})
@@ -149,7 +147,7 @@ test('nobody moves a unit into its own subtree, in either tree', async (t) => {
   const place = {parentId: group.id, reportsToId: null, since: today, version: 1}
   const error = await refusal(
     t,
-    doing(deps, caller, (work) => moveUnit(work, named(health).id, place)),
+    doing(deps, caller, (tx) => moveUnit(tx, named(health).id, place)),
   )
   t.true(keysOf(error).includes('parentId personnel.unit.circle.belongs-to'))
   t.true(keysOf(error).includes('reportsToId personnel.unit.circle.reports-to'))
@@ -162,12 +160,12 @@ test('a head of HR of one agency changes nothing of another, and moves nothing o
   const away = {parentId: named(treasury).id, reportsToId: null, since: today, version: 1}
   const moved = await refusal(
     t,
-    doing(deps, caller, (work) => moveUnit(work, group.id, away)),
+    doing(deps, caller, (tx) => moveUnit(tx, group.id, away)),
   )
   t.is(moved.kind, 'forbidden')
   const closed = await refusal(
     t,
-    doing(deps, caller, (work) => closeUnit(work, named(treasury).id, {since: today, version: 1})),
+    doing(deps, caller, (tx) => closeUnit(tx, named(treasury).id, {since: today, version: 1})),
   )
   t.is(closed.kind, 'forbidden')
 })
@@ -175,8 +173,7 @@ test('a head of HR of one agency changes nothing of another, and moves nothing o
 test('a unit with people or units in it is not closed, and says how many there are', async (t) => {
   const {deps, named, caller} = await office(t)
   await officialIn(deps, named(health).id)
-  const close = (name: string) =>
-    doing(deps, caller, (work) => closeUnit(work, named(name).id, {since: today, version: 1}))
+  const close = (name: string) => doing(deps, caller, (tx) => closeUnit(tx, named(name).id, {since: today, version: 1}))
   const error = await refusal(t, close(health))
   t.is(error.kind, 'conflict')
   t.deepEqual(error.told, {key: 'personnel.unit.notEmpty', values: {people: 1, posts: 0, units: 4}})
@@ -188,7 +185,7 @@ test('a unit with people or units in it is not closed, and says how many there a
 test('who has left service stands in no way of closing a unit', async (t) => {
   const {deps, named, caller, now} = await office(t)
   await officialIn(deps, named(treasury).id, {status: 'พ้นจากราชการ'})
-  await doing(deps, caller, (work) => closeUnit(work, named(treasury).id, {since: today, version: 1}))
+  await doing(deps, caller, (tx) => closeUnit(tx, named(treasury).id, {since: today, version: 1}))
   t.is((await now(named(treasury))).closedOn, today)
 })
 
@@ -197,7 +194,7 @@ test('a merged unit gives its people and its units to the other from that day, a
   const early = await officialIn(deps, named(health).id, {positionSince: '2020-01-01'})
   const late = await officialIn(deps, named(health).id, {positionSince: '2027-01-10'})
   const input = {intoId: named(treasury).id, since: '2027-01-01', version: 1}
-  await doing(deps, caller, (work) => mergeUnit(work, named(health).id, input))
+  await doing(deps, caller, (tx) => mergeUnit(tx, named(health).id, input))
   t.is((await now(named(health))).closedOn, '2027-01-01')
   const group = await now(named('กลุ่มงานควบคุมโรคติดต่อ'))
   t.is(group.parentId, named(treasury).id)
@@ -231,7 +228,7 @@ test('a merged unit gives its people and its units to the other from that day, a
 test('a unit is not merged into itself, into one below it, or into another province', async (t) => {
   const {deps, named, caller} = await office(t)
   const merge = (intoId: string) =>
-    doing(deps, caller, (work) => mergeUnit(work, named(health).id, {intoId, since: today, version: 1}))
+    doing(deps, caller, (tx) => mergeUnit(tx, named(health).id, {intoId, since: today, version: 1}))
   for (const into of [named(health), named('กลุ่มงานควบคุมโรคติดต่อ')])
     t.true(keysOf(await refusal(t, merge(into.id))).some((key) => key.startsWith('intoId ')))
 })
@@ -240,9 +237,7 @@ test('two units are moved under each other at once by nobody', async (t) => {
   const {deps, named, caller} = await office(t)
   const [a, b] = [named(treasury), named(health)]
   const move = (unit: Unit, to: Unit) =>
-    doing(deps, caller, (work) =>
-      moveUnit(work, unit.id, {parentId: to.id, reportsToId: null, since: today, version: 1}),
-    )
+    doing(deps, caller, (tx) => moveUnit(tx, unit.id, {parentId: to.id, reportsToId: null, since: today, version: 1}))
   const both = await Promise.allSettled([move(a, b), move(b, a)])
   t.deepEqual(both.map(({status}) => status).sort(), ['fulfilled', 'rejected'])
 })
@@ -259,7 +254,7 @@ test('whatever is moved where, both trees stay trees', async (t) => {
       async (unit, parent, superior) => {
         const current = await visibleUnit(deps.db, caller.ability, unit.id)
         const place = {parentId: parent.id, reportsToId: superior.id, since: today, version: current?.version ?? 0}
-        await doing(deps, caller, (work) => moveUnit(work, unit.id, place)).catch((error) => {
+        await doing(deps, caller, (tx) => moveUnit(tx, unit.id, place)).catch((error) => {
           if (!(error instanceof Refusal)) throw error
         })
         const all = await deps.db.selectFrom('unit').selectAll().execute()

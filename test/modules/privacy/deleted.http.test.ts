@@ -152,12 +152,12 @@ test('the reason for which a held interest ended stays when another one like it 
 
 test('an interest that was affirmed for a listed post stays with that change of post', async (t) => {
   const {deps, who, province, bySystem, send, declared, on, offered} = await interestOffice(t)
-  await bySystem(async (work) => {
-    const id = await recordOrder(work, deps, province, orderHead({kind: 'promote'}))
+  await bySystem(async (tx) => {
+    const id = await recordOrder(tx, deps, province, orderHead({kind: 'promote'}))
     const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
-    await addLine(work, id, lineOf(who.officialId, director))
-    await enforceRecorded(work, id, {version: 1})
-    await applyOrder(work, id)
+    await addLine(tx, id, lineOf(who.officialId, director))
+    await enforceRecorded(tx, id, {version: 1})
+    await applyOrder(tx, id)
   })
   await declared(word, word)
   on('2038-01-01')
@@ -173,7 +173,7 @@ test('an interest that was affirmed for a listed post stays with that change of 
 
 test('an answered question goes with its advice; the report of its year still counts it', async (t) => {
   const {deps, who, officer, province: unitId, bySystem, send, on, offered, offers, goes, live} = await office(t)
-  const year = await bySystem((work) => openDuty(work, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
+  const year = await bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
   await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
   for (const question of [word, other]) await send(who, '/duties/ethics/questions/new', {question})
   const {id} = await deps.db.selectFrom('ethicsQuestion').select('id').orderBy('id').executeTakeFirstOrThrow()

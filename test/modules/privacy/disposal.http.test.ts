@@ -271,7 +271,7 @@ test('a request about personal data is held by its code, and goes with its lette
 test('uploaded tables outlast their days while their kind is held', async (t) => {
   const {deps, dpo, bySystem, hold} = await office(t)
   const file = {name: 'a.csv', bytes: Buffer.from('a'), mediaType: 'text/csv', subject: 'SentTable', subjectId: 'a'}
-  await bySystem((work) => storeFile(work, {...file, unitId: null, expiresAt: '2020-01-01T00:00:00.000Z'}))
+  await bySystem((tx) => storeFile(tx, {...file, unitId: null, expiresAt: '2020-01-01T00:00:00.000Z'}))
   async function leftAfterNight() {
     await planJob(deps.db, {kind: 'files.forget'})
     await runJobs(deps)

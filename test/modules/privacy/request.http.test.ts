@@ -28,9 +28,9 @@ test('an official asks for his data and takes the copy, with his files; the offi
     subjectId: officialId,
     sealWith: deps.keys,
   })
-  await bySystem(async (work) => {
-    await storeFile(work, paper(he.officialId, 'ปริญญา.pdf'))
-    await storeFile(work, paper(officer.officialId, 'ของคนอื่น.pdf'))
+  await bySystem(async (tx) => {
+    await storeFile(tx, paper(he.officialId, 'ปริญญา.pdf'))
+    await storeFile(tx, paper(officer.officialId, 'ของคนอื่น.pdf'))
   })
   const kin = {kinship: 'spouse', relative: 'นางคู่ชีวิต', neededFor: 'committee', basis: 'แจ้งเอง'}
   t.is((await head.post(`/personnel/officials/${he.officialId}/entries/family`, kin)).status, 303)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {slices} from '#app/modules.ts'
-import {console as atConsole, buildAbility, can, canSome, inWork, roles} from '#core'
+import {console as atConsole, buildAbility, can, canSome, roles, transact} from '#core'
 import {accountIdOf, actorOfAccount, confirmGrant, grantRole, identity, linkFor, makeAccount} from '#services/accounts'
 import {abilities} from '#services/accounts/abilities.ts'
 import {records} from '#services/accounts/records.ts'
@@ -93,9 +93,9 @@ test('the console makes accounts, grants and links by the same rules', async (t)
     reason: null,
   })
   const make = (accountName: string, role: (typeof roles)[number]) =>
-    inWork(deps, caller, async (work) => {
-      const id = await makeAccount(work, {accountName, name: accountName, officialId: null, lang: 'th'})
-      return {id, grant: await grantRole(work, id, give(role)), link: await linkFor(work, id)}
+    transact(deps, caller, async (tx) => {
+      const id = await makeAccount(tx, {accountName, name: accountName, officialId: null, lang: 'th'})
+      return {id, grant: await grantRole(tx, id, give(role)), link: await linkFor(tx, id)}
     })
   const governor = await make('governor', 'governor')
   const auditor = await make('auditor', 'auditor')
@@ -108,12 +108,12 @@ test('the console makes accounts, grants and links by the same rules', async (t)
     .executeTakeFirst()
   t.is(waived?.waived, 'nobody-could')
   t.true(auditor.link.waits)
-  const alone = inWork(deps, caller, (work) => confirmGrant(work, auditor.grant, {version: 1}))
+  const alone = transact(deps, caller, (tx) => confirmGrant(tx, auditor.grant, {version: 1}))
   await t.throwsAsync(alone, {message: /needsPerson/})
   const second = await actorOfAccount(deps.db, governor.id, '2027-01-15')
   if (!second) return t.fail()
   const asGovernor = {...caller, actor: second, ability: await deps.abilityOf(second)}
-  await inWork(deps, asGovernor, (work) => confirmGrant(work, auditor.grant, {version: 1}))
+  await transact(deps, asGovernor, (tx) => confirmGrant(tx, auditor.grant, {version: 1}))
   t.deepEqual(
     (await grantsInForce(deps.db, auditor.id, '2027-01-15')).map(({role}) => role),
     ['auditor'],

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {newId} from '#lib'
 import {grantOverRecord} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
@@ -13,15 +13,15 @@ test('nobody gives himself a role over a record, although he gives it to others'
   const secretary = await person(deps, {roles: ['committee-secretary'], unitId})
   const other = await person(deps)
   const give = (accountId: string) =>
-    inWork(deps, secretary.caller, (work) =>
+    transact(deps, secretary.caller, (tx) =>
       grantOverRecord(
-        work,
+        tx,
         accountId,
         {
           role: 'committee-member',
           scopeKind: 'committee',
           scopeId: newId(),
-          fromDay: work.today,
+          fromDay: tx.today,
           toDay: null,
           reason: null,
         },

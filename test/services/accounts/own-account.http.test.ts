@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {newId} from '#lib'
 import {forgetOld} from '#services/accounts'
 import {changeSetting, settings} from '#services/settings'
@@ -150,8 +150,8 @@ test('the office sets how long a session lasts, and the next request of everybod
   const {deps, client, clock} = await office(t, {slices: [settings]})
   const {caller} = await account(deps, 'admin', ['administrator'])
   const say = (key: 'sessions.idleHours' | 'sessions.absoluteHours', value: number, from: string | null = null) =>
-    inWork(deps, caller, (work) =>
-      changeSetting(work, key, {value, from, to: null, reason: 'นโยบายความปลอดภัย', version: 0}),
+    transact(deps, caller, (tx) =>
+      changeSetting(tx, key, {value, from, to: null, reason: 'นโยบายความปลอดภัย', version: 0}),
     )
   const malee = client.as((await account(deps, 'malee')).cookie)
   t.regex((await malee.getJson('/account/sessions')).json().lead, /\b2\b.*\b12\b/)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork, nobody} from '#core'
+import {nobody, transact} from '#core'
 import {counted} from '#services/accounts/sign-in.actions.ts'
 import type {limits} from '#services/accounts/sign-in.ts'
 import {countAttempt} from '#services/accounts/sign-in-failure.store.ts'
@@ -12,7 +12,7 @@ async function haveFailed({deps}: Office, what: keyof typeof limits, text: strin
   const key = counted(deps, what, text)
   const patient = {...key, limit: {...key.limit, free: Number.POSITIVE_INFINITY}}
   const nobodys = {actor: nobody, ability: await deps.abilityOf(nobody), address: null, requestId: null}
-  for (let i = 0; i < times; i++) await inWork(deps, nobodys, (work) => countAttempt(work.db, [patient], work.now))
+  for (let i = 0; i < times; i++) await transact(deps, nobodys, (tx) => countAttempt(tx.db, [patient], tx.now))
 }
 
 /** Signs in from an address, as a trusted proxy reports it. */

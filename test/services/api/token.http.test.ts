@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork, nameInTrail, type Role} from '#core'
+import {nameInTrail, type Role, transact} from '#core'
 import {newId} from '#lib'
 import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
 import {makeToken} from '#services/api'
@@ -196,8 +196,8 @@ test('tokens end for good with their account, and when its password is set by a 
 
 test('a token from the command line stands before its owner until he has seen it, even when revoked', async (t) => {
   const {deps, hr, admin} = await office(t)
-  const {id} = await inWork(deps, await consoleCaller(deps), (work) =>
-    makeToken(work, deps, hr.accountId, {...usualToken, access: 'read'}),
+  const {id} = await transact(deps, await consoleCaller(deps), (tx) =>
+    makeToken(tx, deps, hr.accountId, {...usualToken, access: 'read'}),
   )
   const isTold = async () => (await hr.get('/')).text.includes('มีผู้สร้างโทเค็นในนามของท่าน')
   t.is((await admin.post(`/account/tokens/${id}/revocation`)).status, 303)

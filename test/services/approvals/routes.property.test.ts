@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {slices} from '#app/modules.ts'
-import {type Caller, type Deps, inWork, offices, type Work} from '#core'
+import {type Caller, type Deps, offices, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {type DecisionTable, propose, type RouteTemplate, recordOnPaper, sign, stepsOf} from '#services/approvals'
 import {recallPaper} from '#services/approvals/decision.actions.ts'
@@ -81,7 +81,7 @@ test('whatever is done in whatever order, a paper is at one office at most, and 
         await deps.db.updateTable('roleGrant').set({toDay: null}).execute()
         const subjectId = bought.make(unitId, null, asks)
         const proposal = {matter: 'purchase', subjectId, route: route.id, note: null}
-        const made = await attempt(deps, proposer.caller, (work) => propose(work, deps, proposal))
+        const made = await attempt(deps, proposer.caller, (tx) => propose(tx, deps, proposal))
         if (!made) return
         const before = bought.ended.length
         for (const each of acts) {
@@ -109,13 +109,13 @@ async function doAct(deps: Deps, id: string, {how, who, answer, returnTo, stale}
   const kind = (await stepsOf(deps.db, id)).find(({state}) => state === 'current')?.kind ?? 'decision'
   const given = {outcome: answers[answer][kind], words: 'เหตุผล', returnTo, version: version - stale}
   const signedOn = deps.clock.today()
-  if (how === 'sign') await attempt(deps, actor.caller, (work) => sign(work, deps, id, given))
+  if (how === 'sign') await attempt(deps, actor.caller, (tx) => sign(tx, deps, id, given))
   if (how === 'pen')
-    await attempt(deps, front.caller, (work) =>
-      recordOnPaper(work, deps, id, {...given, signer: actor.accountId, signedOn}),
+    await attempt(deps, front.caller, (tx) =>
+      recordOnPaper(tx, deps, id, {...given, signer: actor.accountId, signedOn}),
     )
   if (how === 'recall' && who === 0)
-    await attempt(deps, proposer.caller, (work) => recallPaper(work, deps, id, {reason: 'ขอคืน', version}))
+    await attempt(deps, proposer.caller, (tx) => recallPaper(tx, deps, id, {reason: 'ขอคืน', version}))
   if (how === 'leave' || how === 'come')
     await deps.db
       .updateTable('roleGrant')
@@ -125,10 +125,10 @@ async function doAct(deps: Deps, id: string, {how, who, answer, returnTo, stale}
 }
 
 /** Null if it was refused, in which case nothing may have changed. */
-async function attempt<T>(deps: Deps, caller: Caller, doIt: (work: Work) => Promise<T>): Promise<T | null> {
+async function attempt<T>(deps: Deps, caller: Caller, doIt: (tx: Tx) => Promise<T>): Promise<T | null> {
   const ability = await deps.abilityOf(caller.actor)
   try {
-    return await inWork(deps, {...caller, ability}, doIt)
+    return await transact(deps, {...caller, ability}, doIt)
   } catch (error) {
     if (error instanceof Refusal) return null
     throw error

@@ -3,7 +3,7 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {setImmediate as turn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
-import {inSnapshot, inWork, openDatabase, tablesOf} from '#core'
+import {inSnapshot, openDatabase, tablesOf, transact} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
@@ -57,8 +57,8 @@ test('an office moves to the other kind of database and back, and every row is a
   t.timeout(120_000)
   const deps = await seeded(t, seedProvince)
   const {db, keys, clock} = deps
-  await inWork(deps, await consoleCaller(deps), (work) =>
-    storeFile(work, {name: 'scan.pdf', bytes: samples.pdf, subject: 'Official', subjectId: newId(), sealWith: keys}),
+  await transact(deps, await consoleCaller(deps), (tx) =>
+    storeFile(tx, {name: 'scan.pdf', bytes: samples.pdf, subject: 'Official', subjectId: newId(), sealWith: keys}),
   )
   const folder = folderFor(t)
   const before = await contentOf(db)
@@ -81,24 +81,24 @@ test('a backup made while people write holds what was there at one moment', asyn
   const deps = await testDeps(t)
   const caller = await consoleCaller(deps)
   const write = (at: number) =>
-    inWork(deps, caller, async (work) => {
+    transact(deps, caller, async (tx) => {
       const name = `name-${at}`
       const row = {
         passwordHash: null,
         officialId: null,
         lang: 'th',
         accessVersion: 1,
-        createdAt: work.now,
+        createdAt: tx.now,
         closedAt: null,
       }
       const ids = [`${at}a`, `${at}b`].map((id) => id.padEnd(26, '-'))
       // two rows of one work: a backup has both or neither
       for (const id of ids)
-        await work.db
+        await tx.db
           .insertInto('account')
           .values({...row, id, accountName: id, name, version: 1} as never)
           .execute()
-      work.record({type: 'test.account.made', subject: 'Account', subjectId: ids[0] ?? '', unitId: null})
+      tx.record({type: 'test.account.made', subject: 'Account', subjectId: ids[0] ?? '', unitId: null})
     })
   for (let at = 0; at < 30; at++) await write(at)
   const folder = folderFor(t)

@@ -250,6 +250,6 @@ test('a Service Link letter goes without its informant, and not at all once its 
 
   const other = await (await sorted()).sent()
   await mail(t, officer, (await papersOn(officer, other.address))[0]?.href)
-  await past(deps, (_, work) => wipe(work, {Link: [other.id]}))
+  await past(deps, (_, tx) => wipe(tx, {Link: [other.id]}))
   t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
 })

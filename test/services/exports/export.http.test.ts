@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, hasRole, inWork, type Slice} from '#core'
+import {type Deps, hasRole, type Slice, transact} from '#core'
 import {forbidden, newId} from '#lib'
 import {exportJob, exportRoutes, exports, mostDirect, type SheetOf} from '#services/exports'
 import {files} from '#services/files'
@@ -188,8 +188,8 @@ test('what one may take away is decided when the file is written, and again when
 
 test('a file made in the background goes when its days are over, as many as the office sets', async (t) => {
   const {deps, asker, client} = await office(t, {rows: 10})
-  await inWork(deps, asker.caller, (work) =>
-    changeSetting(work, 'exports.keptDays', {value: 2, from: null, to: null, reason: 'พื้นที่น้อย', version: 0}),
+  await transact(deps, asker.caller, (tx) =>
+    changeSetting(tx, 'exports.keptDays', {value: 2, from: null, to: null, reason: 'พื้นที่น้อย', version: 0}),
   )
   const {location} = await client.post(`${list}/export`, {form: 'csv', submission: newId()})
   await runJobs(deps)

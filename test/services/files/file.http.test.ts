@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, historyOf, inWork, type Slice} from '#core'
+import {type Deps, historyOf, type Slice, transact} from '#core'
 import {files, type NewFile, storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
 import {samples} from '../../support/files.ts'
@@ -28,8 +28,8 @@ const open = async (t: ExecutionContext, confidential = false) => {
 }
 
 const store = (deps: Deps, {caller, accountId}: TestPerson, more: Partial<NewFile> = {}) =>
-  inWork(deps, caller, (work) =>
-    storeFile(work, {name: 'รายงานผล.pdf', bytes: samples.pdf, subject: 'Paper', subjectId: accountId, ...more}),
+  transact(deps, caller, (tx) =>
+    storeFile(tx, {name: 'รายงานผล.pdf', bytes: samples.pdf, subject: 'Paper', subjectId: accountId, ...more}),
   )
 
 test('who may read the record gets the file, as a download nothing in it can act from', async (t) => {

@@ -1,6 +1,6 @@
 import {randomBytes} from 'node:crypto'
 import test from 'ava'
-import {type Caller, type Deps, historyOf, inWork} from '#core'
+import {type Caller, type Deps, historyOf, transact} from '#core'
 import type {Refusal} from '#lib'
 import {attachAll, fileContent, files, type NewFile, removeFile, storeFile} from '#services/files'
 import {planJob, runJobs} from '#services/jobs'
@@ -11,8 +11,8 @@ import {person} from '../../support/people.ts'
 const text = (megabytes: number) => Buffer.alloc(megabytes * 1024 * 1024, 'ก')
 
 const store = (deps: Deps, caller: Caller, more: Partial<NewFile> = {}) =>
-  inWork(deps, caller, (work) =>
-    storeFile(work, {name: 'รายงาน.pdf', bytes: samples.pdf, subject: 'Paper', subjectId: 'p1', ...more}),
+  transact(deps, caller, (tx) =>
+    storeFile(tx, {name: 'รายงาน.pdf', bytes: samples.pdf, subject: 'Paper', subjectId: 'p1', ...more}),
   )
 
 async function whole(deps: Deps, id: string): Promise<Buffer> {
@@ -39,7 +39,7 @@ test('a file that is sent again is not stored twice, encrypted or not', async (t
   const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: samples.pdf}]
   for (const more of [{subjectId: 'plain'}, {subjectId: 'sealed', sealWith: deps.keys}]) {
     const attach = () =>
-      inWork(deps, caller, (work) => attachAll(work, uploads, {subject: 'Paper', unitId: null, ...more}))
+      transact(deps, caller, (tx) => attachAll(tx, uploads, {subject: 'Paper', unitId: null, ...more}))
     t.deepEqual([(await attach()).kept, await attach()], [1, {kept: 0, repeated: ['รายงาน.pdf']}])
   }
 })
@@ -104,7 +104,7 @@ test('attaching and removing stand in the history of the record', async (t) => {
   const deps = await testDeps(t, {slices: [files]})
   const {caller} = await person(deps)
   const id = await store(deps, caller)
-  await inWork(deps, caller, (work) => removeFile(work, id, 'แนบผิดเรื่อง'))
+  await transact(deps, caller, (tx) => removeFile(tx, id, 'แนบผิดเรื่อง'))
   const history = await historyOf(deps.db, 'Paper', 'p1')
   t.deepEqual(
     history.map(({type}) => type),

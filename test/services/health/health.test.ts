@@ -3,7 +3,7 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {files} from '#services/files'
 import {doctor, health} from '#services/health'
 import {jobs, planJob} from '#services/jobs'
@@ -40,7 +40,7 @@ test('a trail without its guard, keys anybody can read, a missing folder and job
 test('a clock that has gone back behind the trail is found', async (t) => {
   const deps = await open(t)
   const {caller} = await person(deps)
-  await inWork(deps, caller, async (work) => work.record({type: 'test.mark.made', subject: 'Mark', subjectId: '1'}))
+  await transact(deps, caller, async (tx) => tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: '1'}))
   const yesterday = {...deps, clock: {...deps.clock, now: () => new Date(Date.now() - 86_400_000).toISOString()}}
   t.deepEqual(await wrongOf(yesterday), ['clock'])
 })

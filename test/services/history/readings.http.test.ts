@@ -1,5 +1,5 @@
 import test from 'ava'
-import {can, inWork, type Role, readAreas, roles} from '#core'
+import {can, type Role, readAreas, roles, transact} from '#core'
 import {recordKinds} from '#services/history'
 import {readingTypes} from '#services/history/words.ts'
 import {serve, testDeps} from '../../support/app.ts'
@@ -21,8 +21,8 @@ test('who looked at an official or exported the register is shown to HR and the 
   const looker = await person(deps, {roles: ['hr-officer'], unitId, name: 'ผู้เปิดดู'})
   const owner = client.as((await person(deps, {officialId: official.id})).cookie)
   await client.as(looker.cookie).post(`/personnel/officials/${official.id}/revelation`)
-  await inWork(deps, looker.caller, async (work) =>
-    work.record({type: 'personnel.official.exported', subject: 'Unit', subjectId: unitId, unitId}),
+  await transact(deps, looker.caller, async (tx) =>
+    tx.record({type: 'personnel.official.exported', subject: 'Unit', subjectId: unitId, unitId}),
   )
   const seen = async (reader: typeof client) =>
     [await trailOf(reader, 'Official', official.id), await trailOf(reader, 'Unit', unitId)].map((events) =>

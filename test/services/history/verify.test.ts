@@ -1,5 +1,5 @@
 import test from 'ava'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {clockAt, newId} from '#lib'
 import {verifyTrail} from '#services/history'
 import {testDeps} from '../../support/app.ts'
@@ -7,10 +7,10 @@ import {person} from '../../support/people.ts'
 
 const recorded = async (deps: Deps, count = 3) => {
   const {caller} = await person(deps)
-  await inWork(deps, caller, async (work) => {
+  await transact(deps, caller, async (tx) => {
     for (let at = 0; at < count; at++)
-      work.record({type: 'test.mark.made', subject: 'Mark', subjectId: `${at}`, after: {at}})
-    work.record({type: 'test.mark.seen', subject: 'Mark', subjectId: '0'})
+      tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: `${at}`, after: {at}})
+    tx.record({type: 'test.mark.seen', subject: 'Mark', subjectId: '0'})
   })
   return caller
 }
@@ -53,8 +53,8 @@ test('a payload that is gone is reported, unless its disposal stands on record',
     .orderBy('id')
     .execute()
   const [stolen = '', disposed = ''] = events.map(({id}) => id)
-  await inWork(deps, caller, async (work) =>
-    work.record({type: 'trail.payload.disposed', subject: 'Event', subjectId: disposed}),
+  await transact(deps, caller, async (tx) =>
+    tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId: disposed}),
   )
   await deps.db.deleteFrom('eventPayload').where('eventId', 'in', [stolen, disposed]).execute()
   const found = await verifyTrail(deps.db)
@@ -78,8 +78,8 @@ test('work on a day of the example that is still to come is dated when it is wri
   const deps = await testDeps(t, {slices: []})
   const {caller} = await person(deps)
   for (const day of ['2020-01-15', '2999-01-15'])
-    await inWork({...deps, clock: clockAt(day, `${day}T03:00:00.000Z`)}, caller, async (work) =>
-      work.record({type: 'test.mark.made', subject: 'Mark', subjectId: day}),
+    await transact({...deps, clock: clockAt(day, `${day}T03:00:00.000Z`)}, caller, async (tx) =>
+      tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: day}),
     )
   t.deepEqual((await verifyTrail(deps.db)).problems, [])
   const first = deps.db.selectFrom('event').select('at').where('subjectId', '=', '2020-01-15')

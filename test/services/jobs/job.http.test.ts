@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {type JobRunner, jobs, planJob, runJobs, startJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -77,8 +77,8 @@ test('how far a job is can be seen while its transaction holds the database', as
   })
   const deps = await testDeps(t, {
     slices: runner((p, {caller, progress}) =>
-      inWork(p, caller, async (work) => {
-        work.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'mark'})
+      transact(p, caller, async (tx) => {
+        tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'mark'})
         progress(0.5, {key: 'job.mayLeave'})
         told()
         await ended

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, inWork, type Slice} from '#core'
+import {type Deps, type Slice, transact} from '#core'
 import {Refusal} from '#lib'
 import {type JobRunner, jobProgress, jobs, planJob, runJobs} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
@@ -21,7 +21,7 @@ const later = (deps: Deps, seconds: number): Deps => ({
 test('a job planned in a work that is not committed never runs', async (t) => {
   const deps = await withRunner(t, async () => t.fail() as never)
   const {caller} = await person(deps)
-  const work = inWork(deps, caller, async ({db}) => {
+  const work = transact(deps, caller, async ({db}) => {
     await planJob(db, {kind})
     throw new Error('not this time')
   })

@@ -1,7 +1,7 @@
 import {spawn} from 'node:child_process'
 import {once} from 'node:events'
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, inWork, openDatabase} from '#core'
+import {type Deps, openDatabase, transact} from '#core'
 import {newId} from '#lib'
 import {type JobRunner, jobs, planJob, runJobs, startJobs} from '#services/jobs'
 import {depsOn, testDeps} from '../../support/app.ts'
@@ -88,9 +88,9 @@ test('who has lost a job cannot end it: what it wrote in that transaction is und
       .updateTable('job')
       .set({leasedBy: run.id.replace(/.$/, 'Z')})
       .execute()
-    await inWork(p, run.caller, async (work) => {
-      work.record(marked)
-      await run.conclude(work, {})
+    await transact(p, run.caller, async (tx) => {
+      tx.record(marked)
+      await run.conclude(tx, {})
     })
     return {}
   })
@@ -102,7 +102,7 @@ test('who has lost a job cannot end it: what it wrote in that transaction is und
 
 test('a job may end inside its own transaction, and its answer is what stood there', async (t) => {
   const deps = await withRunner(t, async (p, run) => {
-    await inWork(p, run.caller, (work) => run.conclude(work, {written: 1}))
+    await transact(p, run.caller, (tx) => run.conclude(tx, {written: 1}))
     return {written: 2}
   })
   const id = await planJob(deps.db, {kind})
@@ -161,7 +161,7 @@ test('a program killed in the middle of a job leaves nothing half-written, and a
   const db = openDatabase(address)
   t.teardown(() => db.destroy())
   const run: JobRunner = async (p, {caller}) => {
-    await inWork(p, caller, async (work) => work.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'after'}))
+    await transact(p, caller, async (tx) => tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'after'}))
     return {}
   }
   const deps = depsOn(db, {slices: [jobs, {name: 'test', jobs: {[kind]: run}}]})

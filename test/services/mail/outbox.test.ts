@@ -4,7 +4,7 @@ import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import type {SMTPServerOptions} from 'smtp-server'
-import {inWork, openDatabase} from '#core'
+import {openDatabase, transact} from '#core'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
@@ -28,8 +28,8 @@ async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
   const about = {subject: 'Letter', id: newId()}
   const usual = {to: {accountId}, subject: 'เชิญประชุม', text: 'เรียน กรรมการ', about}
   const queue = (...mails: Partial<Mail>[]) =>
-    inWork(deps, caller, async (work) => {
-      for (const mail of mails) await queueMail(work, deps, {...usual, ...mail})
+    transact(deps, caller, async (tx) => {
+      for (const mail of mails) await queueMail(tx, deps, {...usual, ...mail})
     })
   const fates = async () => (await mailAbout(deps.db, deps.keys, about)).map(({state, why}) => `${state} ${why}`)
   const pieces = () => deps.db.selectFrom('mailPiece').select('bytes').execute()
@@ -53,7 +53,7 @@ test('a mail goes once, over TLS, with its Thai subject, text and files, and wha
 
 test('nothing goes for work that was rolled back, twice for one key, too late, or about a forgotten record', async (t) => {
   const {deps, smtp, caller, usual, about, queue} = await office(t)
-  const failing = inWork(deps, caller, (work) => queueMail(work, deps, usual).then(() => Promise.reject(new Error())))
+  const failing = transact(deps, caller, (tx) => queueMail(tx, deps, usual).then(() => Promise.reject(new Error())))
   await t.throwsAsync(failing)
   await queue(
     {once: 'a'},
@@ -63,7 +63,7 @@ test('nothing goes for work that was rolled back, twice for one key, too late, o
   )
   t.deepEqual((await smtp.deliver()).map(({rcpt}) => rcpt).sort(), ['b@example.go.th', 'somchai@example.go.th'])
   await queue({})
-  await inWork(deps, caller, (work) => forgetMailAbout(work.db, about.subject, [about.id]))
+  await transact(deps, caller, (tx) => forgetMailAbout(tx.db, about.subject, [about.id]))
   t.deepEqual(await smtp.deliver(), [])
 })
 

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {accountOfConfirmedAddress, type Mail, queueMail, sendDue} from '#services/mail'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -13,8 +13,8 @@ async function office(t: ExecutionContext, demo = false) {
     await person(deps, {roles: ['administrator']}),
   ]
   const queue = (mail: Partial<Mail> = {}) =>
-    inWork(deps, somchai.caller, (work) =>
-      queueMail(work, deps, {to: {accountId: somchai.accountId}, subject: 'หัวเรื่องลับ', text: 'เนื้อความลับ', ...mail}),
+    transact(deps, somchai.caller, (tx) =>
+      queueMail(tx, deps, {to: {accountId: somchai.accountId}, subject: 'หัวเรื่องลับ', text: 'เนื้อความลับ', ...mail}),
     )
   return {deps, queue, id: somchai.accountId, he: nobody.as(somchai.cookie), admin: nobody.as(administrator.cookie)}
 }

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {slices} from '#app/modules.ts'
-import {inWork, type Slice} from '#core'
+import {type Slice, transact} from '#core'
 import {planJob, runJobs} from '#services/jobs'
 import {usual} from '#services/notifications/notice.ts'
 import {digestJob} from '#services/notifications/planning.ts'
@@ -46,7 +46,7 @@ async function desk(t: ExecutionContext) {
   const notices = await withNotices(t, deps)
   const client = (await serve(t, deps)).as(me.cookie)
   const change = (then = () => {}) =>
-    inWork(deps, me.caller, async ({record, flush}) => {
+    transact(deps, me.caller, async ({record, flush}) => {
       record({type: 'test.unit.changed', subject: 'Unit', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
       await flush()
       then()

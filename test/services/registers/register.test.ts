@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {Refusal} from '#lib'
 import {keepOutsideNumber, takeNumber, type WantedNumber} from '#services/registers'
 import type {Day} from '#thai'
@@ -14,8 +14,8 @@ async function house(t: ExecutionContext) {
   const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const chief = await person(deps, {roles: ['head-of-office'], unitId: id('สำนักงานจังหวัดมุกดาหาร')})
   const take = (on: Day, wanted: WantedNumber = {manner: 'next'}, label = 'แต่งตั้งคณะทำงาน') =>
-    inWork(deps, hr.caller, (work) =>
-      takeNumber(work, deps, {provinceId, code: 'order'}, wanted, {subject: null, subjectId: null, label, on}),
+    transact(deps, hr.caller, (tx) =>
+      takeNumber(tx, deps, {provinceId, code: 'order'}, wanted, {subject: null, subjectId: null, label, on}),
     )
   return {deps, provinceId, hr, chief, take, client: (await serve(t, deps)).as(hr.cookie)}
 }
@@ -72,7 +72,7 @@ test('what has a used number is told only to who may see that paper', async (t) 
   const {deps, provinceId, hr, take} = await house(t)
   const on = '2027-01-04'
   const holder = {subject: 'Mandate', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV', label: 'ลับ', on}
-  await inWork(deps, hr.caller, (work) => takeNumber(work, deps, {provinceId, code: 'order'}, {manner: 'next'}, holder))
+  await transact(deps, hr.caller, (tx) => takeNumber(tx, deps, {provinceId, code: 'order'}, {manner: 'next'}, holder))
   const again = await refusalOf(t, () => take(on, {manner: 'back-filled', number: 1, reason: 'ลืม'}))
   t.deepEqual(again, {key: 'register.problem.used', values: {number: '1/2570'}})
 })
@@ -82,9 +82,9 @@ test("another's number is kept as it stands on his paper, once", async (t) => {
   const from = {provinceId, issuer: 'กรมการปกครอง', year: 2570, number: '12/1'}
   const holder = {subject: null, subjectId: null, label: 'ย้ายข้าราชการ', on: '2027-01-04'}
   const keep = (more: object = {}) =>
-    inWork(deps, hr.caller, async (work) => {
-      await keepOutsideNumber(work, deps, {...from, ...more}, holder)
-      work.record({type: 'test.paper.kept', subject: 'Unit', subjectId: provinceId})
+    transact(deps, hr.caller, async (tx) => {
+      await keepOutsideNumber(tx, deps, {...from, ...more}, holder)
+      tx.record({type: 'test.paper.kept', subject: 'Unit', subjectId: provinceId})
     })
   await keep()
   await keep({issuer: 'กรมการพัฒนาชุมชน'})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork, shelvesIn} from '#core'
+import {shelvesIn, transact} from '#core'
 import {findings} from '#modules/audit/finding/finding.store.ts'
 import {noteShelved} from '#modules/personnel/official/search/index.ts'
 import {sourcesOf} from '#services/search/sources.ts'
@@ -47,19 +47,19 @@ test('the search follows a record in its transaction: changed, issued, taken bac
   await shelve(deps)
   const row = await rowOf(address)
   await t.throwsAsync(
-    inWork(
+    transact(
       {...deps, listeners: [...deps.listeners, {listen: () => Promise.reject(new Error('late'))}]},
       auditor.caller,
-      (work) => findings.change(work, row, {title: 'ยางมะตอย'}),
+      (tx) => findings.change(tx, row, {title: 'ยางมะตอย'}),
     ),
   )
   t.deepEqual([await found(auditor.client, 'มะตอย'), await found(auditor.client, 'สูญหา')], [[], [address]])
-  await past(deps, (_, work) => findings.change(work, row, {title: 'ยางมะตอย'}))
+  await past(deps, (_, tx) => findings.change(tx, row, {title: 'ยางมะตอย'}))
   t.deepEqual([await found(auditor.client, 'มะตอย'), await found(auditor.client, 'สูญหา')], [[address], []])
   t.deepEqual(await found(contact.client, 'มะตอย'), [])
-  await past(deps, (_, work) => findings.change(work, row, {state: 'issued', issuedOn: '2027-01-10'}))
+  await past(deps, (_, tx) => findings.change(tx, row, {state: 'issued', issuedOn: '2027-01-10'}))
   t.deepEqual(await found(contact.client, 'มะตอย'), [`/audits/findings/${row.id}`])
-  await past(deps, (_, work) => findings.remove(work, row))
+  await past(deps, (_, tx) => findings.remove(tx, row))
   t.deepEqual(await deps.db.selectFrom('searchEntry').selectAll().where('id', '=', row.id).execute(), [])
 })
 

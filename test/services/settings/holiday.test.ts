@@ -1,6 +1,6 @@
 import {setImmediate as turn} from 'node:timers/promises'
 import test from 'ava'
-import {inWork, openDatabase} from '#core'
+import {openDatabase, transact} from '#core'
 import type {Refusal} from '#lib'
 import {holidayCalendar, settings} from '#services/settings'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
@@ -26,16 +26,16 @@ test('a day the office adds is no working day, one it takes out is, and one it p
   const {caller} = await person(deps, {roles: ['hr-head']})
   const open = async (day: string) => isWorkingDay(day, await holidayCalendar(deps.db))
   t.true(await open('2027-03-05'))
-  await inWork(deps, caller, (work) => addHoliday(work, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
+  await transact(deps, caller, (tx) => addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
   t.false(await open('2027-03-05'))
   t.is((await holidayCalendar(deps.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
-  await inWork(deps, caller, (work) => removeHoliday(work, '2027-03-05', {reason, version: 1}))
+  await transact(deps, caller, (tx) => removeHoliday(tx, '2027-03-05', {reason, version: 1}))
   t.true(await open('2027-03-05'))
-  await inWork(deps, caller, (work) => restoreHoliday(work, '2027-03-05', {reason, version: 2}))
+  await transact(deps, caller, (tx) => restoreHoliday(tx, '2027-03-05', {reason, version: 2}))
   t.false(await open('2027-03-05'))
-  await inWork(deps, caller, (work) => removeHoliday(work, songkran, {reason, version: 0}))
+  await transact(deps, caller, (tx) => removeHoliday(tx, songkran, {reason, version: 0}))
   t.true(await open(songkran))
-  await inWork(deps, caller, (work) => restoreHoliday(work, songkran, {reason, version: 1}))
+  await transact(deps, caller, (tx) => restoreHoliday(tx, songkran, {reason, version: 1}))
   t.is((await holidayCalendar(deps.db)).holiday(songkran), shippedCalendar().holiday(songkran))
 })
 
@@ -47,7 +47,7 @@ test('a program sees at once what another one’s office said of holidays', asyn
   const {caller} = await person(deps, {roles: ['administrator']})
   const before = await holidayCalendar(second)
   t.is(await holidayCalendar(second), before, 'kept while nothing is said')
-  await inWork(deps, caller, (work) => addHoliday(work, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
+  await transact(deps, caller, (tx) => addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
   // another program would learn of it no sooner
   await turn()
   t.is((await holidayCalendar(second)).holiday('2027-03-05'), 'งานมุกดาหาร')
@@ -56,9 +56,9 @@ test('a program sees at once what another one’s office said of holidays', asyn
 test('what a work says of holidays counts inside it, and nowhere when it is not committed', async (t) => {
   const deps = await testDeps(t, {slices: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
-  const undone = inWork(deps, caller, async (work) => {
-    await addHoliday(work, {day: '2027-03-05', name: 'งานมุกดาหาร', reason})
-    t.is((await holidayCalendar(work.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
+  const undone = transact(deps, caller, async (tx) => {
+    await addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason})
+    t.is((await holidayCalendar(tx.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
     throw new Error('not this time')
   })
   await t.throwsAsync(undone, {message: 'not this time'})
@@ -69,14 +69,14 @@ test('a whole year said by the office stands alone: what it does not list is no 
   const deps = await testDeps(t, {slices: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const days = '1 ม.ค. 2570 วันขึ้นปีใหม่\n\n๑๓ เมษายน ๒๕๗๐ - วันสงกรานต์\n'
-  t.is(await inWork(deps, caller, (work) => addHolidayYear(work, {year: 2570, days, reason})), 2)
+  t.is(await transact(deps, caller, (tx) => addHolidayYear(tx, {year: 2570, days, reason})), 2)
   const calendar = await holidayCalendar(deps.db)
   const year = shippedHolidays().filter(({day}) => day.startsWith('2027'))
   t.deepEqual(
     year.filter(({day}) => calendar.holiday(day)).map(({day}) => day),
     ['2027-01-01', '2027-04-13'],
   )
-  await inWork(deps, caller, (work) => addHolidayYear(work, {year: 2580, days: '1/1/2580 วันขึ้นปีใหม่', reason}))
+  await transact(deps, caller, (tx) => addHolidayYear(tx, {year: 2580, days: '1/1/2580 วันขึ้นปีใหม่', reason}))
   t.true((await holidayCalendar(deps.db)).covers('2037-06-01'))
 })
 
@@ -104,7 +104,7 @@ test('a name that is too long is refused, not cut', (t) => {
 test('a day that is a holiday already is not added again', async (t) => {
   const deps = await testDeps(t, {slices: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
-  const add = inWork(deps, caller, (work) => addHoliday(work, {day: songkran, name: 'ก', reason}))
+  const add = transact(deps, caller, (tx) => addHoliday(tx, {day: songkran, name: 'ก', reason}))
   const refusal = (await t.throwsAsync(add)) as Refusal
   t.is(refusal.problems[0]?.message.key, 'setting.holiday.problem.already')
 })

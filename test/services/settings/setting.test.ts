@@ -1,5 +1,5 @@
 import test from 'ava'
-import {historyOf, inWork} from '#core'
+import {historyOf, transact} from '#core'
 import {demo as exampleSettings} from '#example/settings.ts'
 import {Refusal} from '#lib'
 import {changeSetting, readSetting, settings} from '#services/settings'
@@ -25,7 +25,7 @@ test('a setting nobody touched has the value it shipped with', async (t) => {
 test('a setting changes from its day on, for as long as was said; the days before keep what they had', async (t) => {
   const deps = await testDeps(t, {slices: [settings], today: '2027-01-15'})
   const {caller} = await person(deps, {roles: ['administrator']})
-  const say = (more: Partial<SettingChange>) => inWork(deps, caller, (work) => changeSetting(work, key, change(more)))
+  const say = (more: Partial<SettingChange>) => transact(deps, caller, (tx) => changeSetting(tx, key, change(more)))
   const on = (day: string) => readSetting(deps.db, key, day)
   await say({value: 10, from: '2027-02-01'})
   await say({value: 40, from: '2027-03-01', to: '2027-03-31', version: 1})
@@ -45,7 +45,7 @@ test('a setting changes from its day on, for as long as was said; the days befor
 test('what a setting was is never overwritten, not even by hand', async (t) => {
   const deps = await testDeps(t, {slices: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
-  await inWork(deps, caller, (work) => changeSetting(work, key, change({})))
+  await transact(deps, caller, (tx) => changeSetting(tx, key, change({})))
   await t.throwsAsync(deps.db.updateTable('setting').set({value: '1'}).execute(), {message: /append-only/})
   await t.throwsAsync(deps.db.deleteFrom('setting').execute(), {message: /append-only/})
 })
@@ -60,7 +60,7 @@ test('nobody settles the past, or a time that ends before it begins', async (t) 
   const deps = await testDeps(t, {slices: [settings], today: '2027-01-15'})
   const {caller} = await person(deps, {roles: ['administrator']})
   const problem = async (more: Partial<SettingChange>) => {
-    const error = await t.throwsAsync(inWork(deps, caller, (work) => changeSetting(work, key, change(more))))
+    const error = await t.throwsAsync(transact(deps, caller, (tx) => changeSetting(tx, key, change(more))))
     return (error as Refusal).problems[0]?.message.key
   }
   t.is(await problem({from: '2027-01-14'}), 'setting.problem.past')
@@ -71,7 +71,7 @@ test('of two who change the same setting at once, the second is told of the firs
   const deps = await testDeps(t, {slices: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const both = await Promise.allSettled(
-    [10, 20].map((value) => inWork(deps, caller, (work) => changeSetting(work, key, change({value})))),
+    [10, 20].map((value) => transact(deps, caller, (tx) => changeSetting(tx, key, change({value})))),
   )
   const refused = both.filter((each) => each.status === 'rejected').map((each) => each.reason as Refusal)
   t.is(refused.length, 1)
@@ -82,6 +82,6 @@ test('of two who change the same setting at once, the second is told of the firs
 test('only the administrator changes settings', async (t) => {
   const deps = await testDeps(t, {slices: [settings]})
   const {caller} = await person(deps, {roles: ['hr-head']})
-  const error = await t.throwsAsync(inWork(deps, caller, (work) => changeSetting(work, key, change({}))))
+  const error = await t.throwsAsync(transact(deps, caller, (tx) => changeSetting(tx, key, change({}))))
   t.is((error as Refusal).kind, 'forbidden')
 })

@@ -1,13 +1,13 @@
 // What all deeds share: a row chosen by a number, and text that fits any field.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
 import type {Scene} from './office.ts'
 
 /** Two random numbers: `pick` chooses the row, `much` the way in which the deed is done. */
 export type Choice = {pick: number; much: number}
-export type Deed = (scene: Scene, choice: Choice) => (work: Work, deps: Deps) => Promise<unknown>
+export type Deed = (scene: Scene, choice: Choice) => (tx: Tx, deps: Deps) => Promise<unknown>
 
 /** Stands for a missing row, so that deeds on rows that do not exist are tried as well. */
 export const nothing = {id: '01ARZ3NDEKTSV4RRFFQ69G5FAV', version: 1, findingId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'}

@@ -22,25 +22,25 @@ const finding = ({engagement}: Scene, much: number) => ({
 export const findingDeeds = {
   finding:
     (scene, {much}) =>
-    (work) =>
-      findings.addFinding(work, scene.id, {...finding(scene, much), version: 0} as never),
+    (tx) =>
+      findings.addFinding(tx, scene.id, {...finding(scene, much), version: 0} as never),
   'finding changed':
     (scene, {pick}) =>
-    (work) =>
-      findings.changeFinding(work, one(scene.findings, pick).id, {
+    (tx) =>
+      findings.changeFinding(tx, one(scene.findings, pick).id, {
         ...finding(scene, 1),
         version: one(scene.findings, pick).version,
       } as never),
   'finding withdrawn':
     ({findings: all}, {pick}) =>
-    (work) =>
-      findings.withdrawFinding(work, one(all, pick).id, {reason: words, version: one(all, pick).version}),
+    (tx) =>
+      findings.withdrawFinding(tx, one(all, pick).id, {reason: words, version: one(all, pick).version}),
   answer:
     ({findings: all, responses: given}, {pick, much}) =>
-    (work) => {
+    (tx) => {
       const row = all.find(({state}) => state === 'issued') ?? one(all, pick)
       const waiting = given.find(({findingId, confirmedOn}) => findingId === row.id && confirmedOn === null)
-      return responses.giveResponse(work, row.id, {
+      return responses.giveResponse(tx, row.id, {
         ...{stance: 'agree', reasons: null, action: words, owner: words, actionDueOn: '2028-12-31'},
         confirm: much % 4 === 0,
         version: waiting?.version ?? 0,
@@ -48,51 +48,51 @@ export const findingDeeds = {
     },
   'answer confirmed':
     ({responses: given}, {pick}) =>
-    (work) => {
+    (tx) => {
       const row = given.find(({confirmedOn}) => confirmedOn === null) ?? one(given, pick)
-      return responses.confirmResponse(work, row.findingId, {version: row.version})
+      return responses.confirmResponse(tx, row.findingId, {version: row.version})
     },
   'answer returned':
     ({responses: given}, {pick}) =>
-    (work) =>
-      responses.returnResponse(work, one(given, pick).findingId, {words, version: one(given, pick).version}),
+    (tx) =>
+      responses.returnResponse(tx, one(given, pick).findingId, {words, version: one(given, pick).version}),
   progress:
     ({findings: all}, {pick, much}) =>
-    (work) =>
-      reportProgress(work, one(all, pick).id, {words, percent: much % 2 === 0 ? 100 : 40}, [upload()]),
+    (tx) =>
+      reportProgress(tx, one(all, pick).id, {words, percent: much % 2 === 0 ? 100 : 40}, [upload()]),
   'completion confirmed':
     ({findings: all}, {pick}) =>
-    (work) => {
+    (tx) => {
       const row = all.find(({doneAwaitsHeadOn}) => doneAwaitsHeadOn !== null) ?? one(all, pick)
-      return confirmCompletion(work, row.id, {version: row.version})
+      return confirmCompletion(tx, row.id, {version: row.version})
     },
   'completion returned':
     ({findings: all}, {pick}) =>
-    (work) =>
-      returnCompletion(work, one(all, pick).id, {words, version: one(all, pick).version}),
+    (tx) =>
+      returnCompletion(tx, one(all, pick).id, {words, version: one(all, pick).version}),
   'extension asked':
     ({findings: all}, {pick}) =>
-    (work) =>
-      askExtension(work, one(all, pick).id, {newDueOn: '2028-12-31', words}),
+    (tx) =>
+      askExtension(tx, one(all, pick).id, {newDueOn: '2028-12-31', words}),
   'extension decided':
     ({findings: all}, {pick}) =>
-    (work) =>
-      followUp.decideExtension(work, one(all, pick).id, {
+    (tx) =>
+      followUp.decideExtension(tx, one(all, pick).id, {
         ...{outcome: 'refuse', newDueOn: null, words},
         version: one(all, pick).version,
       }),
   'followed up':
     ({today, findings: all}, {pick}) =>
-    (work) =>
-      followUp.recordFollowUp(work, one(all, pick).id, {
+    (tx) =>
+      followUp.recordFollowUp(tx, one(all, pick).id, {
         ...{onDay: today, words, returned: null},
         version: one(all, pick).version,
       }),
   verify:
     ({today, findings: all}, {pick, much}) =>
-    (work) =>
+    (tx) =>
       followUp.verifyFinding(
-        work,
+        tx,
         one(all, pick).id,
         {
           ...{outcome: much % 4 === 0 ? 'not-verified' : 'verified', onDay: today, words, returned: null},
@@ -102,10 +102,10 @@ export const findingDeeds = {
       ),
   'finding closed':
     ({findings: all}, {pick}) =>
-    (work) =>
-      followUp.closeFinding(work, one(all, pick).id, {words, version: one(all, pick).version}),
+    (tx) =>
+      followUp.closeFinding(tx, one(all, pick).id, {words, version: one(all, pick).version}),
   'finding reopened':
     ({findings: all}, {pick}) =>
-    (work) =>
-      followUp.reopenFinding(work, one(all, pick).id, {words, version: one(all, pick).version}),
+    (tx) =>
+      followUp.reopenFinding(tx, one(all, pick).id, {words, version: one(all, pick).version}),
 } satisfies Record<string, Deed>

@@ -1,6 +1,6 @@
 // The people in random sequences of steps, and one engagement with all its rows as a step finds it.
 import type {ExecutionContext} from 'ava'
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {clockOn, newId, Refusal} from '#lib'
 import {openSpecial} from '#modules/audit/engagement/engagement.actions.ts'
 import {engagementById} from '#modules/audit/engagement/engagement.store.ts'
@@ -80,7 +80,7 @@ export async function attempt(
   {deps, people}: Office,
   who: Who,
   day: string,
-  act: (work: Work, then: Deps) => Promise<unknown>,
+  act: (tx: Tx, then: Deps) => Promise<unknown>,
 ): Promise<boolean> {
   const then = {...deps, clock: clockOn(day)}
   const {closedAt} = await deps.db
@@ -91,7 +91,7 @@ export async function attempt(
   if (closedAt !== null) return false
   const caller = await callerNow(then, {...people[who], client: undefined as never})
   try {
-    await inWork(then, caller, (work) => act(work, then))
+    await transact(then, caller, (tx) => act(tx, then))
     return true
   } catch (error) {
     if (error instanceof Refusal) return false
@@ -103,7 +103,7 @@ export async function attempt(
 export async function openAt({deps, people, unit}: Office, agencyId: string): Promise<string> {
   const caller = await callerNow(deps, {...people.chief, client: undefined as never})
   const given = {title: 'ตรวจสอบการเบิกจ่าย', agencyId, kind: 'compliance', specialReason: 'สั่งตรวจ'} as const
-  return inWork(deps, caller, (work) => openSpecial(work, unit, {...given, specialLetter: null, personDays: 20}))
+  return transact(deps, caller, (tx) => openSpecial(tx, unit, {...given, specialLetter: null, personDays: 20}))
 }
 
 /** Everything about an engagement on a certain day, whoever may see it. */

@@ -14,10 +14,10 @@ const long = {purpose: words, source: words, workDone: words, result: words, con
 export const paperDeeds = {
   paper:
     ({id, procedures: all, papers: there}, {pick}) =>
-    (work) => {
+    (tx) => {
       const left = all.filter((each) => !there.some(({procedureId}) => procedureId === each.id))
       const reference = `A-${there.length + 1}`
-      return papers.openPaper(work, id, {
+      return papers.openPaper(tx, id, {
         ...long,
         reference,
         title: words,
@@ -27,9 +27,9 @@ export const paperDeeds = {
     },
   'paper edited':
     ({id, papers: all}, {pick}) =>
-    (work) => {
+    (tx) => {
       const {reference, procedureId, version, id: paper} = one(all, pick)
-      return papers.editPaper(work, id, paper, {
+      return papers.editPaper(tx, id, paper, {
         ...long,
         result: newId(),
         reference,
@@ -40,44 +40,44 @@ export const paperDeeds = {
     },
   'paper sampled':
     ({id, papers: all}, {pick}) =>
-    (work) => {
+    (tx) => {
       const drawn = {population: 'numbers', source: null, lines: null, count: 9, size: 3, method: 'random', seed: '1'}
-      return samplePaper(work, id, one(all, pick).id, {...drawn, version: one(all, pick).version} as never)
+      return samplePaper(tx, id, one(all, pick).id, {...drawn, version: one(all, pick).version} as never)
     },
   'paper evidence':
     ({id, papers: all}, {pick}) =>
-    (work) =>
-      addEvidence(work, id, one(all, pick).id, upload()),
+    (tx) =>
+      addEvidence(tx, id, one(all, pick).id, upload()),
   'paper signed':
     ({id, papers: all}, {pick}) =>
-    (work) =>
-      signPaper(work, id, one(all, pick).id, {version: one(all, pick).version}),
+    (tx) =>
+      signPaper(tx, id, one(all, pick).id, {version: one(all, pick).version}),
   'paper reviewed':
     ({id, papers: all}, {pick}) =>
-    (work) =>
-      reviewPaper(work, id, one(all, pick).id, {
+    (tx) =>
+      reviewPaper(tx, id, one(all, pick).id, {
         version: one(all, pick).version,
         note: null,
         checklist: secondLookChecklist,
       }),
   'paper removed':
     ({id, papers: all}, {pick}) =>
-    (work) =>
-      papers.removePaper(work, id, one(all, pick).id),
+    (tx) =>
+      papers.removePaper(tx, id, one(all, pick).id),
   note:
     ({id, papers: all}, {pick}) =>
-    (work) =>
-      notes.addNote(work, id, one(all, pick).id, {note: words}),
+    (tx) =>
+      notes.addNote(tx, id, one(all, pick).id, {note: words}),
   'note answered':
     ({id, notes: all}, {pick}) =>
-    (work) => {
+    (tx) => {
       const row = all.find(({answer}) => answer === null) ?? one(all, pick)
-      return notes.answerNote(work, id, row.paperId ?? nothing.id, row.id, {answer: words, version: row.version})
+      return notes.answerNote(tx, id, row.paperId ?? nothing.id, row.id, {answer: words, version: row.version})
     },
   'note cleared':
     ({id, notes: all}, {pick}) =>
-    (work) => {
+    (tx) => {
       const row = all.find(({clearedAt}) => clearedAt === null) ?? one(all, pick)
-      return notes.clearNote(work, id, row.paperId ?? nothing.id, row.id, {version: row.version})
+      return notes.clearNote(tx, id, row.paperId ?? nothing.id, row.id, {version: row.version})
     },
 } satisfies Record<string, Deed>

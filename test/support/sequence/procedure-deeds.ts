@@ -17,39 +17,39 @@ export const procedure = (much: number, officialId: string) => ({
 export const procedureDeeds = {
   procedure:
     (scene, {much}) =>
-    (work) =>
-      procedures.addProcedure(work, scene.id, {...procedure(much, official(scene, much)), version: 0}),
+    (tx) =>
+      procedures.addProcedure(tx, scene.id, {...procedure(much, official(scene, much)), version: 0}),
   'procedure changed':
     (scene, {pick, much}) =>
-    (work) => {
+    (tx) => {
       const row = one(scene.procedures, pick)
-      return procedures.changeProcedure(work, scene.id, row.id, {
+      return procedures.changeProcedure(tx, scene.id, row.id, {
         ...procedure(much, official(scene, much)),
         version: row.version,
       })
     },
   'procedure moved':
     ({id, procedures: all}, {pick}) =>
-    (work) =>
-      procedures.moveProcedure(work, id, one(all, pick).id, {to: 'up'}),
+    (tx) =>
+      procedures.moveProcedure(tx, id, one(all, pick).id, {to: 'up'}),
   'procedure removed':
     ({id, procedures: all}, {pick}) =>
-    (work) =>
-      procedures.removeProcedure(work, id, one(all, pick).id),
+    (tx) =>
+      procedures.removeProcedure(tx, id, one(all, pick).id),
   'procedure left':
     ({id, procedures: all}, {pick}) =>
-    (work) =>
-      procedures.leaveUndone(work, id, one(all, pick).id, {reason: words, version: one(all, pick).version}),
+    (tx) =>
+      procedures.leaveUndone(tx, id, one(all, pick).id, {reason: words, version: one(all, pick).version}),
   'programme signed':
     ({id}) =>
-    (work) =>
-      programmes.submitProgramme(work, id),
+    (tx) =>
+      programmes.submitProgramme(tx, id),
   'programme reviewed':
     ({id, file}) =>
-    (work) =>
-      programmes.reviewProgramme(work, id, {note: null, checks: [...checklist], content: fingerprint(file)}),
+    (tx) =>
+      programmes.reviewProgramme(tx, id, {note: null, checks: [...checklist], content: fingerprint(file)}),
   'programme in effect':
     ({id}) =>
-    (work) =>
-      programmes.effectProgramme(work, id),
+    (tx) =>
+      programmes.effectProgramme(tx, id),
 } satisfies Record<string, Deed>

@@ -10,25 +10,25 @@ import {type Deed, one, words} from './deed.ts'
 export const reportDeeds = {
   'draft issued':
     ({id, today, engagement}) =>
-    (work, deps) =>
-      steps.issueDraft(work, deps, id, {
+    (tx, deps) =>
+      steps.issueDraft(tx, deps, id, {
         ...{onDay: today, letter: words, responseDueOn: addDays(today, 5)},
         version: engagement.version,
       }),
   report:
     ({id, report}) =>
-    (work) =>
-      reports.writeReport(work, id, {summary: words, rating: null, version: report?.version ?? 0}),
+    (tx) =>
+      reports.writeReport(tx, id, {summary: words, rating: null, version: report?.version ?? 0}),
   'report sent up':
     ({id}) =>
-    (work, deps) =>
-      reports.proposeReport(work, deps, id, {route: 'governor', note: null}),
+    (tx, deps) =>
+      reports.proposeReport(tx, deps, id, {route: 'governor', note: null}),
   'report decided':
     ({decisions}, {pick, much}) =>
-    (work, deps) => {
+    (tx, deps) => {
       const row = decisions.at(-1) ?? one(decisions, pick)
       const outcome = (['note', 'order', 'note', 'return', 'approve'] as const)[much % 5] ?? 'note'
-      return sign(work, deps, row.id, {
+      return sign(tx, deps, row.id, {
         outcome,
         words,
         returnTo: outcome === 'return' ? 0 : null,
@@ -37,10 +37,10 @@ export const reportDeeds = {
     },
   'report recalled':
     ({decisions}, {pick}) =>
-    (work, deps) =>
-      recallPaper(work, deps, one(decisions, pick).id, {reason: words, version: one(decisions, pick).version}),
+    (tx, deps) =>
+      recallPaper(tx, deps, one(decisions, pick).id, {reason: words, version: one(decisions, pick).version}),
   distribute:
     ({id, today}) =>
-    (work) =>
-      distribute(work, id, 'report', {recipients: [words], others: null, letter: words, sentOn: today, way: 'letter'}),
+    (tx) =>
+      distribute(tx, id, 'report', {recipients: [words], others: null, letter: words, sentOn: today, way: 'letter'}),
 } satisfies Record<string, Deed>

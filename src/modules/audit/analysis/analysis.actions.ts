@@ -1,4 +1,4 @@
-import {type Caller, type Deps, inWork, translator, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact, translator} from '#core'
 import {conflict, newId, notFound} from '#lib'
 import {type JobRunner, planJob} from '#services/jobs'
 import type {EngagementTable} from '../engagement/tables.ts'
@@ -29,11 +29,11 @@ const th = translator('th')
  * The ledger's engagement, locked, for somebody who may test it: of the team, not impaired, while papers are written.
  * @throws Refusal not-found, forbidden; conflict: too early or too late
  */
-export async function testedEngagement(work: Work, ledger: LedgerTable): Promise<EngagementTable> {
-  const engagement = await writtenEngagement(work, ledger.engagementId, 'work')
-  work.require('work', 'Ledger', ledger)
-  await requireTeam(work, engagement)
-  await requireUnimpaired(work, engagement)
+export async function testedEngagement(tx: Tx, ledger: LedgerTable): Promise<EngagementTable> {
+  const engagement = await writtenEngagement(tx, ledger.engagementId, 'work')
+  tx.require('work', 'Ledger', ledger)
+  await requireTeam(tx, engagement)
+  await requireUnimpaired(tx, engagement)
   if (ledger.state !== 'confirmed') throw conflict('analysis.problem.notConfirmed')
   return engagement
 }
@@ -46,30 +46,30 @@ const rowOf = ({id, unitId}: LedgerTable, {kind, parameters}: Asked) => ({
 })
 
 /** Records the tests with their parameters, and has a job run them. @returns the ids of their results */
-export async function askTests(work: Work, ledger: LedgerTable, asked: readonly Asked<TestKind>[]): Promise<string[]> {
-  await testedEngagement(work, ledger)
+export async function askTests(tx: Tx, ledger: LedgerTable, asked: readonly Asked<TestKind>[]): Promise<string[]> {
+  await testedEngagement(tx, ledger)
   const runs = asked.map((each) => ({...each, id: newId()}))
   const ids = runs.map(({id}) => id)
   const payload = {ledgerId: ledger.id, ids}
-  const jobId = await planJob(work.db, {kind: testLedgerJob, payload, accountId: work.actor.accountId})
-  for (const run of runs) await results.insert(work, {...rowOf(ledger, run), jobId}, run.id)
+  const jobId = await planJob(tx.db, {kind: testLedgerJob, payload, accountId: tx.actor.accountId})
+  for (const run of runs) await results.insert(tx, {...rowOf(ledger, run), jobId}, run.id)
   const analysis = asked.map((each) => (asked.length > 1 ? nameOf(each.kind, th) : sentenceOf(ledger, each, th)))
-  results.tell(work, {ledgerId: ledger.id, unitId: ledger.unitId}, 'asked', {after: {analysis}})
+  results.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'asked', {after: {analysis}})
   return ids
 }
 
 /** Asks for every test that the ledger allows, with its defaults. @throws Refusal conflict: tests are running */
-export async function askAllTests(work: Work, ledger: LedgerTable): Promise<string[]> {
-  await testedEngagement(work, ledger)
-  const waiting = (await resultsOf(work.db, ledger.id)).find(({hitCount}) => hitCount === null)
-  const progress = await progressOf(work.db, waiting)
+export async function askAllTests(tx: Tx, ledger: LedgerTable): Promise<string[]> {
+  await testedEngagement(tx, ledger)
+  const waiting = (await resultsOf(tx.db, ledger.id)).find(({hitCount}) => hitCount === null)
+  const progress = await progressOf(tx.db, waiting)
   if (progress && progress.state !== 'failed') throw conflict('analysis.problem.running')
-  const usual = await usualFor(work.db, ledger, work.today)
+  const usual = await usualFor(tx.db, ledger, tx.today)
   const all = offeredTests(shapeOf(ledger)).map((kind) => ({
     kind,
     parameters: ledgerTests[kind].defaults?.(usual) ?? {},
   }))
-  return askTests(work, ledger, all)
+  return askTests(tx, ledger, all)
 }
 
 /** Runs the tests that were asked for together. Their results are stored at once, or not at all. */
@@ -84,17 +84,17 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
     if (!signal.aborted) throw error
   })
   if (!outcomes) return null
-  return inWork(deps, caller, async (work) => {
+  return transact(deps, caller, async (tx) => {
     const done = rows.map((row, at) => ({row, outcome: outcomes[at] as Outcome}))
-    for (const {row, outcome} of done) await results.update(work, row, storedOutcome(outcome))
+    for (const {row, outcome} of done) await results.update(tx, row, storedOutcome(outcome))
     const notable = done.filter(({outcome}) => outcome.hitCount > 0 || outcome.coverage.untested.length > 0)
     const lines = notable.map(
       ({row: {kind}, outcome}) => `${nameOf(kind, th)} ${outcomeText(ledger, {kind, ...storedOutcome(outcome)}, th)}`,
     )
     const after = {analysisFound: lines.length > 0 ? lines : th('analysis.found.none')}
-    results.tell(work, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
+    results.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
     const result = {location: testsAddress(ledger), said: {key: 'analysis.said.ended'}}
-    await conclude(work, result)
+    await conclude(tx, result)
     return result
   })
 }
@@ -110,13 +110,13 @@ export async function sampleLedger(
   asked: Asked<SampleKind>,
 ): Promise<string> {
   const [outcome] = (await outcomesOf(deps.db, ledger, [asked])) as [Outcome]
-  return inWork(deps, caller, async (work) => resultAddress(ledger, await keepResult(work, ledger, asked, outcome)))
+  return transact(deps, caller, async (tx) => resultAddress(ledger, await keepResult(tx, ledger, asked, outcome)))
 }
 
 /** Keeps a result that took no job. @returns its id @throws Refusal as `testedEngagement` */
-export async function keepResult(work: Work, ledger: LedgerTable, asked: Asked, outcome: Outcome): Promise<string> {
-  await testedEngagement(work, ledger)
+export async function keepResult(tx: Tx, ledger: LedgerTable, asked: Asked, outcome: Outcome): Promise<string> {
+  await testedEngagement(tx, ledger)
   const row = {...rowOf(ledger, asked), ...storedOutcome(outcome)}
   const after = {analysis: sentenceOf(ledger, asked, th), analysisFound: outcomeText(ledger, row, th)}
-  return results.add(work, row, isSample(asked.kind) ? 'sampled' : 'ended', {after})
+  return results.add(tx, row, isSample(asked.kind) ? 'sampled' : 'ended', {after})
 }

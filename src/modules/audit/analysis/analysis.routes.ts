@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {
   actionRoute,
@@ -56,8 +56,8 @@ async function showTests(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function submitAll(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ledger} = await testedLedger(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await askAllTests(work, ledger)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await askAllTests(tx, ledger)
     return testsAddress(ledger)
   })
   return {location, created: true}
@@ -90,8 +90,8 @@ async function submitTest(ctx: Ctx, deps: Deps): Promise<Done> {
   const read = await testedLedger(ctx, deps)
   const {kind, defaults} = await testOf(ctx, deps, read)
   const parameters = {...defaults, ...readForm(termsInput(defaults), ctx.state.body)}
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const [id = ''] = await askTests(work, read.ledger, [{kind, parameters}])
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const [id = ''] = await askTests(tx, read.ledger, [{kind, parameters}])
     return resultAddress(read.ledger, id)
   })
   return {location, created: true}

@@ -1,4 +1,4 @@
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {shapeOf} from './book.store.ts'
@@ -16,10 +16,10 @@ export const countCoverage: JobRunner = async (deps, {caller, signal}) => {
     if (!ledger) continue
     const book = await bookFor(deps.db, ledger, own.map(askedOf))
     const counted = new Map(own.map((row) => [row.id, JSON.stringify(coverageIn(book, shapeOf(ledger), askedOf(row)))]))
-    await inWork(deps, caller, async (work) => {
-      for (const row of await resultsById(work.db, [...counted.keys()]))
-        await results.update(work, row, {coverage: counted.get(row.id) ?? null})
-      results.tell(work, {ledgerId, unitId: ledger.unitId}, 'counted')
+    await transact(deps, caller, async (tx) => {
+      for (const row of await resultsById(tx.db, [...counted.keys()]))
+        await results.update(tx, row, {coverage: counted.get(row.id) ?? null})
+      results.tell(tx, {ledgerId, unitId: ledger.unitId}, 'counted')
     })
   }
   return {results: uncounted.length}

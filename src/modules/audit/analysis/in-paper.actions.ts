@@ -1,6 +1,6 @@
 // Results in working papers, and findings that rest on them.
 
-import {translator, type Work} from '#core'
+import {type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {readForm} from '#web/fields'
 import {addFinding} from '../finding/draft/draft.actions.ts'
@@ -23,16 +23,16 @@ const t = translator('th')
  * Puts results into a paper, which is a draft again then, or into a new one (`paperId` null).
  * @returns the paper's id @throws Refusal as `testedEngagement`; invalid at `results` or `paperId`
  */
-export async function putInPaper(work: Work, ledger: LedgerTable, ids: readonly string[], paperId: string | null) {
-  const engagement = await testedEngagement(work, ledger)
-  const found = await resultsById(work.db, ids)
+export async function putInPaper(tx: Tx, ledger: LedgerTable, ids: readonly string[], paperId: string | null) {
+  const engagement = await testedEngagement(tx, ledger)
+  const found = await resultsById(tx.db, ids)
   const chosen = ids.flatMap((id) =>
     found.filter((it) => it.id === id && it.ledgerId === ledger.id && it.hitCount !== null),
   )
   if (chosen.length < ids.length) throw invalidField('results', 'form.choiceUnknown')
-  if (paperId !== null && !(await paperChoices(work.db, engagement.id)).some(({id}) => id === paperId))
+  if (paperId !== null && !(await paperChoices(tx.db, engagement.id)).some(({id}) => id === paperId))
     throw invalidField('paperId', 'form.choiceUnknown')
-  const {paper} = await paperToWrite(work, engagement.id, paperId ?? (await newPaper(work, ledger, chosen)), null)
+  const {paper} = await paperToWrite(tx, engagement.id, paperId ?? (await newPaper(tx, ledger, chosen)), null)
   const held = resultsIn(paper)
   const added = chosen
     .filter(({id}) => !held.some((each) => each.id === id))
@@ -44,14 +44,14 @@ export async function putInPaper(work: Work, ledger: LedgerTable, ids: readonly 
       }),
     )
   if (added.length === 0) throw invalidField('paperId', 'analysis.problem.inPaperAlready')
-  await writeInPaper(work, paper, {ledgerResults: JSON.stringify([...held, ...added])})
-  papers.tell(work, paper, 'result-added', {after: {analysis: added.map(({title}) => title)}})
+  await writeInPaper(tx, paper, {ledgerResults: JSON.stringify([...held, ...added])})
+  papers.tell(tx, paper, 'result-added', {after: {analysis: added.map(({title}) => title)}})
   return paper.id
 }
 
 /** Has all parts written but the conclusion, which is the auditor's. */
-async function newPaper(work: Work, ledger: LedgerTable, chosen: readonly LedgerResultTable[]): Promise<string> {
-  const reference = nextReference(await lastReference(work.db, ledger.engagementId))
+async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResultTable[]): Promise<string> {
+  const reference = nextReference(await lastReference(tx.db, ledger.engagementId))
   if (reference === '') throw conflict('analysis.problem.noReference')
   const [first] = chosen
   const name = first && chosen.length === 1 ? nameOf(first.kind, t) : t('analysis.tests.title')
@@ -74,56 +74,51 @@ async function newPaper(work: Work, ledger: LedgerTable, chosen: readonly Ledger
         ? each((result) => [outcomeText(ledger, result, t), ...remarksOf(result, t)].join(' '))
         : '',
   }
-  return openPaper(work, ledger.engagementId, readForm(workingPaper, texts))
+  return openPaper(tx, ledger.engagementId, readForm(workingPaper, texts))
 }
 
 /** Earlier signatures still name it. @throws Refusal as `paperToWrite`; conflict: it is not in the paper */
-export async function takeFromPaper(
-  work: Work,
-  engagementId: string,
-  paperId: string,
-  resultId: string,
-): Promise<void> {
-  const {paper} = await paperToWrite(work, engagementId, paperId, null)
+export async function takeFromPaper(tx: Tx, engagementId: string, paperId: string, resultId: string): Promise<void> {
+  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
   const held = resultsIn(paper)
   const taken = held.find(({id}) => id === resultId)
   if (!taken) throw conflict('analysis.problem.notInPaper')
   const left = held.filter((each) => each !== taken)
-  await writeInPaper(work, paper, {ledgerResults: left.length > 0 ? JSON.stringify(left) : null})
-  papers.tell(work, paper, 'result-removed', {before: {analysis: taken.title}})
+  await writeInPaper(tx, paper, {ledgerResults: left.length > 0 ? JSON.stringify(left) : null})
+  papers.tell(tx, paper, 'result-removed', {before: {analysis: taken.title}})
 }
 
 /**
  * Drafts a finding from one hit, or from all (`hit` null). It cites the papers that hold the result; if none does, a
  * new one is begun. @returns its id @throws Refusal as `testedEngagement` and `addFinding`; conflict: there is one
  */
-export async function findingFromHit(work: Work, read: ResultRead, hit: number | null): Promise<string> {
+export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | null): Promise<string> {
   const {ledger, result} = read
-  const engagement = await testedEngagement(work, ledger)
+  const engagement = await testedEngagement(tx, ledger)
   const hits = numberedHits(result).filter(({number}) => hit === null || number === hit)
   if (hits.length === 0 || (hit === null && isSample(result.kind))) throw notFound()
-  const there = (await findingsFrom(work.db, result.id)).find((finding) => finding.hit === hit)
+  const there = (await findingsFrom(tx.db, result.id)).find((finding) => finding.hit === hit)
   if (there) throw conflict('analysis.problem.findingAlready')
-  const holding = (await papersWith(work.db, engagement.id, result.id)).map(({id}) => id)
-  const cited = holding.length > 0 ? holding : [await putInPaper(work, ledger, [result.id], null)]
-  const severities = await severitiesOn(work.db, work.today)
+  const holding = (await papersWith(tx.db, engagement.id, result.id)).map(({id}) => id)
+  const cited = holding.length > 0 ? holding : [await putInPaper(tx, ledger, [result.id], null)]
+  const severities = await severitiesOn(tx.db, tx.today)
   const draft = {
-    ...(await wordsOfFinding(work, read, hits, hit === null)),
+    ...(await wordsOfFinding(tx, read, hits, hit === null)),
     // not the gravest, with which the time to inform the governor would begin
     severity: severities[severities.length >> 1] ?? '',
     agencyId: engagement.agencyId,
     papers: cited,
   }
-  const findingId = await addFinding(work, engagement.id, readForm(findingInput, draft))
-  await keepLedgerFinding(work.db, {findingId, resultId: result.id, hit})
+  const findingId = await addFinding(tx, engagement.id, readForm(findingInput, draft))
+  await keepLedgerFinding(tx.db, {findingId, resultId: result.id, hit})
   return findingId
 }
 
 const rowsInFinding = 15
 
-async function wordsOfFinding(work: Work, read: ResultRead, hits: ReturnType<typeof numberedHits>, isAll: boolean) {
+async function wordsOfFinding(tx: Tx, read: ResultRead, hits: ReturnType<typeof numberedHits>, isAll: boolean) {
   const {ledger, result} = read
-  const table = await hitTable(work.db, read, firstHits(hits, rowsInFinding, rowsInFinding), {lang: 'th', t})
+  const table = await hitTable(tx.db, read, firstHits(hits, rowsInFinding, rowsInFinding), {lang: 'th', t})
   const lines = table.hits.flatMap(({place, said, rows}) => [
     [...(isAll ? [t('analysis.finding.hit', {number: place})] : []), ...said].join(' '),
     ...rows.map((cells) => `- ${cells.flatMap(({column, text}) => (text ? `${column} ${text}` : [])).join(' ')}`),

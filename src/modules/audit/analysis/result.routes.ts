@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {conflict, notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {planJob} from '#services/jobs'
@@ -46,8 +46,8 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${resultPath}/hits.xlsx`, (ctx) => planHits(ctx, deps))
   actionRoute(router, `${resultPath}/findings`, (ctx) => submitFinding(ctx, deps))
   actionRoute(router, `${paperRoute}/results/:resultId/removal`, (ctx) =>
-    changePaper(ctx, deps, 'analysis.said.removed', (work, id, paperId) =>
-      takeFromPaper(work, id, paperId, String(ctx.params.resultId)),
+    changePaper(ctx, deps, 'analysis.said.removed', (tx, id, paperId) =>
+      takeFromPaper(tx, id, paperId, String(ctx.params.resultId)),
     ),
   )
 }
@@ -89,7 +89,7 @@ async function sendHits(ctx: Ctx, deps: Deps): Promise<void> {
 async function planHits(ctx: Ctx, deps: Deps): Promise<Done> {
   const {result} = await endedResult(ctx, deps)
   const payload = {query: {resultId: result.id}, form: 'xlsx', lang: ctx.state.lang}
-  const location = await inWork(deps, callerOf(ctx), async ({db, actor}) => {
+  const location = await transact(deps, callerOf(ctx), async ({db, actor}) => {
     return `/jobs/${await planJob(db, {kind: exportHitsJob, payload, accountId: actor.accountId})}`
   })
   return {location, said: {key: 'export.planned'}, created: true}
@@ -110,8 +110,8 @@ const toPaper = z.object({paperId: requiredText(26), results: ticked()})
 async function submitPaper(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ledger} = await testedLedger(ctx, deps)
   const {paperId, results} = readForm(toPaper, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const id = await putInPaper(work, ledger, results, paperId === 'new' ? null : paperId)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const id = await putInPaper(tx, ledger, results, paperId === 'new' ? null : paperId)
     return paperAddress({engagementId: ledger.engagementId, id})
   })
   return {location, said: {key: 'analysis.said.inPaper'}}
@@ -122,8 +122,8 @@ const ofHit = z.object({hit: wholeNumber(1, mostKeptRows)})
 async function submitFinding(ctx: Ctx, deps: Deps): Promise<Done> {
   const read = await endedResult(ctx, deps)
   const hit = ctx.state.body.hit === 'all' ? null : readForm(ofHit, ctx.state.body).hit
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    findingAddress(await findingFromHit(work, read, hit)),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    findingAddress(await findingFromHit(tx, read, hit)),
   )
   return {location, said: {key: 'analysis.said.finding'}, created: true}
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, unlessThere, type Work} from '#core'
+import {assertUnchanged, type Deps, type Tx, unlessThere} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
@@ -9,24 +9,24 @@ import {annualReportDocument} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
 /** @throws Refusal invalid at `year`: it has a report, or has not begun */
-export async function beginAnnualReport(work: Work, unitId: string, year: number): Promise<string> {
-  work.require('draft', 'AnnualAuditReport', {unitId})
-  if (year > fiscalYearOf(work.today)) throw invalidField('year', 'annualReport.problem.notBegun')
-  const add = () => annualReports.add(work, 'draft', {unitId, fiscalYear: year, state: 'draft'}, 'drafted')
+export async function beginAnnualReport(tx: Tx, unitId: string, year: number): Promise<string> {
+  tx.require('draft', 'AnnualAuditReport', {unitId})
+  if (year > fiscalYearOf(tx.today)) throw invalidField('year', 'annualReport.problem.notBegun')
+  const add = () => annualReports.add(tx, 'draft', {unitId, fiscalYear: year, state: 'draft'}, 'drafted')
   return unlessThere({execute: add}, () => invalidField('year', 'annualReport.problem.there', {year}))
 }
 
 /** @throws Refusal not-found, forbidden; conflict: it has gone up, or is decided */
-async function draftOf(work: Work, id: string, action: 'draft' | 'propose'): Promise<AnnualAuditReportTable> {
-  const row = await annualReports.held(work, id, action, null)
+async function draftOf(tx: Tx, id: string, action: 'draft' | 'propose'): Promise<AnnualAuditReportTable> {
+  const row = await annualReports.held(tx, id, action, null)
   if (row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
   return row
 }
 
-export async function writeAnnualReport(work: Work, id: string, {version, ...given}: AnnualReportText): Promise<void> {
-  const row = await draftOf(work, id, 'draft')
+export async function writeAnnualReport(tx: Tx, id: string, {version, ...given}: AnnualReportText): Promise<void> {
+  const row = await draftOf(tx, id, 'draft')
   assertUnchanged(row, version)
-  await annualReports.change(work, row, given, 'edited')
+  await annualReports.change(tx, row, given, 'edited')
 }
 
 /**
@@ -34,29 +34,29 @@ export async function writeAnnualReport(work: Work, id: string, {version, ...giv
  * @throws Refusal conflict: a part required by law is missing
  */
 export async function proposeAnnualReport(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
-  const row = await draftOf(work, id, 'propose')
+  const row = await draftOf(tx, id, 'propose')
   if (missingOf(row).length > 0) throw conflict('annualReport.problem.incomplete')
-  const figures = await figuresOf(work.db, row.unitId, row.fiscalYear, work.today)
-  await annualReports.update(work, row, {
+  const figures = await figuresOf(tx.db, row.unitId, row.fiscalYear, tx.today)
+  await annualReports.update(tx, row, {
     state: 'proposed',
     figures: JSON.stringify(figures),
     document: JSON.stringify(annualReportDocument(row, figures)),
   })
-  const decisionId = await propose(work, deps, {matter: annualReportMatter, subjectId: id, ...given})
-  annualReports.tell(work, row, 'proposed', {after: {decisionId}})
+  const decisionId = await propose(tx, deps, {matter: annualReportMatter, subjectId: id, ...given})
+  annualReports.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }
 
 /** A report that is sent back becomes a draft again, because a year has only one report. */
-export async function annualReportEnded(work: Work, id: string, ended: Ended): Promise<void> {
-  const row = await annualReports.locked(work, id, null)
+export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+  const row = await annualReports.locked(tx, id, null)
   const {state, on, decisionId} = ended
   const changes: Partial<AnnualAuditReportTable> =
     state === 'noted' ? {state, notedOn: on} : {state: 'draft', document: null, figures: null}
-  await annualReports.change(work, row, {decisionId, ...changes}, state, {after: {day: on}})
+  await annualReports.change(tx, row, {decisionId, ...changes}, state, {after: {day: on}})
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -78,8 +78,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AnnualAuditReport')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    annualReportAddress(await beginAnnualReport(work, unit.id, readForm(newAnnualReport, ctx.state.body).year)),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    annualReportAddress(await beginAnnualReport(tx, unit.id, readForm(newAnnualReport, ctx.state.body).year)),
   )
   return {location, said: {key: 'annualReport.said.begun'}, created: true}
 }
@@ -115,8 +115,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await reportOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await writeAnnualReport(work, id, readForm(annualReportText, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await writeAnnualReport(tx, id, readForm(annualReportText, ctx.state.body))
     return annualReportAddress(id)
   })
   return {location, said: {key: 'audit.said.edited'}}
@@ -134,8 +134,8 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await reportOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeAnnualReport(work, deps, id, readForm(proposal, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    decisionAddress(await proposeAnnualReport(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

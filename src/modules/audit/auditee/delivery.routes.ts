@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {idPattern, newId, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {successorOf} from '#modules/personnel'
@@ -99,9 +99,9 @@ async function showRequest(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitDelivery(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await requestOf(ctx, deps)
   let attached: Attached = {kept: 0, repeated: []}
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {note} = readForm(delivery, ctx.state.body)
-    attached = await deliver(work, id, {note}, uploadsOf(ctx.state.uploads))
+    attached = await deliver(tx, id, {note}, uploadsOf(ctx.state.uploads))
     return agencyRequestAddress(id)
   })
   return {location, said: saidOf('auditee.said.delivered', attached)}

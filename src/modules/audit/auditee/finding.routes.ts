@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Work} from '#core'
+import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
 import {type Attached, filesForMany, saidOf, uploadsOf} from '#services/files'
@@ -36,34 +36,34 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     submit: (ctx) => submitResponse(ctx, deps),
   })
   actionRoute(router, `${one}/response/files/:file/removal`, (ctx) =>
-    change(ctx, deps, {key: 'finding.said.fileRemoved'}, (work, id) =>
-      removeFromResponse(work, id, String(ctx.params.file)),
+    change(ctx, deps, {key: 'finding.said.fileRemoved'}, (tx, id) =>
+      removeFromResponse(tx, id, String(ctx.params.file)),
     ),
   )
   actionRoute(router, `${one}/confirmation`, (ctx) =>
-    change(ctx, deps, {key: 'auditee.said.confirmed'}, (work, id) =>
-      confirmResponse(work, id, readForm(responseConfirmed, ctx.state.body)),
+    change(ctx, deps, {key: 'auditee.said.confirmed'}, (tx, id) =>
+      confirmResponse(tx, id, readForm(responseConfirmed, ctx.state.body)),
     ),
   )
   formRoute(router, {
     path: `${one}/return`,
     show: (ctx, given) => showReturn(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, {key: 'auditee.said.returned'}, (work, id) =>
-        returnResponse(work, id, readForm(responseReturned, ctx.state.body)),
+      change(ctx, deps, {key: 'auditee.said.returned'}, (tx, id) =>
+        returnResponse(tx, id, readForm(responseReturned, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/completion`, (ctx) =>
-    change(ctx, deps, {key: 'auditee.said.completionConfirmed'}, (work, id) =>
-      confirmCompletion(work, id, readForm(responseConfirmed, ctx.state.body)),
+    change(ctx, deps, {key: 'auditee.said.completionConfirmed'}, (tx, id) =>
+      confirmCompletion(tx, id, readForm(responseConfirmed, ctx.state.body)),
     ),
   )
   formRoute(router, {
     path: `${one}/completion/return`,
     show: (ctx, given) => showCompletionReturn(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, {key: 'auditee.said.returned'}, (work, id) =>
-        returnCompletion(work, id, readForm(responseReturned, ctx.state.body)),
+      change(ctx, deps, {key: 'auditee.said.returned'}, (tx, id) =>
+        returnCompletion(tx, id, readForm(responseReturned, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -73,8 +73,8 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', progressForm(finding, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeWithFiles(ctx, deps, 'auditee.said.progress', (work, id, files) =>
-        reportProgress(work, id, readForm(progressTold, ctx.state.body), files),
+      changeWithFiles(ctx, deps, 'auditee.said.progress', (tx, id, files) =>
+        reportProgress(tx, id, readForm(progressTold, ctx.state.body), files),
       ),
   })
   formRoute(router, {
@@ -84,8 +84,8 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', extensionForm(finding, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, {key: 'auditee.said.extensionAsked'}, (work, id) =>
-        askExtension(work, id, readForm(extensionAsked, ctx.state.body)),
+      change(ctx, deps, {key: 'auditee.said.extensionAsked'}, (tx, id) =>
+        askExtension(tx, id, readForm(extensionAsked, ctx.state.body)),
       ),
   })
 }
@@ -146,8 +146,8 @@ async function showResponse(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitResponse(ctx: Ctx, deps: Deps): Promise<Done> {
   const {confirm} = ctx.state.body
   const key = confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered'
-  return changeWithFiles(ctx, deps, key, (work, id, files) =>
-    giveResponse(work, id, readForm(responseGiven, ctx.state.body), files),
+  return changeWithFiles(ctx, deps, key, (tx, id, files) =>
+    giveResponse(tx, id, readForm(responseGiven, ctx.state.body), files),
   )
 }
 
@@ -172,11 +172,11 @@ async function changeWithFiles(
   ctx: Ctx,
   deps: Deps,
   key: string,
-  act: (work: Work, id: string, files: Upload[]) => Promise<Attached>,
+  act: (tx: Tx, id: string, files: Upload[]) => Promise<Attached>,
 ): Promise<Done> {
   let attached: Attached = {kept: 0, repeated: []}
-  const after = await change(ctx, deps, {key}, async (work, id) => {
-    attached = await act(work, id, uploadsOf(ctx.state.uploads))
+  const after = await change(ctx, deps, {key}, async (tx, id) => {
+    attached = await act(tx, id, uploadsOf(ctx.state.uploads))
   })
   return {...after, said: saidOf(key, attached)}
 }
@@ -185,11 +185,11 @@ async function change(
   ctx: Ctx,
   deps: Deps,
   said: Message,
-  act: (work: Work, id: string) => Promise<unknown>,
+  act: (tx: Tx, id: string) => Promise<unknown>,
 ): Promise<Done> {
   const {id} = await findingOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, id)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, id)
     return agencyFindingAddress(id)
   })
   return {location, said}

@@ -1,4 +1,4 @@
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Day} from '#thai'
@@ -10,8 +10,8 @@ import type {FindingTable} from '../finding/tables.ts'
 import {findingAsked} from './response.actions.ts'
 
 /** A finding whose answer has been confirmed, so that the agency can work on it. @throws Refusal conflict */
-async function findingUnderWay(work: Work, id: string) {
-  const {finding} = await findingAsked(work, id, 'answer')
+async function findingUnderWay(tx: Tx, id: string) {
+  const {finding} = await findingAsked(tx, id, 'answer')
   if (!isUnderWay(finding)) throw conflict('auditee.problem.answerFirst')
   return finding
 }
@@ -20,7 +20,7 @@ async function findingUnderWay(work: Work, id: string) {
  * What a report of progress changes. Only the head of the agency can say in its name that the finding is put right; what
  * its contact reports as such waits for him.
  */
-function changesBy({ability, today}: Work, finding: FindingTable, percent: number): Partial<FindingTable> {
+function changesBy({ability, today}: Tx, finding: FindingTable, percent: number): Partial<FindingTable> {
   if (percent < 100) return {percent, doneReportedOn: null, doneAwaitsHeadOn: null}
   if (can(ability, 'confirm', 'Finding', finding)) return {percent, doneReportedOn: today, doneAwaitsHeadOn: null}
   // after his confirmation, a contact only adds to it
@@ -32,22 +32,22 @@ function changesBy({ability, today}: Work, finding: FindingTable, percent: numbe
  * @throws Refusal conflict: not answered yet, or verified already; invalid at `files`
  */
 export async function reportProgress(
-  work: Work,
+  tx: Tx,
   id: string,
   {words, percent}: {words: string; percent: number},
   uploads: readonly Upload[],
 ): Promise<Attached> {
-  const finding = await findingUnderWay(work, id)
+  const finding = await findingUnderWay(tx, id)
   if (finding.verifiedOn !== null) throw conflict('auditee.problem.verifiedAlready')
-  const earlier = (await followUpsOf(work.db, id)).map((row) => row.id)
+  const earlier = (await followUpsOf(tx.db, id)).map((row) => row.id)
   const row = await keepFollowUp(
-    work,
+    tx,
     finding,
     'progress',
-    {onDay: work.today, words, percent},
-    {state: 'in-progress', ...changesBy(work, finding, percent)},
+    {onDay: tx.today, words, percent},
+    {state: 'in-progress', ...changesBy(tx, finding, percent)},
   )
-  return attachAll(work, uploads, {subject: agencyFiles, subjectId: row, unitId: finding.unitId, earlier})
+  return attachAll(tx, uploads, {subject: agencyFiles, subjectId: row, unitId: finding.unitId, earlier})
 }
 
 /**
@@ -55,20 +55,14 @@ export async function reportProgress(
  * @throws Refusal invalid at `newDueOn`: not later than the due date; conflict: asked already
  */
 export async function askExtension(
-  work: Work,
+  tx: Tx,
   id: string,
   {newDueOn, words}: {newDueOn: Day; words: string},
 ): Promise<void> {
-  const finding = await findingUnderWay(work, id)
+  const finding = await findingUnderWay(tx, id)
   if (finding.extensionAskedOn !== null) throw conflict('auditee.problem.askedAlready')
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
-  if (newDueOn <= work.today) throw invalidField('newDueOn', 'auditee.problem.dayPast')
-  await keepFollowUp(
-    work,
-    finding,
-    'extension-asked',
-    {onDay: work.today, words, newDueOn},
-    {extensionAskedOn: work.today},
-  )
+  if (newDueOn <= tx.today) throw invalidField('newDueOn', 'auditee.problem.dayPast')
+  await keepFollowUp(tx, finding, 'extension-asked', {onDay: tx.today, words, newDueOn}, {extensionAskedOn: tx.today})
 }

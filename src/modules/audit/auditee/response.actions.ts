@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Attached, attachAll, filesOfRecord, removeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -12,11 +12,11 @@ import {currentOf, type ResponseGiven} from './response.ts'
 export type Asked = {seen: FindingRow; finding: FindingTable}
 
 /** An issued finding of the actor's own agency, locked. @throws Refusal not-found, forbidden; conflict: it is closed */
-export async function findingAsked(work: Work, id: string, action: 'answer' | 'confirm'): Promise<Asked> {
-  const seen = await findingFor(work.db, work.ability, 'answer', id)
+export async function findingAsked(tx: Tx, id: string, action: 'answer' | 'confirm'): Promise<Asked> {
+  const seen = await findingFor(tx.db, tx.ability, 'answer', id)
   if (!seen) throw notFound()
-  work.require(action, 'Finding', seen)
-  const finding = await findings.locked(work, id, null)
+  tx.require(action, 'Finding', seen)
+  const finding = await findings.locked(tx, id, null)
   if (!isFollowedUp(finding)) throw conflict('auditee.problem.findingOver')
   return {seen, finding}
 }
@@ -36,16 +36,16 @@ export const mayAnswerAnew = (
  * at `files`
  */
 export async function giveResponse(
-  work: Work,
+  tx: Tx,
   id: string,
   {confirm, version, edition, ...given}: ResponseGiven,
   uploads: readonly Upload[] = [],
 ): Promise<Attached> {
-  const {seen, finding} = await findingAsked(work, id, 'answer')
-  if (confirm) work.require('confirm', 'Finding', seen)
-  if (given.actionDueOn !== null && given.actionDueOn < work.today)
+  const {seen, finding} = await findingAsked(tx, id, 'answer')
+  if (confirm) tx.require('confirm', 'Finding', seen)
+  if (given.actionDueOn !== null && given.actionDueOn < tx.today)
     throw invalidField('actionDueOn', 'auditee.problem.dayPast')
-  const all = await responsesOf(work.db, id)
+  const all = await responsesOf(tx.db, id)
   const {waiting, confirmed} = currentOf(all)
   if (edition !== undefined && edition !== editionOf(finding)) throw conflict('answer.problem.amended')
   if ((waiting?.version ?? 0) !== version) throw conflict('refusal.changed')
@@ -53,55 +53,55 @@ export async function giveResponse(
   const said = {
     ...given,
     edition: finding.edition,
-    givenBy: work.actor.accountId,
-    givenByName: work.actor.name,
-    givenOn: work.today,
+    givenBy: tx.actor.accountId,
+    givenByName: tx.actor.name,
+    givenOn: tx.today,
     ...notReturned,
   }
   const {unitId} = finding
-  if (waiting) await answers.change(work, waiting, said, 'response-changed', {unitId})
-  const answerId = waiting?.id ?? (await answers.add(work, {...said, findingId: id}, 'response-prepared', {unitId}))
+  if (waiting) await answers.change(tx, waiting, said, 'response-changed', {unitId})
+  const answerId = waiting?.id ?? (await answers.add(tx, {...said, findingId: id}, 'response-prepared', {unitId}))
   const earlier = all.map((row) => row.id)
-  const attached = await attachAll(work, uploads, {subject: answerFiles, subjectId: answerId, unitId, earlier})
-  if (confirm) await makeOfficial(work, finding, await answers.locked(work, answerId, null))
+  const attached = await attachAll(tx, uploads, {subject: answerFiles, subjectId: answerId, unitId, earlier})
+  if (confirm) await makeOfficial(tx, finding, await answers.locked(tx, answerId, null))
   return attached
 }
 
 /** Takes a file out of an answer that is not confirmed. Whoever read the answer before reads it again to confirm it. */
-export async function removeFromResponse(work: Work, id: string, fileId: string): Promise<void> {
-  const {finding} = await findingAsked(work, id, 'answer')
-  const {waiting} = currentOf(await responsesOf(work.db, id))
+export async function removeFromResponse(tx: Tx, id: string, fileId: string): Promise<void> {
+  const {finding} = await findingAsked(tx, id, 'answer')
+  const {waiting} = currentOf(await responsesOf(tx.db, id))
   if (!waiting) throw conflict('answer.problem.confirmed')
-  if (!(await filesOfRecord(work.db, answerFiles, waiting.id)).some((file) => file.id === fileId)) throw notFound()
-  await removeFile(work, fileId)
-  await answers.change(work, waiting, {}, 'response-changed', {unitId: finding.unitId})
+  if (!(await filesOfRecord(tx.db, answerFiles, waiting.id)).some((file) => file.id === fileId)) throw notFound()
+  await removeFile(tx, fileId)
+  await answers.change(tx, waiting, {}, 'response-changed', {unitId: finding.unitId})
 }
 
 const notReturned = {returnedByName: null, returnedOn: null, returnedWords: null}
 
 /** Makes the response the official answer of the agency. */
-async function makeOfficial(work: Work, finding: FindingTable, response: FindingResponseTable): Promise<void> {
-  const said = await answers.update(work, response, {confirmedByName: work.actor.name, confirmedOn: work.today})
-  const respondedOn = finding.respondedOn ?? work.today
+async function makeOfficial(tx: Tx, finding: FindingTable, response: FindingResponseTable): Promise<void> {
+  const said = await answers.update(tx, response, {confirmedByName: tx.actor.name, confirmedOn: tx.today})
+  const respondedOn = finding.respondedOn ?? tx.today
   const changes: Partial<FindingTable> = finding.state === 'issued' ? {state: 'responded', respondedOn} : {respondedOn}
   const {stance, givenByName} = response
-  await findings.change(work, finding, changes, 'response-confirmed', {after: {...said.after, stance, givenByName}})
+  await findings.change(tx, finding, changes, 'response-confirmed', {after: {...said.after, stance, givenByName}})
 }
 
 /** @throws Refusal conflict: nothing to confirm, or changed since it was read */
-async function waitingResponse(work: Work, id: string, version: number): Promise<FindingResponseTable> {
-  const {waiting} = currentOf(await responsesOf(work.db, id))
+async function waitingResponse(tx: Tx, id: string, version: number): Promise<FindingResponseTable> {
+  const {waiting} = currentOf(await responsesOf(tx.db, id))
   if (!waiting || waiting.returnedOn !== null) throw conflict('auditee.problem.nothingToConfirm')
   if (waiting.version !== version) throw conflict('refusal.changed')
   return waiting
 }
 
 /** Confirms the response in the name of the agency; only its head may. @throws Refusal forbidden, conflict */
-export async function confirmResponse(work: Work, id: string, {version}: {version: number}): Promise<void> {
-  const {seen, finding} = await findingAsked(work, id, 'confirm')
-  const waiting = await waitingResponse(work, id, version)
+export async function confirmResponse(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
+  const {seen, finding} = await findingAsked(tx, id, 'confirm')
+  const waiting = await waitingResponse(tx, id, version)
   if (!mayAnswerAnew(seen, finding.respondedOn !== null)) throw conflict('auditee.problem.reportOut')
-  await makeOfficial(work, finding, waiting)
+  await makeOfficial(tx, finding, waiting)
 }
 
 /**
@@ -109,12 +109,12 @@ export async function confirmResponse(work: Work, id: string, {version}: {versio
  * @throws Refusal forbidden, conflict
  */
 export async function returnResponse(
-  work: Work,
+  tx: Tx,
   id: string,
   {words, version}: {words: string; version: number},
 ): Promise<void> {
-  const {finding} = await findingAsked(work, id, 'confirm')
-  const waiting = await waitingResponse(work, id, version)
-  const returned = {returnedByName: work.actor.name, returnedOn: work.today, returnedWords: words}
-  await answers.change(work, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: words})
+  const {finding} = await findingAsked(tx, id, 'confirm')
+  const waiting = await waitingResponse(tx, id, version)
+  const returned = {returnedByName: tx.actor.name, returnedOn: tx.today, returnedWords: words}
+  await answers.change(tx, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: words})
 }

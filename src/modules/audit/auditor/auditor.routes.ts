@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, inWork} from '#core'
+import {type Action, can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
@@ -56,16 +56,14 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
       await showForm(ctx, deps, {action: 'record', resource: 'duties', form}, given)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.dutyRecorded', (work, id) =>
-        recordDuty(work, id, readForm(newDuty, ctx.state.body)),
-      ),
+      change(ctx, deps, 'audit.said.dutyRecorded', (tx, id) => recordDuty(tx, id, readForm(newDuty, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/duties/:duty/end`,
     show: (ctx, given) => showDutyEnd(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.dutyEnded', (work, id) =>
-        finishDuty(work, id, String(ctx.params.duty), readForm(dutyEnd, ctx.state.body)),
+      change(ctx, deps, 'audit.said.dutyEnded', (tx, id) =>
+        finishDuty(tx, id, String(ctx.params.duty), readForm(dutyEnd, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -73,17 +71,15 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     action: `${one}/trainings`,
     show: (ctx, given) => showForm(ctx, deps, {action: 'train', resource: 'trainings', form: trainingForm}, given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.trainingRecorded', (work, id) =>
-        recordTraining(work, id, readForm(newTraining, ctx.state.body)),
+      change(ctx, deps, 'audit.said.trainingRecorded', (tx, id) =>
+        recordTraining(tx, id, readForm(newTraining, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/trainings/:training/removal`, (ctx) =>
-    change(ctx, deps, 'audit.said.trainingRemoved', (work, id) =>
-      removeTraining(work, id, String(ctx.params.training)),
-    ),
+    change(ctx, deps, 'audit.said.trainingRemoved', (tx, id) => removeTraining(tx, id, String(ctx.params.training))),
   )
   actionRoute(router, `${one}/acknowledgement`, (ctx) =>
-    change(ctx, deps, 'audit.said.acknowledged', (work, id) => acknowledgeEthics(work, id)),
+    change(ctx, deps, 'audit.said.acknowledged', (tx, id) => acknowledgeEthics(tx, id)),
   )
   formRoute(router, {
     path: '/audit/units/:id/confirmation',
@@ -164,8 +160,8 @@ async function showConfirmation(ctx: Ctx, deps: Deps, given: Given): Promise<voi
 }
 
 async function submitConfirmation(ctx: Ctx, deps: Deps): Promise<Done> {
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await confirmIndependence(work, String(ctx.params.id), readForm(newConfirmation, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await confirmIndependence(tx, String(ctx.params.id), readForm(newConfirmation, ctx.state.body))
     return auditorsAddress
   })
   return {location, said: {key: 'audit.said.confirmed'}}

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -46,24 +46,22 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     action: one,
     show: (ctx, given) => showForm(ctx, deps, 'edit', given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.edited', (work, id) =>
-        editCharter(work, id, readForm(charterText, ctx.state.body)),
-      ),
+      change(ctx, deps, 'audit.said.edited', (tx, id) => editCharter(tx, id, readForm(charterText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/publication`,
     show: (ctx, given) => showForm(ctx, deps, 'publication', given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.published', (work, id) =>
-        publishCharter(work, id, readForm(publication, ctx.state.body)),
+      change(ctx, deps, 'audit.said.published', (tx, id) =>
+        publishCharter(tx, id, readForm(publication, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/review`,
     show: (ctx, given) => showForm(ctx, deps, 'review', given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.reviewed', (work, id) =>
-        reviewCharter(work, id, readForm(charterReview, ctx.state.body)),
+      change(ctx, deps, 'audit.said.reviewed', (tx, id) =>
+        reviewCharter(tx, id, readForm(charterReview, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -111,8 +109,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AuditCharter')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    charterAddress(await draftCharter(work, unit.id, readForm(charterText, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    charterAddress(await draftCharter(tx, unit.id, readForm(charterText, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
@@ -147,8 +145,8 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await charterOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeCharter(work, deps, id, readForm(proposal, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    decisionAddress(await proposeCharter(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

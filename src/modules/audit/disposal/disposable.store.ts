@@ -1,7 +1,7 @@
 // Of an engagement that is destroyed, its number, kind, agency and days stay, with its place in the plan: so plans stay
 // carried out, and what it audited stays audited.
 
-import {inBatches, lockRow, type Reader, translator, type Work} from '#core'
+import {inBatches, lockRow, type Reader, type Tx, translator} from '#core'
 import {forgetResults} from '#modules/compliance'
 import {endGrantsOverRecord} from '#services/accounts'
 import {type Content, type Disposable, wipe, wordsIn} from '#services/disposal'
@@ -38,10 +38,10 @@ async function contentOf(db: Reader, id: string): Promise<Content> {
   return {id, ids: [id], words: [...new Set(words), ...(await auditorNames(db, [...officials])).values()]}
 }
 
-async function destroy(work: Work, id: string): Promise<void> {
-  const {db, today} = work
-  const row = await engagements.locked(work, id, null)
-  const [ended] = await endedEngagements(db, work.ability, today, id)
+async function destroy(tx: Tx, id: string): Promise<void> {
+  const {db, today} = tx
+  const row = await engagements.locked(tx, id, null)
+  const [ended] = await endedEngagements(db, tx.ability, today, id)
   if (!ended) throw new Error(`engagement ${id} has not ended`)
   const ids = await idsWithin(db, id)
   const records: Record<string, string[]> = {Engagement: [id]}
@@ -51,15 +51,15 @@ async function destroy(work: Work, id: string): Promise<void> {
 
   const peer = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: id} as const
   for (const {accountId} of await peersOf(db, id))
-    await endGrantsOverRecord(work, accountId, peer, {unitId: row.unitId, reason: placeholder})
+    await endGrantsOverRecord(tx, accountId, peer, {unitId: row.unitId, reason: placeholder})
   // evidence holds on to its files, while signatures and follow-ups can go only after the wiping is in the trail
   await db.deleteFrom('evidence').where('engagementId', '=', id).execute()
-  await wipe(work, records)
+  await wipe(tx, records)
   await deleteWithin(db, ids)
   await inBatches([...ids.values()].flat(), (some) => db.deleteFrom('searchEntry').where('id', 'in', some).execute())
   await forgetResults(db, judgedEngagement.subject.name, [id])
   await forgetResults(db, judgedFinding.subject.name, ids.get('finding') ?? [])
-  await engagements.update(work, row, {...emptied, endedOn: ended.endedOn, destroyedOn: today})
+  await engagements.update(tx, row, {...emptied, endedOn: ended.endedOn, destroyedOn: today})
 }
 
 export const disposableEngagements: Disposable = {
@@ -72,10 +72,10 @@ export const disposableEngagements: Disposable = {
     for (const id of ids) contents.push(await contentOf(db, id))
     return contents
   },
-  async lock(work, id) {
-    await engagements.locked(work, id, null)
+  async lock(tx, id) {
+    await engagements.locked(tx, id, null)
     // a step of a tort case locks only its finding
-    await lockRow(work.db, work.db.selectFrom('finding').select('id').where('engagementId', '=', id)).execute()
+    await lockRow(tx.db, tx.db.selectFrom('finding').select('id').where('engagementId', '=', id)).execute()
   },
   destroy,
 }

@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, can, type Given, type Work} from '#core'
+import {type Action, assertUnchanged, can, type Given, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {agencies} from '../agencies.ts'
@@ -22,56 +22,52 @@ import type {EngagementState, EngagementTable} from './tables.ts'
  * @throws Refusal not-found, forbidden; conflict: changed meanwhile, or over
  */
 export async function engagementFor(
-  work: Work,
+  tx: Tx,
   id: string,
   action: Action<'Engagement'>,
   version: number | null,
 ): Promise<EngagementTable> {
-  const row = await engagements.held(work, id, action, null)
+  const row = await engagements.held(tx, id, action, null)
   if (isOver(row)) throw conflict('engagement.problem.over')
   if (version !== null) assertUnchanged(row, version)
   return row
 }
 
 /** The same for somebody who works on it. @throws Refusal forbidden: neither on its team nor head of the unit */
-export async function engagementOfTeam(
-  work: Work,
-  id: string,
-  version: number | null = null,
-): Promise<EngagementTable> {
-  const row = await engagementFor(work, id, 'work', version)
-  await requireTeam(work, row)
+export async function engagementOfTeam(tx: Tx, id: string, version: number | null = null): Promise<EngagementTable> {
+  const row = await engagementFor(tx, id, 'work', version)
+  await requireTeam(tx, row)
   return row
 }
 
-async function open(work: Work, opened: Omit<Given<'engagement'>, 'number' | 'state'>): Promise<string> {
+async function open(tx: Tx, opened: Omit<Given<'engagement'>, 'number' | 'state'>): Promise<string> {
   const {unitId, fiscalYear, specialReason: reason} = opened
-  const number = await nextNumber(work.db, unitId, fiscalYear)
+  const number = await nextNumber(tx.db, unitId, fiscalYear)
   const row = {...opened, number, state: 'planned'} as const
-  const id = await engagements.add(work, 'lead', row, 'opened', reason ? {reason} : {})
-  await keepStep(work, id, 'planned', work.today, null)
+  const id = await engagements.add(tx, 'lead', row, 'opened', reason ? {reason} : {})
+  await keepStep(tx, id, 'planned', tx.today, null)
   return id
 }
 
-export const keepStep = (work: Work, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
-  engagementSteps.insert(work, {engagementId, state, onDay, note, accountId: work.actor.accountId})
+export const keepStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
+  engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
 
 /**
  * Opens an engagement for an item of the approved plan.
  * @throws Refusal not-found, forbidden; conflict: it has one already
  */
-export async function openPlanned(work: Work, lineageId: string): Promise<string> {
-  const found = await approvedItem(work.db, lineageId)
-  if (!found || !can(work.ability, 'read', 'Engagement', found.plan)) throw notFound()
+export async function openPlanned(tx: Tx, lineageId: string): Promise<string> {
+  const found = await approvedItem(tx.db, lineageId)
+  if (!found || !can(tx.ability, 'read', 'Engagement', found.plan)) throw notFound()
   const {plan, item} = found
-  work.require('lead', 'Engagement', plan)
-  const there = await engagementsOfItems(work.db, plan.id)
+  tx.require('lead', 'Engagement', plan)
+  const there = await engagementsOfItems(tx.db, plan.id)
   if (there.some(({planItemId}) => planItemId === lineageId)) throw conflict('engagement.problem.openedAlready')
   const {unitId, provinceId, fiscalYear} = plan
   const {what: title, kind, agencyId, personDays, objective} = item
   const planned = {title, agencyId, kind, personDays, fiscalYear, unitId, provinceId}
-  const engagementId = await open(work, {...planned, planId: plan.id, planItemId: lineageId})
-  await objectives.insert(work, {engagementId, position: 1, objective})
+  const engagementId = await open(tx, {...planned, planId: plan.id, planItemId: lineageId})
+  await objectives.insert(tx, {engagementId, position: 1, objective})
   return engagementId
 }
 
@@ -79,70 +75,70 @@ export async function openPlanned(work: Work, lineageId: string): Promise<string
  * Opens an engagement outside the plan, with the person who ordered it and the reason.
  * @throws Refusal invalid at `agencyId`
  */
-export async function openSpecial(work: Work, unitId: string, given: SpecialEngagement): Promise<string> {
-  const unit = (await auditUnits(work.db)).find(({id}) => id === unitId)
+export async function openSpecial(tx: Tx, unitId: string, given: SpecialEngagement): Promise<string> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
-  work.require('lead', 'Engagement', {unitId})
-  const agency = (await agencies(work.db, work.ability)).find(({id}) => id === given.agencyId)
+  tx.require('lead', 'Engagement', {unitId})
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === given.agencyId)
   const problems: Problem[] = []
   if (!agency) problems.push({field: 'agencyId', message: {key: 'form.choiceUnknown'}})
   else if (agency.closedOn !== null) problems.push({field: 'agencyId', message: {key: 'audit.problem.agencyClosed'}})
   if (problems.length > 0) throw invalid(problems)
-  return open(work, {...given, fiscalYear: fiscalYearOf(work.today), unitId, provinceId: unit.provinceId})
+  return open(tx, {...given, fiscalYear: fiscalYearOf(tx.today), unitId, provinceId: unit.provinceId})
 }
 
 type Planned = {scope: string | null; criteria: string | null; risks: string | null; version: number}
 
-export async function planEngagement(work: Work, id: string, {version, ...given}: Planned): Promise<void> {
-  const row = await engagementOfTeam(work, id, version)
-  await engagements.change(work, row, given, 'planned')
+export async function planEngagement(tx: Tx, id: string, {version, ...given}: Planned): Promise<void> {
+  const row = await engagementOfTeam(tx, id, version)
+  await engagements.change(tx, row, given, 'planned')
 }
 
 type Agreement = {askedBy: string; askedOn: string; scope: string; version: number}
 
 /** For consulting: who asked for it, and the agreed scope. */
-export async function agreeAdvice(work: Work, id: string, {version, ...given}: Agreement): Promise<void> {
-  const row = await engagementOfTeam(work, id, version)
-  if (given.askedOn > work.today) throw invalid([{field: 'askedOn', message: {key: 'audit.problem.notYet'}}])
-  await engagements.change(work, row, given, 'advice-agreed')
+export async function agreeAdvice(tx: Tx, id: string, {version, ...given}: Agreement): Promise<void> {
+  const row = await engagementOfTeam(tx, id, version)
+  if (given.askedOn > tx.today) throw invalid([{field: 'askedOn', message: {key: 'audit.problem.notYet'}}])
+  await engagements.change(tx, row, given, 'advice-agreed')
 }
 
-export async function giveAdvice(work: Work, id: string, {version, answer}: {answer: string; version: number}) {
-  const row = await engagementOfTeam(work, id, version)
-  await engagements.change(work, row, {answer}, 'advice-given')
+export async function giveAdvice(tx: Tx, id: string, {version, answer}: {answer: string; version: number}) {
+  const row = await engagementOfTeam(tx, id, version)
+  await engagements.change(tx, row, {answer}, 'advice-given')
 }
 
 /** Saves the overall conclusion of the engagement. */
 export async function concludeEngagement(
-  work: Work,
+  tx: Tx,
   id: string,
   {version, conclusion}: {conclusion: string; version: number},
 ): Promise<void> {
-  const row = await engagementOfTeam(work, id, version)
-  await engagements.change(work, row, {conclusion}, 'concluded')
+  const row = await engagementOfTeam(tx, id, version)
+  await engagements.change(tx, row, {conclusion}, 'concluded')
 }
 
-export async function addObjective(work: Work, id: string, {objective}: {objective: string}): Promise<void> {
-  const row = await engagementOfTeam(work, id)
-  const last = (await objectivesOf(work.db, id)).at(-1)?.position ?? 0
+export async function addObjective(tx: Tx, id: string, {objective}: {objective: string}): Promise<void> {
+  const row = await engagementOfTeam(tx, id)
+  const last = (await objectivesOf(tx.db, id)).at(-1)?.position ?? 0
   const {unitId} = row
-  await objectives.add(work, {engagementId: id, position: last + 1, objective}, 'objective-added', {unitId})
+  await objectives.add(tx, {engagementId: id, position: last + 1, objective}, 'objective-added', {unitId})
 }
 
 /** Changes an objective or its conclusion. @throws Refusal conflict: changed meanwhile */
 export async function changeObjective(
-  work: Work,
+  tx: Tx,
   id: string,
   objectiveId: string,
   {version, ...given}: {objective?: string; conclusion?: string; version: number},
 ): Promise<void> {
-  const row = await engagementOfTeam(work, id)
-  const before = await objectives.locked(work, objectiveId, version, {engagementId: id})
-  await objectives.change(work, before, given, 'objective-changed', {unitId: row.unitId})
+  const row = await engagementOfTeam(tx, id)
+  const before = await objectives.locked(tx, objectiveId, version, {engagementId: id})
+  await objectives.change(tx, before, given, 'objective-changed', {unitId: row.unitId})
 }
 
-export async function removeObjective(work: Work, id: string, objectiveId: string): Promise<void> {
-  const row = await engagementOfTeam(work, id)
-  const before = await objectives.locked(work, objectiveId, null, {engagementId: id})
-  await objectives.remove(work, before, 'objective-removed', {unitId: row.unitId})
+export async function removeObjective(tx: Tx, id: string, objectiveId: string): Promise<void> {
+  const row = await engagementOfTeam(tx, id)
+  const before = await objectives.locked(tx, objectiveId, null, {engagementId: id})
+  await objectives.remove(tx, before, 'objective-removed', {unitId: row.unitId})
 }

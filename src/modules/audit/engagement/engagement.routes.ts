@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, gathered, inWork, type Work} from '#core'
+import {type Action, can, canSome, type Deps, gathered, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {
@@ -95,23 +95,21 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
       path: `${one}${place}`,
       action: `${one}${post}`,
       show: (ctx, given) => showOwnForm(ctx, deps, action, of, given),
-      submit: (ctx) => changeEngagement(ctx, deps, said, (work, id) => act(work, id, ctx)),
+      submit: (ctx) => changeEngagement(ctx, deps, said, (tx, id) => act(tx, id, ctx)),
     })
-  form('/plan', 'work', planForm, (work, id, ctx) => planEngagement(work, id, readForm(engagementPlan, ctx.state.body)))
-  form('/conclusion', 'work', conclusionForm, (work, id, ctx) =>
-    concludeEngagement(work, id, readForm(engagementConclusion, ctx.state.body)),
+  form('/plan', 'work', planForm, (tx, id, ctx) => planEngagement(tx, id, readForm(engagementPlan, ctx.state.body)))
+  form('/conclusion', 'work', conclusionForm, (tx, id, ctx) =>
+    concludeEngagement(tx, id, readForm(engagementConclusion, ctx.state.body)),
   )
-  form('/agreement', 'work', agreementForm, (work, id, ctx) =>
-    agreeAdvice(work, id, readForm(engagementAgreement, ctx.state.body)),
+  form('/agreement', 'work', agreementForm, (tx, id, ctx) =>
+    agreeAdvice(tx, id, readForm(engagementAgreement, ctx.state.body)),
   )
-  form('/answer', 'work', answerForm, (work, id, ctx) =>
-    giveAdvice(work, id, readForm(engagementAnswer, ctx.state.body)),
-  )
+  form('/answer', 'work', answerForm, (tx, id, ctx) => giveAdvice(tx, id, readForm(engagementAnswer, ctx.state.body)))
   form(
     '/objectives/new',
     'work',
     () => objectiveForm(null),
-    (work, id, ctx) => addObjective(work, id, readForm(engagementObjective, ctx.state.body)),
+    (tx, id, ctx) => addObjective(tx, id, readForm(engagementObjective, ctx.state.body)),
     'engagement.said.objectiveAdded',
     '/objectives',
   )
@@ -119,22 +117,22 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${one}/objectives/:objective/${place}`,
       show: (ctx, given) => showObjectiveForm(ctx, deps, of, given),
-      submit: (ctx) => changeEngagement(ctx, deps, 'audit.said.edited', (work, id) => act(work, id, ctx)),
+      submit: (ctx) => changeEngagement(ctx, deps, 'audit.said.edited', (tx, id) => act(tx, id, ctx)),
     })
-  objective('edit', objectiveForm, (work, id, ctx) =>
-    changeObjective(work, id, String(ctx.params.objective), readForm(engagementObjective, ctx.state.body)),
+  objective('edit', objectiveForm, (tx, id, ctx) =>
+    changeObjective(tx, id, String(ctx.params.objective), readForm(engagementObjective, ctx.state.body)),
   )
-  objective('conclusion', objectiveConclusionForm, (work, id, ctx) =>
-    changeObjective(work, id, String(ctx.params.objective), readForm(objectiveConclusion, ctx.state.body)),
+  objective('conclusion', objectiveConclusionForm, (tx, id, ctx) =>
+    changeObjective(tx, id, String(ctx.params.objective), readForm(objectiveConclusion, ctx.state.body)),
   )
   actionRoute(router, `${one}/objectives/:objective/removal`, (ctx) =>
-    changeEngagement(ctx, deps, 'engagement.said.objectiveRemoved', (work, id) =>
-      removeObjective(work, id, String(ctx.params.objective)),
+    changeEngagement(ctx, deps, 'engagement.said.objectiveRemoved', (tx, id) =>
+      removeObjective(tx, id, String(ctx.params.objective)),
     ),
   )
 }
 
-type Act = (work: Work, id: string, ctx: Ctx) => Promise<unknown>
+type Act = (tx: Tx, id: string, ctx: Ctx) => Promise<unknown>
 type Form = (of: EngagementTable) => Parameters<typeof ownForm>[1]
 
 /** The engagement named by the address, if this reader may see it. */
@@ -218,8 +216,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'lead', 'Engagement')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    engagementAddress(await openSpecial(work, unit.id, readForm(specialEngagement, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    engagementAddress(await openSpecial(tx, unit.id, readForm(specialEngagement, ctx.state.body))),
   )
   return {location, said: {key: 'engagement.said.opened'}, created: true}
 }
@@ -227,7 +225,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
 async function submitPlanned(ctx: Ctx, deps: Deps): Promise<Done> {
   const item = String(ctx.params.item)
   if (!idPattern.test(item)) throw notFound()
-  const location = await inWork(deps, callerOf(ctx), async (work) => engagementAddress(await openPlanned(work, item)))
+  const location = await transact(deps, callerOf(ctx), async (tx) => engagementAddress(await openPlanned(tx, item)))
   return {location, said: {key: 'engagement.said.opened'}, created: true}
 }
 

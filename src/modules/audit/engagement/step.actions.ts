@@ -1,7 +1,7 @@
 // Moves an engagement to its next state: never skipping one, never past a closed gate, and never on a day before the
 // previous step.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
 import {keepIssued} from '#services/documents'
 import type {Day} from '#thai'
@@ -33,7 +33,7 @@ const blocked = (blocks: Block[]): Refusal => {
  * prevents it
  */
 export async function comeInto(
-  work: Work,
+  tx: Tx,
   engagement: EngagementTable,
   to: EngagementState,
   onDay: Day,
@@ -41,29 +41,29 @@ export async function comeInto(
   more: {letter?: string} = {},
 ): Promise<void> {
   if (nextState(engagement) !== to) throw conflict('engagement.problem.notNext')
-  if (onDay > work.today) throw invalidField('onDay', 'audit.problem.notYet')
+  if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
   // independence is checked for the day the work starts, which may be the day of this very step
   const starting = {...engagement, startedOn: changes.startedOn ?? engagement.startedOn}
-  const file = await readEngagementFile(work.db, starting, work.today)
+  const file = await readEngagementFile(tx.db, starting, tx.today)
   // an engagement that was recorded afterwards has the dates of the events, not of the typing
   const last = lastDay(engagement)
   if (last !== null && onDay < last) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day: last})
-  const blocks = blocksBefore(to, file, work.today)
+  const blocks = blocksBefore(to, file, tx.today)
   if (blocks.length > 0) throw blocked(blocks)
-  await keepStep(work, engagement.id, to, onDay, null)
-  await engagements.change(work, engagement, {...changes, state: to}, to, {after: {day: onDay, ...more}})
+  await keepStep(tx, engagement.id, to, onDay, null)
+  await engagements.change(tx, engagement, {...changes, state: to}, to, {after: {day: onDay, ...more}})
 }
 
 /**
  * The report came back without a decision. The engagement returns to its previous state and the frozen facts are
  * released. The step is kept, with the reason for the return.
  */
-export async function comeBack(work: Work, engagement: EngagementTable, words: string | null): Promise<void> {
+export async function comeBack(tx: Tx, engagement: EngagementTable, words: string | null): Promise<void> {
   if (engagement.state !== 'final-report') throw conflict('engagement.problem.notNext')
   const to = pathOf(engagement)[pathOf(engagement).indexOf('final-report') - 1] ?? engagement.state
-  await keepStep(work, engagement.id, to, work.today, words)
+  await keepStep(tx, engagement.id, to, tx.today, words)
   const changes = {state: to, reportSubmittedOn: null, atReport: null}
-  await engagements.change(work, engagement, changes, 'report-returned', words === null ? {} : {reason: words})
+  await engagements.change(tx, engagement, changes, 'report-returned', words === null ? {} : {reason: words})
 }
 
 /** The latest day on which anything happened in it. */
@@ -79,42 +79,42 @@ export const lastDay = (of: EngagementTable): Day | null =>
  * @throws Refusal conflict: its report has gone up or is decided
  */
 export async function cancelEngagement(
-  work: Work,
+  tx: Tx,
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', version)
+  const row = await engagementFor(tx, id, 'lead', version)
   if (row.reportSubmittedOn !== null) throw conflict('engagement.problem.reported')
-  await dropEditionsIn(work, row, reason)
-  await keepStep(work, id, 'cancelled', work.today, reason)
-  const changes = {state: 'cancelled', cancelledOn: work.today, cancelReason: reason} as const
-  await engagements.change(work, row, changes, 'cancelled', {after: {day: work.today}, reason})
+  await dropEditionsIn(tx, row, reason)
+  await keepStep(tx, id, 'cancelled', tx.today, reason)
+  const changes = {state: 'cancelled', cancelledOn: tx.today, cancelReason: reason} as const
+  await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason})
 }
 
 type Step = {onDay: Day; version: number}
 
 /** Records the letter that notifies the agency, and adds it to the distribution list. */
 export async function issueNotice(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   {onDay, letter, version}: Step & {letter: string},
 ): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', version)
-  await comeInto(work, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
-  await keepSent(work, row, 'notice', letter, onDay)
-  await keepIssued(work, deps, noticeLetter, id, {on: onDay})
+  const row = await engagementFor(tx, id, 'lead', version)
+  await comeInto(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
+  await keepSent(tx, row, 'notice', letter, onDay)
+  await keepIssued(tx, deps, noticeLetter, id, {on: onDay})
 }
 
-export async function startFieldwork(work: Work, id: string, {onDay, version}: Step): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', version)
-  await comeInto(work, row, 'fieldwork', onDay, {startedOn: onDay})
+export async function startFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
+  const row = await engagementFor(tx, id, 'lead', version)
+  await comeInto(tx, row, 'fieldwork', onDay, {startedOn: onDay})
 }
 
 /** Ends fieldwork. The report is now due within two months (internal audit rule of the Ministry of Finance). */
-export async function endFieldwork(work: Work, id: string, {onDay, version}: Step): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', version)
-  await comeInto(work, row, 'draft-report', onDay, {fieldworkEndedOn: onDay})
+export async function endFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
+  const row = await engagementFor(tx, id, 'lead', version)
+  await comeInto(tx, row, 'draft-report', onDay, {fieldworkEndedOn: onDay})
 }
 
 /**
@@ -122,29 +122,29 @@ export async function endFieldwork(work: Work, id: string, {onDay, version}: Ste
  * @throws Refusal invalid at `responseDueOn`
  */
 export async function issueDraft(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   {onDay, letter, responseDueOn, version}: Step & {letter: string; responseDueOn: Day},
 ): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', version)
+  const row = await engagementFor(tx, id, 'lead', version)
   if (responseDueOn < onDay) throw invalidField('responseDueOn', 'engagement.problem.dueBeforeIssue')
-  await comeInto(work, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
-  await issueFindings(work, row, onDay)
-  await keepSent(work, row, 'draft-report', letter, onDay)
-  await keepIssued(work, deps, draftReportLetter, id, {on: onDay})
+  await comeInto(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
+  await issueFindings(tx, row, onDay)
+  await keepSent(tx, row, 'draft-report', letter, onDay)
+  await keepIssued(tx, deps, draftReportLetter, id, {on: onDay})
 }
 
-export async function closeEngagement(work: Work, id: string, {onDay, version}: Step): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', version)
-  await comeInto(work, row, 'closed', onDay, {closedOn: onDay})
+export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
+  const row = await engagementFor(tx, id, 'lead', version)
+  await comeInto(tx, row, 'closed', onDay, {closedOn: onDay})
 }
 
-const keepSent = async (work: Work, {id, agencyId}: EngagementTable, paper: string, letter: string, sentOn: Day) =>
-  distributions.insert(work, {
+const keepSent = async (tx: Tx, {id, agencyId}: EngagementTable, paper: string, letter: string, sentOn: Day) =>
+  distributions.insert(tx, {
     engagementId: id,
     paper,
-    recipient: (await agencies(work.db, work.ability)).find((each) => each.id === agencyId)?.name ?? '',
+    recipient: (await agencies(tx.db, tx.ability)).find((each) => each.id === agencyId)?.name ?? '',
     letter,
     sentOn,
     way: 'letter',

@@ -38,52 +38,52 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${one}${place}`,
       show: (ctx, given) => showOwnForm(ctx, deps, 'lead', form, given),
-      submit: (ctx) => changeEngagement(ctx, deps, said, (work, id) => act(work, id, ctx)),
+      submit: (ctx) => changeEngagement(ctx, deps, said, (tx, id) => act(tx, id, ctx)),
     })
   step(
     '/notice',
     () => noticeForm(today()),
     'engagement.said.notified',
-    async (work, id, ctx) => {
-      await issueNotice(work, deps, id, readForm(noticeIssued, ctx.state.body))
+    async (tx, id, ctx) => {
+      await issueNotice(tx, deps, id, readForm(noticeIssued, ctx.state.body))
       // a programme that was signed before the notice takes effect with it
-      await approveWhereFree(work, {id})
+      await approveWhereFree(tx, {id})
     },
   )
   step(
     '/start',
     () => startForm(today()),
     'engagement.said.started',
-    (work, id, ctx) => startFieldwork(work, id, readForm(stepTaken, ctx.state.body)),
+    (tx, id, ctx) => startFieldwork(tx, id, readForm(stepTaken, ctx.state.body)),
   )
   step(
     '/fieldwork-end',
     () => fieldworkEndForm(today()),
     'engagement.said.fieldworkEnded',
-    (work, id, ctx) => endFieldwork(work, id, readForm(stepTaken, ctx.state.body)),
+    (tx, id, ctx) => endFieldwork(tx, id, readForm(stepTaken, ctx.state.body)),
   )
   step(
     '/draft-report',
     () => draftReportForm(today(), addDays(today(), usualAnswerDays)),
     'engagement.said.draftIssued',
-    (work, id, ctx) => issueDraft(work, deps, id, readForm(draftIssued, ctx.state.body)),
+    (tx, id, ctx) => issueDraft(tx, deps, id, readForm(draftIssued, ctx.state.body)),
   )
   step(
     '/closure',
     () => closureForm(today()),
     'engagement.said.closed',
-    (work, id, ctx) => closeEngagement(work, id, readForm(stepTaken, ctx.state.body)),
+    (tx, id, ctx) => closeEngagement(tx, id, readForm(stepTaken, ctx.state.body)),
   )
   step(
     '/cancellation',
     () => cancellationForm,
     'engagement.said.cancelled',
-    (work, id, ctx) => cancelEngagement(work, id, readForm(cancellation, ctx.state.body)),
+    (tx, id, ctx) => cancelEngagement(tx, id, readForm(cancellation, ctx.state.body)),
   )
   router.get(`${one}/notice/print`, (ctx) => showNotice(ctx as Ctx, deps))
 }
 
-type Act = (work: Parameters<Parameters<typeof changeEngagement>[3]>[0], id: string, ctx: Ctx) => Promise<unknown>
+type Act = (tx: Parameters<Parameters<typeof changeEngagement>[3]>[0], id: string, ctx: Ctx) => Promise<unknown>
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {id} = await engagementOf(ctx, deps)

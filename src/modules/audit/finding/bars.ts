@@ -1,6 +1,6 @@
 // What bars an auditor from judging whether a finding was put right, today or since the audit it comes from.
 
-import {can, hasRole, type Reader, type Work} from '#core'
+import {can, hasRole, type Reader, type Tx} from '#core'
 import {forbidden} from '#lib'
 import {successorOf} from '#modules/personnel'
 import type {Day} from '#thai'
@@ -35,7 +35,7 @@ export async function barsOf(db: Reader, finding: Of, officialId: string, today:
  * else may be there to do it. @throws Refusal forbidden
  */
 export async function requireUnbarred(
-  {db, actor, ability, today}: Pick<Work, 'actor' | 'ability' | 'today'> & {db: Reader},
+  {db, actor, ability, today}: Pick<Tx, 'actor' | 'ability' | 'today'> & {db: Reader},
   finding: Of,
 ): Promise<void> {
   if (actor.officialId === null || !hasRole(actor, 'auditor') || can(ability, 'issue', 'Finding', finding)) return

@@ -1,4 +1,4 @@
-import {type Caller, can, type Deps, letOthersIn, type Work} from '#core'
+import {type Caller, can, type Deps, letOthersIn, type Tx} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type About, dropTable, type Intake} from '#services/imports'
 import {jobProgress, planJob} from '#services/jobs'
@@ -21,17 +21,16 @@ export async function ledgerIntake({db}: Deps, {ability}: Caller, about: About):
     from: {label: 'ledger.many', href: ledgersAddress(engagementId)},
     keptWith: (subjectId) => ({subject: 'Ledger', subjectId, unitId}),
     isEvidence: true,
-    async later(work, {id, name: fileName, again}) {
-      const plan = () =>
-        planJob(work.db, {kind: readLedgerJob, payload: {ledgerId: id}, accountId: work.actor.accountId})
+    async later(tx, {id, name: fileName, again}) {
+      const plan = () => planJob(tx.db, {kind: readLedgerJob, payload: {ledgerId: id}, accountId: tx.actor.accountId})
       if (again) {
-        const ledger = await unconfirmed(work, engagementId, id, null)
-        await ledgers.change(work, ledger, {...unread, jobId: await plan()}, 'reading-requested')
+        const ledger = await unconfirmed(tx, engagementId, id, null)
+        await ledgers.change(tx, ledger, {...unread, jobId: await plan()}, 'reading-requested')
       } else {
-        await requireTeam(work, await writtenEngagement(work, engagementId, 'work'))
+        await requireTeam(tx, await writtenEngagement(tx, engagementId, 'work'))
         const given = {engagementId, unitId, kind: kind as LedgerKind, title, fileName, ...unread, jobId: await plan()}
-        const {said} = await ledgers.insert(work, given, id)
-        ledgers.tell(work, {id, unitId}, 'sent', said)
+        const {said} = await ledgers.insert(tx, given, id)
+        ledgers.tell(tx, {id, unitId}, 'sent', said)
       }
       return {location: ledgerAddress({engagementId, id})}
     },
@@ -49,32 +48,28 @@ const unread = {
 } as const
 
 /** The ledger, locked, for a member of the team. @throws Refusal conflict: confirmed, being read, or changed since */
-async function unconfirmed(work: Work, engagementId: string, id: string, version: number | null): Promise<LedgerTable> {
-  await requireTeam(work, await writtenEngagement(work, engagementId, 'work'))
-  const ledger = await ledgers.held(work, id, 'work', null)
+async function unconfirmed(tx: Tx, engagementId: string, id: string, version: number | null): Promise<LedgerTable> {
+  await requireTeam(tx, await writtenEngagement(tx, engagementId, 'work'))
+  const ledger = await ledgers.held(tx, id, 'work', null)
   if (ledger.state === 'confirmed') throw conflict('ledger.problem.confirmed')
-  if (isUnderWay(await jobProgress(work.db, ledger.jobId ?? ''))) throw conflict('ledger.problem.underWay')
+  if (isUnderWay(await jobProgress(tx.db, ledger.jobId ?? ''))) throw conflict('ledger.problem.underWay')
   if (version !== null && version !== ledger.version) throw conflict('ledger.problem.readMeanwhile')
   return ledger
 }
 
 /** Ties a ledger to what another source says of it. From then on it stays as it is. @throws Refusal conflict */
-export async function confirmLedger(
-  work: Work,
-  {engagementId, id}: LedgerTable,
-  {version, ...tie}: Tie,
-): Promise<void> {
-  const ledger = await unconfirmed(work, engagementId, id, version)
+export async function confirmLedger(tx: Tx, {engagementId, id}: LedgerTable, {version, ...tie}: Tie): Promise<void> {
+  const ledger = await unconfirmed(tx, engagementId, id, version)
   if (ledger.state !== 'read') throw conflict('ledger.problem.notRead')
-  const confirmed = {state: 'confirmed', confirmedOn: work.today, confirmedByName: work.actor.name} as const
-  await ledgers.change(work, ledger, {...tie, ...confirmed}, 'confirmed')
+  const confirmed = {state: 'confirmed', confirmedOn: tx.today, confirmedByName: tx.actor.name} as const
+  await ledgers.change(tx, ledger, {...tie, ...confirmed}, 'confirmed')
 }
 
 /** Deletes a ledger that was not confirmed, with its file and rows. */
-export async function removeLedger(work: Work, {engagementId, id}: LedgerTable): Promise<void> {
-  const ledger = await unconfirmed(work, engagementId, id, null)
-  while (await deleteSomeRows(work.db, id)) await letOthersIn()
-  await dropTable(work, id)
+export async function removeLedger(tx: Tx, {engagementId, id}: LedgerTable): Promise<void> {
+  const ledger = await unconfirmed(tx, engagementId, id, null)
+  while (await deleteSomeRows(tx.db, id)) await letOthersIn()
+  await dropTable(tx, id)
   // its own history can no longer be reached
-  await ledgers.remove(work, ledger, 'removed', {subject: 'Engagement', subjectId: engagementId})
+  await ledgers.remove(tx, ledger, 'removed', {subject: 'Engagement', subjectId: engagementId})
 }

@@ -1,6 +1,6 @@
 // Reads the file of a ledger and stores its rows. If it runs again, it replaces what it had stored.
 import {hash} from 'node:crypto'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {notFound, Refusal} from '#lib'
 import {inWorker, unpack} from '#lib/sheets'
 import {type CellProblem, openQuestions} from '#lib/tables'
@@ -24,7 +24,7 @@ export const readLedger: JobRunner = async (deps, run) => {
   const ledger = await ledgers.one(deps.db, caller.ability, String(run.payload.ledgerId))
   if (!ledger) throw notFound()
   progress(0.05, {key: 'ledger.doing.reading'})
-  while (await inWork(deps, caller, (work) => deleteSomeRows(work.db, ledger.id)));
+  while (await transact(deps, caller, (tx) => deleteSomeRows(tx.db, ledger.id)));
   const {fileHash, ...read} = await readFile(deps, ledger)
   if (read.reading.questions.length === 0) throw new Refusal('invalid', {key: 'table.problem.empty'})
   const problems = problemsOf(read)
@@ -37,7 +37,7 @@ export const readLedger: JobRunner = async (deps, run) => {
       .slice(at, at + piecesAtOnce)
       .flatMap((piece) => unpack<RowRead>(piece))
       .map(tallied.add)
-    await inWork(deps, caller, (work) => insertRows(work.db, rows))
+    await transact(deps, caller, (tx) => insertRows(tx.db, rows))
   }
   const remarks = [...read.reading.remarks, ...(isWhole ? tallied.remarks() : [])]
   const figures = {...tallied.figures(), fileHash, sheets: JSON.stringify(read.reading.sheets), state: 'read'} as const
@@ -73,10 +73,10 @@ async function conclude(
   how: RowsRead['reading'],
 ) {
   const result = {location: ledgerAddress(ledger)}
-  await inWork(deps, run.caller, async (work) => {
-    if (figures) await ledgers.change(work, await ledgers.locked(work, ledger.id, ledger.version), figures, 'read')
-    await keepReading(work, deps.keys, ledger.id, how)
-    await run.conclude(work, result)
+  await transact(deps, run.caller, async (tx) => {
+    if (figures) await ledgers.change(tx, await ledgers.locked(tx, ledger.id, ledger.version), figures, 'read')
+    await keepReading(tx, deps.keys, ledger.id, how)
+    await run.conclude(tx, result)
   })
   return result
 }

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {conflict, idPattern, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -41,14 +41,14 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
       // it cannot be undone, so a meaning that was chosen must have taken effect
       if (((await sentOf(deps, ledger.id))?.draft ?? '{}') !== '{}') throw conflict('ledger.problem.chosenNotRead')
       const location = ledgerAddress(ledger)
-      await inWork(deps, callerOf(ctx), (work) => confirmLedger(work, ledger, tie).then(() => location))
+      await transact(deps, callerOf(ctx), (tx) => confirmLedger(tx, ledger, tie).then(() => location))
       return {location, said: {key: 'ledger.said.confirmed'}}
     },
   })
   actionRoute(router, `${ledgerRoute}/removal`, async (ctx) => {
     const ledger = await ledgerToWrite(ctx, deps)
     const location = ledgersAddress(ledger.engagementId)
-    await inWork(deps, callerOf(ctx), (work) => removeLedger(work, ledger).then(() => location))
+    await transact(deps, callerOf(ctx), (tx) => removeLedger(tx, ledger).then(() => location))
     return {location, said: {key: 'ledger.said.removed'}}
   })
 }

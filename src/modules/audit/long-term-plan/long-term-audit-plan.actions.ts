@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Deps, type Work} from '#core'
+import {assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
@@ -38,14 +38,14 @@ const takenBy = ({fromYear, toYear, state}: LongTermAuditPlanTable) => ({
  * Creates a plan as a draft.
  * @throws Refusal not-found, forbidden; invalid at `fromYear`: another plan covers some of these years
  */
-export async function draftLongTermPlan(work: Work, unitId: string, input: LongTermPlanInput): Promise<string> {
-  const unit = (await auditUnits(work.db)).find(({id}) => id === unitId)
-  if (!unit || !can(work.ability, 'read', 'AuditUnit', unit)) throw notFound()
-  work.require('draft', 'LongTermAuditPlan', {unitId})
-  const plans = await lockedLongTermPlans(work.db, unitId)
+export async function draftLongTermPlan(tx: Tx, unitId: string, input: LongTermPlanInput): Promise<string> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('draft', 'LongTermAuditPlan', {unitId})
+  const plans = await lockedLongTermPlans(tx.db, unitId)
   const taken = inTheWay(plans, input, [])
   if (taken) throw invalidField('fromYear', takenBy(taken).key, takenBy(taken).values)
-  return longTermPlans.add(work, 'draft', draftOf(unitId, input, plans), 'drafted')
+  return longTermPlans.add(tx, 'draft', draftOf(unitId, input, plans), 'drafted')
 }
 
 /**
@@ -53,12 +53,12 @@ export async function draftLongTermPlan(work: Work, unitId: string, input: LongT
  * @throws Refusal not-found, forbidden; conflict: no draft, or changed since
  */
 export async function longTermPlanFor(
-  work: Work,
+  tx: Tx,
   id: string,
   action: 'draft' | 'propose',
   version: number | null = null,
 ): Promise<LongTermAuditPlanTable> {
-  const row = await longTermPlans.held(work, id, action, null)
+  const row = await longTermPlans.held(tx, id, action, null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   if (version !== null) assertUnchanged(row, version)
   return row
@@ -68,26 +68,26 @@ export async function longTermPlanFor(
  * @throws Refusal invalid at `fromYear` or `toYear`: another plan covers these years, or an item needs a year outside
  * them
  */
-export async function editLongTermPlan(work: Work, id: string, given: LongTermPlanInput & {version: number}) {
-  const seen = await longTermPlans.one(work.db, work.ability, id)
+export async function editLongTermPlan(tx: Tx, id: string, given: LongTermPlanInput & {version: number}) {
+  const seen = await longTermPlans.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
-  const plans = await lockedLongTermPlans(work.db, seen.unitId)
-  const row = await longTermPlanFor(work, id, 'draft', given.version)
+  const plans = await lockedLongTermPlans(tx.db, seen.unitId)
+  const row = await longTermPlanFor(tx, id, 'draft', given.version)
   const {fromYear, toYear, strategy} = given
   const inForce = inForceFrom(plans, row.fromYear)
   if (inForce && fromYear !== row.fromYear)
     throw invalidField('fromYear', 'audit.longTerm.problem.sameStart', {year: row.fromYear})
   const taken = inTheWay(plans, given, inForce ? [id, inForce.id] : [id])
   if (taken) throw invalidField(inForce ? 'toYear' : 'fromYear', takenBy(taken).key, takenBy(taken).values)
-  await assertItemsFit(work, id, given)
+  await assertItemsFit(tx, id, given)
   const edition = fromYear === row.fromYear ? row.edition : nextEdition(plans, fromYear)
-  await longTermPlans.change(work, row, {fromYear, toYear, strategy, edition}, 'edited')
+  await longTermPlans.change(tx, row, {fromYear, toYear, strategy, edition}, 'edited')
 }
 
 /** A plan cannot lose a year for which it has items. */
-async function assertItemsFit(work: Work, id: string, span: Span): Promise<void> {
+async function assertItemsFit(tx: Tx, id: string, span: Span): Promise<void> {
   const years = new Set(yearsOf(span))
-  const outside = (await itemsOf(work.db, id)).flatMap((item) =>
+  const outside = (await itemsOf(tx.db, id)).flatMap((item) =>
     itemYears(item)
       .filter((year) => !years.has(year))
       .map((year) => ({year, what: item.what})),
@@ -103,21 +103,21 @@ async function assertItemsFit(work: Work, id: string, span: Span): Promise<void>
  * rejected edition can be continued too, so that its work is not lost.
  * @throws Refusal conflict: it is waiting for a decision
  */
-export async function nextLongTermEdition(work: Work, id: string): Promise<string> {
-  const seen = await longTermPlans.one(work.db, work.ability, id)
+export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
+  const seen = await longTermPlans.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
-  work.require('draft', 'LongTermAuditPlan', seen)
-  const plans = await lockedLongTermPlans(work.db, seen.unitId)
+  tx.require('draft', 'LongTermAuditPlan', seen)
+  const plans = await lockedLongTermPlans(tx.db, seen.unitId)
   const from = plans.find((plan) => plan.id === id)
   if (!from || (from.state !== 'approved' && from.state !== 'rejected')) throw conflict('audit.longTerm.problem.noNext')
   const inForce = inForceFrom(plans, from.fromYear)
   const taken = inTheWay(plans, from, inForce ? [inForce.id] : [])
   if (taken) throw new Refusal('conflict', takenBy(taken))
-  const copied = await itemsOf(work.db, id)
+  const copied = await itemsOf(tx.db, id)
   const next = draftOf(from.unitId, from, plans)
-  const planId = await longTermPlans.add(work, 'draft', next, 'edition-begun', {after: {copiedItems: copied.length}})
+  const planId = await longTermPlans.add(tx, 'draft', next, 'edition-begun', {after: {copiedItems: copied.length}})
   await items.insertAll(
-    work,
+    tx,
     copied.map(({position, what, agencyId, auditableId, kind, years, why}) => ({
       planId,
       position,
@@ -134,23 +134,23 @@ export async function nextLongTermEdition(work: Work, id: string): Promise<strin
 
 /** Sends the plan to the governor. @throws Refusal conflict: no draft, empty, or items of closed agencies */
 export async function proposeLongTermPlan(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
-  const row = await longTermPlanFor(work, id, 'propose')
-  const why = whyNotProposed(await itemsOf(work.db, id))
+  const row = await longTermPlanFor(tx, id, 'propose')
+  const why = whyNotProposed(await itemsOf(tx.db, id))
   if (why) throw new Refusal('conflict', why)
-  await longTermPlans.update(work, row, {state: 'proposed'})
-  const decisionId = await propose(work, deps, {matter: longTermMatter, subjectId: id, ...given})
-  longTermPlans.tell(work, row, 'proposed', {after: {edition: row.edition}})
+  await longTermPlans.update(tx, row, {state: 'proposed'})
+  const decisionId = await propose(tx, deps, {matter: longTermMatter, subjectId: id, ...given})
+  longTermPlans.tell(tx, row, 'proposed', {after: {edition: row.edition}})
   return decisionId
 }
 
-export async function longTermPlanEnded(work: Work, id: string, ended: Ended): Promise<void> {
-  const row = await longTermPlans.locked(work, id, null)
+export async function longTermPlanEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+  const row = await longTermPlans.locked(tx, id, null)
   const said = {after: {day: ended.on}, ...(ended.words && {reason: ended.words})}
-  await longTermPlans.change(work, row, changesOf(ended), ended.state, said)
-  if (ended.state === 'approved') await supersedeLongTermPlans(work.db, row)
+  await longTermPlans.change(tx, row, changesOf(ended), ended.state, said)
+  if (ended.state === 'approved') await supersedeLongTermPlans(tx.db, row)
 }

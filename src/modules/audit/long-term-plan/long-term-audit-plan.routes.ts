@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, inWork} from '#core'
+import {type Action, can, canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -89,8 +89,8 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   requireReader(ctx)
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'LongTermAuditPlan')
   const {version: _, ...input} = readForm(longTermPlanInput, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    longTermPlanAddress(await draftLongTermPlan(work, unit.id, input)),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    longTermPlanAddress(await draftLongTermPlan(tx, unit.id, input)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
@@ -109,8 +109,8 @@ async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await planFor(ctx, deps, 'draft')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await editLongTermPlan(work, id, readForm(longTermPlanInput, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await editLongTermPlan(tx, id, readForm(longTermPlanInput, ctx.state.body))
     return longTermPlanAddress(id)
   })
   return {location, said: {key: 'audit.said.edited'}}
@@ -133,16 +133,16 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await planFor(ctx, deps, 'propose')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeLongTermPlan(work, deps, id, readForm(proposal, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    decisionAddress(await proposeLongTermPlan(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }
 
 async function submitEdition(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await longTermPlanOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    longTermPlanAddress(await nextLongTermEdition(work, id)),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    longTermPlanAddress(await nextLongTermEdition(tx, id)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }

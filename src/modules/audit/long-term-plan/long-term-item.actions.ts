@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalid, invalidField} from '#lib'
 import {agencies} from '../agencies.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
@@ -13,19 +13,19 @@ import {items, itemsOf} from './long-term-item.store.ts'
  * plan.
  */
 async function check(
-  work: Work,
+  tx: Tx,
   plan: LongTermAuditPlanTable,
   {agencyId, auditableId, years}: LongTermItemInput,
   was: string | null,
 ) {
   const within = yearsOf(plan)
   if (years.some((year) => !within.includes(year))) throw invalidField('years', 'form.choiceUnknown')
-  const thing = auditableId === null ? undefined : await visibleAuditable(work.db, work.ability, auditableId)
+  const thing = auditableId === null ? undefined : await visibleAuditable(tx.db, tx.ability, auditableId)
   if (auditableId !== null && thing?.unitId !== plan.unitId) throw invalidField('auditableId', 'form.choiceUnknown')
   const problems = agencyProblems(thing, agencyId)
   if (problems.length > 0) throw invalid(problems)
   if (agencyId === was) return
-  const agency = (await agencies(work.db, work.ability)).find(({id}) => id === agencyId)
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === agencyId)
   if (!agency || agencyId === plan.unitId) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.longTerm.problem.closedAgency')
 }
@@ -40,31 +40,31 @@ const columnsOf = ({what, agencyId, auditableId, kind, years, why}: LongTermItem
 })
 
 /** @throws Refusal not-found, forbidden; conflict: no draft; invalid at `agencyId` or `years` */
-export async function addLongTermItem(work: Work, planId: string, input: LongTermItemInput): Promise<string> {
-  const plan = await longTermPlanFor(work, planId, 'draft')
-  await check(work, plan, input, null)
-  const position = Math.max(0, ...(await itemsOf(work.db, planId)).map((item) => item.position)) + 1
-  return items.add(work, {planId, position, ...columnsOf(input)}, 'item-added', {unitId: plan.unitId})
+export async function addLongTermItem(tx: Tx, planId: string, input: LongTermItemInput): Promise<string> {
+  const plan = await longTermPlanFor(tx, planId, 'draft')
+  await check(tx, plan, input, null)
+  const position = Math.max(0, ...(await itemsOf(tx.db, planId)).map((item) => item.position)) + 1
+  return items.add(tx, {planId, position, ...columnsOf(input)}, 'item-added', {unitId: plan.unitId})
 }
 
 /** An item of a draft, locked. @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
-async function itemOf(work: Work, planId: string, id: string, version: number | null) {
-  const plan = await longTermPlanFor(work, planId, 'draft')
-  return {plan, row: await items.locked(work, id, version, {planId})}
+async function itemOf(tx: Tx, planId: string, id: string, version: number | null) {
+  const plan = await longTermPlanFor(tx, planId, 'draft')
+  return {plan, row: await items.locked(tx, id, version, {planId})}
 }
 
 export async function changeLongTermItem(
-  work: Work,
+  tx: Tx,
   planId: string,
   id: string,
   {version, ...input}: LongTermItemInput & {version: number},
 ): Promise<void> {
-  const {plan, row} = await itemOf(work, planId, id, version)
-  await check(work, plan, input, row.agencyId)
-  await items.change(work, row, columnsOf(input), 'item-changed', {unitId: plan.unitId})
+  const {plan, row} = await itemOf(tx, planId, id, version)
+  await check(tx, plan, input, row.agencyId)
+  await items.change(tx, row, columnsOf(input), 'item-changed', {unitId: plan.unitId})
 }
 
-export async function removeLongTermItem(work: Work, planId: string, id: string): Promise<void> {
-  const {plan, row} = await itemOf(work, planId, id, null)
-  await items.remove(work, row, 'item-removed', {unitId: plan.unitId})
+export async function removeLongTermItem(tx: Tx, planId: string, id: string): Promise<void> {
+  const {plan, row} = await itemOf(tx, planId, id, null)
+  await items.remove(tx, row, 'item-removed', {unitId: plan.unitId})
 }

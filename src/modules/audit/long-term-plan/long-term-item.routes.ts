@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Work} from '#core'
+import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {agencies} from '../agencies.ts'
@@ -21,9 +21,9 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
     action: items,
     show: (ctx, given) => showItem(ctx, deps, given, null),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.longTerm.said.itemAdded', async (work, plan) => {
-        const {version: _, ...input} = await readWithSubject(work, longTermItemInput(yearsOf(plan)), ctx.state.body)
-        await addLongTermItem(work, plan.id, input)
+      change(ctx, deps, 'audit.longTerm.said.itemAdded', async (tx, plan) => {
+        const {version: _, ...input} = await readWithSubject(tx, longTermItemInput(yearsOf(plan)), ctx.state.body)
+        await addLongTermItem(tx, plan.id, input)
       }),
   })
   formRoute(router, {
@@ -31,18 +31,18 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
     action: `${items}/:item`,
     show: (ctx, given) => showItem(ctx, deps, given, String(ctx.params.item)),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.edited', async (work, plan) =>
+      change(ctx, deps, 'audit.said.edited', async (tx, plan) =>
         changeLongTermItem(
-          work,
+          tx,
           plan.id,
           String(ctx.params.item),
-          await readWithSubject(work, longTermItemInput(yearsOf(plan)), ctx.state.body),
+          await readWithSubject(tx, longTermItemInput(yearsOf(plan)), ctx.state.body),
         ),
       ),
   })
   actionRoute(router, `${items}/:item/removal`, (ctx) =>
-    change(ctx, deps, 'audit.longTerm.said.itemRemoved', (work, plan) =>
-      removeLongTermItem(work, plan.id, String(ctx.params.item)),
+    change(ctx, deps, 'audit.longTerm.said.itemRemoved', (tx, plan) =>
+      removeLongTermItem(tx, plan.id, String(ctx.params.item)),
     ),
   )
 }
@@ -63,12 +63,12 @@ async function change(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (work: Work, plan: LongTermAuditPlanTable) => Promise<void>,
+  act: (tx: Tx, plan: LongTermAuditPlanTable) => Promise<void>,
 ): Promise<Done> {
   const plan = await longTermPlanOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'LongTermAuditPlan', plan)) throw forbidden()
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, plan)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, plan)
     return longTermPlanAddress(plan.id)
   })
   return {location, said: {key: said}}

@@ -25,21 +25,20 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
     path: `${base}/library`,
     show: (ctx, given) => showTaking(ctx, deps, given),
     submit: (ctx) =>
-      fill(ctx, deps, 'taken', (work, id) => takeFromLibrary(work, id, readForm(taking, ctx.state.body).ids)),
+      fill(ctx, deps, 'taken', (tx, id) => takeFromLibrary(tx, id, readForm(taking, ctx.state.body).ids)),
   })
   formRoute(router, {
     path: `${base}/earlier`,
     show: (ctx, given) => showCopying(ctx, deps, given),
     submit: (ctx) =>
-      fill(ctx, deps, 'copied', (work, id) =>
-        copyEarlier(work, id, {...readForm(taking, ctx.state.body), from: queryOf(ctx).from}),
+      fill(ctx, deps, 'copied', (tx, id) =>
+        copyEarlier(tx, id, {...readForm(taking, ctx.state.body), from: queryOf(ctx).from}),
       ),
   })
   formRoute(router, {
     path: `${base}/tests`,
     show: (ctx, given) => showTests(ctx, deps, given),
-    submit: (ctx) =>
-      plan(ctx, deps, 'made', (work, id) => makeProcedures(work, id, readForm(testsForm, ctx.state.body))),
+    submit: (ctx) => plan(ctx, deps, 'made', (tx, id) => makeProcedures(tx, id, readForm(testsForm, ctx.state.body))),
   })
 }
 

@@ -1,6 +1,6 @@
 // The findings that hang on the rows of a matrix.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalid, invalidField, notFound} from '#lib'
 import {findingsInFile} from '../engagement/engagement-file.store.ts'
 import {addFinding} from '../finding/draft/draft.actions.ts'
@@ -10,23 +10,23 @@ import {links, linksWhere, matrixOf, rows} from './matrix.store.ts'
 type Link = {rowId: string; findingId: string}
 
 /** @throws Refusal invalid: not of this engagement, withdrawn, or it hangs there already */
-export async function linkFinding(work: Work, engagementId: string, {rowId, findingId}: Link): Promise<void> {
-  const {unitId} = await matrixFor(work, engagementId)
-  const row = (await matrixOf(work.db, engagementId)).find(({id}) => id === rowId)
-  const findings = await findingsInFile(work.db, engagementId)
+export async function linkFinding(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
+  const {unitId} = await matrixFor(tx, engagementId)
+  const row = (await matrixOf(tx.db, engagementId)).find(({id}) => id === rowId)
+  const findings = await findingsInFile(tx.db, engagementId)
   const known = findings.some(({id, state}) => id === findingId && state !== 'withdrawn')
   const unknown = [...(row ? [] : ['rowId']), ...(known ? [] : ['findingId'])]
   if (!row || !known) throw invalid(unknown.map((field) => ({field, message: {key: 'form.choiceUnknown'}})))
   if (row.findingIds.includes(findingId)) throw invalidField('findingId', 'matrix.problem.linkedAlready')
-  await links.add(work, {engagementId, rowId, findingId}, 'finding-linked', {unitId, after: {matrixRisk: row.risk}})
+  await links.add(tx, {engagementId, rowId, findingId}, 'finding-linked', {unitId, after: {matrixRisk: row.risk}})
 }
 
-export async function unlinkFinding(work: Work, engagementId: string, {rowId, findingId}: Link): Promise<void> {
-  const {unitId} = await matrixFor(work, engagementId)
-  const row = await rows.locked(work, rowId, null, {engagementId})
-  const link = (await linksWhere(work.db, {rowId})).find((each) => each.findingId === findingId)
+export async function unlinkFinding(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
+  const {unitId} = await matrixFor(tx, engagementId)
+  const row = await rows.locked(tx, rowId, null, {engagementId})
+  const link = (await linksWhere(tx.db, {rowId})).find((each) => each.findingId === findingId)
   if (!link) throw notFound()
-  await links.remove(work, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
+  await links.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
 }
 
 /**
@@ -34,14 +34,14 @@ export async function unlinkFinding(work: Work, engagementId: string, {rowId, fi
  * risk what may follow. @returns its id @throws Refusal as `addFinding`
  */
 export async function draftFromRow(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   rowId: string,
   given: {title: string; severity: string},
 ): Promise<string> {
-  const {agencyId} = await matrixFor(work, engagementId)
-  const row = await rows.locked(work, rowId, null, {engagementId})
-  const findingId = await addFinding(work, engagementId, {
+  const {agencyId} = await matrixFor(tx, engagementId)
+  const row = await rows.locked(tx, rowId, null, {engagementId})
+  const findingId = await addFinding(tx, engagementId, {
     ...given,
     agencyId,
     criteria: row.control,
@@ -53,6 +53,6 @@ export async function draftFromRow(
     papers: [],
     version: 0,
   })
-  await linkFinding(work, engagementId, {rowId, findingId})
+  await linkFinding(tx, engagementId, {rowId, findingId})
   return findingId
 }

@@ -5,7 +5,7 @@ import {conflict, notFound} from '#lib'
 import type {Crumb, Ctx} from '#web'
 import {hasReached, isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {above, assertWorks, type FileRead, fileOf, workReaderOf} from '../programme/programme-reading.ts'
+import {above, assertWorks, engagementReaderOf, type FileRead, fileOf} from '../programme/programme-reading.ts'
 import {type MatrixRow, matrixAddress} from './matrix.ts'
 
 /** Consulting has no programme, and so no matrix. */
@@ -18,7 +18,7 @@ export async function matrixFileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
 /** For a form. It opens only while the matrix can change, but a refused one comes back with what was typed. */
 export async function workedOn(ctx: Ctx, deps: Deps, {values}: {values: object | null}): Promise<FileRead> {
   const read = await matrixFileOf(ctx, deps)
-  assertWorks(read, workReaderOf(ctx, deps))
+  assertWorks(read, engagementReaderOf(ctx, deps))
   if (values === null && hasReached(read.engagement, 'final-report')) throw conflict('matrix.problem.reported')
   return read
 }

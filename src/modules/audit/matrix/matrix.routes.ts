@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Translate, type Work} from '#core'
+import {can, type Deps, type Translate, type Tx, transact} from '#core'
 import {conflict} from '#lib'
 import {showDocument} from '#services/documents'
 import {
@@ -18,7 +18,7 @@ import {engagementsAddress, hasReached} from '../engagement/engagement.ts'
 import {matrixSheet} from '../engagement/engagement-plan.paper.ts'
 import {findingAddress, takesDrafts} from '../finding/finding.ts'
 import {severitiesOn} from '../finding/severity.ts'
-import {engagementOf, type FileRead, workReaderOf} from '../programme/programme-reading.ts'
+import {engagementOf, engagementReaderOf, type FileRead} from '../programme/programme-reading.ts'
 import {inspects} from '../team/inspected.ts'
 import {isBarred} from '../team/unimpaired.ts'
 import {earlierMatrices, latestWithMatrix} from './earlier.store.ts'
@@ -46,12 +46,12 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
       const made = await make(read, ctx, t, given.values === null)
       show(ctx, deps, 'form', forms.matrixForm(read.file, made, given, t), given.status)
     }
-  const change = (act: (work: Work, ids: Ids, ctx: Ctx) => Promise<[location: string, said: string]>) =>
+  const change = (act: (tx: Tx, ids: Ids, ctx: Ctx) => Promise<[location: string, said: string]>) =>
     async function submit(ctx: Ctx): Promise<Done> {
       const ids = {engagementId: (await engagementOf(ctx, deps)).id, id: String(ctx.params.row)}
       let said = ''
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        const [to, key] = await act(work, ids, ctx)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        const [to, key] = await act(tx, ids, ctx)
         said = key
         return to
       })
@@ -69,8 +69,8 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
       const like = read.file.matrix.find(({id}) => id === queryOf(ctx).like)
       return forms.newRowForm(read.file, await subjectsFor(read, ctx), like, t)
     }),
-    submit: change(async (work, {engagementId}, ctx) => {
-      await addRow(work, engagementId, readForm(rowForm, ctx.state.body))
+    submit: change(async (tx, {engagementId}, ctx) => {
+      await addRow(tx, engagementId, readForm(rowForm, ctx.state.body))
       return [matrixAddress(engagementId), 'added']
     }),
   })
@@ -78,8 +78,8 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${row}/edit`,
     show: form(async (read, ctx, t) => forms.editRowForm(read.file, await subjectsFor(read, ctx), rowIn(ctx, read), t)),
-    submit: change(async (work, ids, ctx) => {
-      const untested = await changeRow(work, ids.engagementId, ids.id, readForm(rowForm, ctx.state.body))
+    submit: change(async (tx, ids, ctx) => {
+      const untested = await changeRow(tx, ids.engagementId, ids.id, readForm(rowForm, ctx.state.body))
       return [rowAddress(ids), untested ? 'untested' : 'changed']
     }),
   })
@@ -90,24 +90,24 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
       if (fresh && rowIn(ctx, read).control === null) throw conflict('matrix.problem.nothingToTest')
       return forms.resultForm(rowIn(ctx, read), t)
     }),
-    submit: change(async (work, ids, ctx) => {
-      await recordResult(work, ids.engagementId, ids.id, readForm(resultForm, ctx.state.body))
+    submit: change(async (tx, ids, ctx) => {
+      await recordResult(tx, ids.engagementId, ids.id, readForm(resultForm, ctx.state.body))
       return [matrixAddress(ids.engagementId), 'recorded']
     }),
   })
   actionRoute(
     router,
     `${row}/removal`,
-    change(async (work, {engagementId, id}) => {
-      await removeRow(work, engagementId, id)
+    change(async (tx, {engagementId, id}) => {
+      await removeRow(tx, engagementId, id)
       return [matrixAddress(engagementId), 'removed']
     }),
   )
   actionRoute(
     router,
     `${row}/library`,
-    change(async (work, ids) => {
-      await keepInLibrary(work, ids.engagementId, ids.id)
+    change(async (tx, ids) => {
+      await keepInLibrary(tx, ids.engagementId, ids.id)
       return [rowAddress(ids), 'kept']
     }),
   )
@@ -118,25 +118,25 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
       if (fresh && !takesDrafts(read.engagement)) throw conflict('finding.problem.notNow')
       return forms.draftForm(rowIn(ctx, read), await severitiesOn(deps.db, deps.clock.today()))
     }),
-    submit: change(async (work, {engagementId, id}, ctx) => {
-      const findingId = await draftFromRow(work, engagementId, id, readForm(draftForm, ctx.state.body))
+    submit: change(async (tx, {engagementId, id}, ctx) => {
+      const findingId = await draftFromRow(tx, engagementId, id, readForm(draftForm, ctx.state.body))
       return [findingAddress(findingId), 'drafted']
     }),
   })
   formRoute(router, {
     path: `${base}/findings`,
     show: form(({file}, ctx, t) => forms.linkForm(file, queryOf(ctx), t)),
-    submit: change(async (work, {engagementId}, ctx) => {
+    submit: change(async (tx, {engagementId}, ctx) => {
       const given = readForm(linkForm, ctx.state.body)
-      await linkFinding(work, engagementId, given)
+      await linkFinding(tx, engagementId, given)
       return [rowAddress({engagementId, id: given.rowId}), 'linked']
     }),
   })
   actionRoute(
     router,
     `${row}/findings/:finding/removal`,
-    change(async (work, ids, ctx) => {
-      await unlinkFinding(work, ids.engagementId, {rowId: ids.id, findingId: String(ctx.params.finding)})
+    change(async (tx, ids, ctx) => {
+      await unlinkFinding(tx, ids.engagementId, {rowId: ids.id, findingId: String(ctx.params.finding)})
       return [rowAddress(ids), 'unlinked']
     }),
   )
@@ -158,12 +158,12 @@ async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixRead> {
 async function showMatrix(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readMatrix(ctx, deps)
   const copies = (await latestWithMatrix(deps.db, read.engagement)).length > 0
-  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, workReaderOf(ctx, deps)))
+  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, engagementReaderOf(ctx, deps)))
 }
 
 async function showRow(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readMatrix(ctx, deps)
-  show(ctx, deps, 'audit/matrix/row', rowPage(rowIn(ctx, read), read, workReaderOf(ctx, deps)))
+  show(ctx, deps, 'audit/matrix/row', rowPage(rowIn(ctx, read), read, engagementReaderOf(ctx, deps)))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,4 +1,4 @@
-import {type Reader, type Work, withEvents} from '#core'
+import {type Reader, type Tx, withEvents} from '#core'
 import type {EngagementTable} from '../engagement/tables.ts'
 import type {MatrixRow} from './matrix.ts'
 import type {MatrixLinkTable} from './tables.ts'
@@ -57,12 +57,12 @@ export const matrixOf = async (db: Reader, engagementId: string): Promise<Matrix
 
 /** Takes a procedure that is about to be removed off the rows it hangs on. */
 export async function unlinkProcedure(
-  work: Work,
+  tx: Tx,
   {unitId}: Pick<EngagementTable, 'unitId'>,
   {id, subject}: {id: string; subject: string},
 ): Promise<void> {
-  for (const link of await linksWhere(work.db, {procedureId: id})) {
-    const {risk} = await rows.locked(work, link.rowId, null)
-    await links.remove(work, link, 'procedure-unlinked', {unitId, before: {matrixRisk: risk, auditSubject: subject}})
+  for (const link of await linksWhere(tx.db, {procedureId: id})) {
+    const {risk} = await rows.locked(tx, link.rowId, null)
+    await links.remove(tx, link, 'procedure-unlinked', {unitId, before: {matrixRisk: risk, auditSubject: subject}})
   }
 }

@@ -3,10 +3,14 @@ import {formatDay} from '#thai'
 import {confirmButton, type FieldDefinition, formPage, type Given} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
-import {above, type FileRead, mayWork, type WorkReader} from '../programme/programme-reading.ts'
+import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {meetingAddress, meetingKinds, meetingsAddress} from './audit-meeting.ts'
 
-export function meetingsPage({engagement, file}: FileRead, rows: readonly AuditMeetingTable[], reader: WorkReader) {
+export function meetingsPage(
+  {engagement, file}: FileRead,
+  rows: readonly AuditMeetingTable[],
+  reader: EngagementReader,
+) {
   const {t} = reader
   const title = t('programme.meeting.many')
   const works = mayWork(file, reader)

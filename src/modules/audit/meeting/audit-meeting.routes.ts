@@ -4,7 +4,7 @@ import {showDocument} from '#services/documents'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsAddress} from '../engagement/engagement.ts'
-import {assertWorks, engagementOf, fileOf, workReaderOf} from '../programme/programme-reading.ts'
+import {assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
 import {changeMeeting, recordMeeting, removeMeeting} from './audit-meeting.actions.ts'
 import {meetingPage, meetingsPage} from './audit-meeting.page.ts'
 import {meetingSheet} from './audit-meeting.paper.ts'
@@ -25,31 +25,31 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     action: base,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'recorded', (work, id) => recordMeeting(work, id, readForm(meetingForm, ctx.state.body))),
+      change(ctx, deps, 'recorded', (tx, id) => recordMeeting(tx, id, readForm(meetingForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/edit`,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'changed', (work, id) =>
-        changeMeeting(work, id, String(ctx.params.meeting), readForm(meetingForm, ctx.state.body)),
+      change(ctx, deps, 'changed', (tx, id) =>
+        changeMeeting(tx, id, String(ctx.params.meeting), readForm(meetingForm, ctx.state.body)),
       ),
   })
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   actionRoute(router, `${one}/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (work, id) => removeMeeting(work, id, String(ctx.params.meeting))),
+    change(ctx, deps, 'removed', (tx, id) => removeMeeting(tx, id, String(ctx.params.meeting))),
   )
 }
 
 async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await fileOf(ctx, deps)
   const rows = await meetingsOf(deps.db, read.engagement.id)
-  show(ctx, deps, 'audit/meeting/index', meetingsPage(read, rows, workReaderOf(ctx, deps)))
+  show(ctx, deps, 'audit/meeting/index', meetingsPage(read, rows, engagementReaderOf(ctx, deps)))
 }
 
 async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const read = await fileOf(ctx, deps)
-  assertWorks(read, workReaderOf(ctx, deps))
+  assertWorks(read, engagementReaderOf(ctx, deps))
   const {engagement, file} = read
   const {meeting} = ctx.params
   const row = meeting ? await meetingOf(deps.db, engagement.id, meeting) : null

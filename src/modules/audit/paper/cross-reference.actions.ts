@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {CrossReferenceTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
@@ -16,15 +16,15 @@ const told = (verb: string, {fromKind, fromId, unitId}: CrossReferenceTable) => 
  * Adds a reference from a paper or a finding to a paper, a finding or a piece of evidence of the same engagement.
  * @throws Refusal invalid at `toId`: unknown, the thing itself, or referred to already
  */
-export async function addReference(work: Work, engagementId: string, fromId: string, toId: string): Promise<void> {
-  const engagement = await writtenEngagement(work, engagementId, 'work')
-  await requireTeam(work, engagement)
-  const ends = await referenceEnds(work.db, work.ability, engagementId, [fromId, toId])
+export async function addReference(tx: Tx, engagementId: string, fromId: string, toId: string): Promise<void> {
+  const engagement = await writtenEngagement(tx, engagementId, 'work')
+  await requireTeam(tx, engagement)
+  const ends = await referenceEnds(tx.db, tx.ability, engagementId, [fromId, toId])
   const from = ends.find(({id, kind}) => id === fromId && kind !== 'evidence')
   const to = ends.find(({id}) => id === toId)
   if (!from || from.kind === 'evidence') throw notFound()
   if (!to || to.id === from.id || to.replaced) throw invalidField('toId', 'form.choiceUnknown')
-  const there = await referencesAt(work.db, engagementId, [fromId])
+  const there = await referencesAt(tx.db, engagementId, [fromId])
   if (there.some((row) => row.fromId === toId || row.toId === toId))
     throw invalidField('toId', 'paper.problem.referencedAlready')
   const row: CrossReferenceTable = {
@@ -34,22 +34,22 @@ export async function addReference(work: Work, engagementId: string, fromId: str
     fromId,
     toKind: to.kind,
     toId,
-    recordedAt: work.now,
-    recordedByName: work.actor.name,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
   }
-  await insertReference(work.db, row)
-  work.record({...told('linked', row), after: {linkedTo: `${to.label} ${to.title}`}})
+  await insertReference(tx.db, row)
+  tx.record({...told('linked', row), after: {linkedTo: `${to.label} ${to.title}`}})
 }
 
 /** Removes the reference between the two, whichever of them it started from. */
-export async function removeReference(work: Work, engagementId: string, oneId: string, otherId: string): Promise<void> {
-  const engagement = await writtenEngagement(work, engagementId, 'work')
-  await requireTeam(work, engagement)
-  const row = (await referencesAt(work.db, engagementId, [oneId])).find(
+export async function removeReference(tx: Tx, engagementId: string, oneId: string, otherId: string): Promise<void> {
+  const engagement = await writtenEngagement(tx, engagementId, 'work')
+  await requireTeam(tx, engagement)
+  const row = (await referencesAt(tx.db, engagementId, [oneId])).find(
     ({fromId, toId}) => fromId === otherId || toId === otherId,
   )
   if (!row) throw conflict('paper.problem.notReferenced')
-  const [other] = await referenceEnds(work.db, work.ability, engagementId, [otherId])
-  await deleteReference(work.db, row)
-  work.record({...told('unlinked', row), before: {linkedTo: other ? `${other.label} ${other.title}` : otherId}})
+  const [other] = await referenceEnds(tx.db, tx.ability, engagementId, [otherId])
+  await deleteReference(tx.db, row)
+  tx.record({...told('unlinked', row), before: {linkedTo: other ? `${other.label} ${other.title}` : otherId}})
 }

@@ -1,4 +1,4 @@
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {
   actionRoute,
@@ -28,13 +28,13 @@ export function crossReferenceRoutes(router: Routes, deps: Deps): void {
     action: all,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'paper.said.linked', (work, id, fromId) =>
-        addReference(work, id, fromId, String(ctx.state.body.toId ?? '')),
+      change(ctx, deps, 'paper.said.linked', (tx, id, fromId) =>
+        addReference(tx, id, fromId, String(ctx.state.body.toId ?? '')),
       ),
   })
   actionRoute(router, `${all}/:toId/removal`, (ctx) =>
-    change(ctx, deps, 'paper.said.unlinked', (work, id, fromId) =>
-      removeReference(work, id, fromId, String(ctx.params.toId)),
+    change(ctx, deps, 'paper.said.unlinked', (tx, id, fromId) =>
+      removeReference(tx, id, fromId, String(ctx.params.toId)),
     ),
   )
 }
@@ -77,12 +77,12 @@ async function change(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (work: Work, engagementId: string, fromId: string) => Promise<void>,
+  act: (tx: Tx, engagementId: string, fromId: string) => Promise<void>,
 ): Promise<Done> {
   const {engagement} = await paperFileOf(ctx, deps)
   const end = await endOf(ctx, deps, engagement.id)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, engagement.id, end.id)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, engagement.id, end.id)
     return hrefOf(end, engagement.id)
   })
   return {location, said: {key: said}}

@@ -1,5 +1,5 @@
 import {createHash} from 'node:crypto'
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, idPattern, invalidField} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {removeFile, storeFile} from '#services/files'
@@ -14,26 +14,26 @@ import {signaturesOf} from './working-paper.store.ts'
 import {restsOn} from './working-paper.ts'
 
 /** An engagement holds the same content once. @throws Refusal invalid at the field */
-async function assertNew(work: Work, {engagementId}: WorkingPaperTable, sha256: string, field: string): Promise<void> {
-  const there = await sameContent(work.db, engagementId, sha256)
+async function assertNew(tx: Tx, {engagementId}: WorkingPaperTable, sha256: string, field: string): Promise<void> {
+  const there = await sameContent(tx.db, engagementId, sha256)
   if (there) throw invalidField(field, 'paper.problem.sameContent', there)
 }
 
 /** Keeps a file of the paper, as the next edition of another one where it replaces that. */
 async function keep(
-  work: Work,
+  tx: Tx,
   paper: WorkingPaperTable,
   {name, bytes}: Upload,
   replaced: EvidenceTable | null,
 ): Promise<void> {
   const sha256 = createHash('sha256').update(bytes).digest('hex')
-  await assertNew(work, paper, sha256, 'file')
+  await assertNew(tx, paper, sha256, 'file')
   const subject = {subject: 'WorkingPaper', subjectId: paper.id, unitId: paper.unitId}
   const row = {
     engagementId: paper.engagementId,
     unitId: paper.unitId,
     paperId: paper.id,
-    fileId: await storeFile(work, {name, bytes, ...subject}),
+    fileId: await storeFile(tx, {name, bytes, ...subject}),
     name: tidyName(name),
     edition: (replaced?.edition ?? 0) + 1,
     replacesId: replaced?.id ?? null,
@@ -41,66 +41,61 @@ async function keep(
   }
   if (replaced) {
     const before = {file: replaced.name, sha256: replaced.sha256, edition: replaced.edition}
-    await setReplacedBy(work.db, replaced.id, await evidence.add(work, row, 'evidence-replaced', {before}))
-  } else await evidence.add(work, row, 'evidence-added')
-  await writeInPaper(work, paper)
+    await setReplacedBy(tx.db, replaced.id, await evidence.add(tx, row, 'evidence-replaced', {before}))
+  } else await evidence.add(tx, row, 'evidence-added')
+  await writeInPaper(tx, paper)
 }
 
 /** @throws Refusal invalid at `file`: not an accepted type, too large, or already in the engagement */
-export async function addEvidence(work: Work, engagementId: string, paperId: string, upload: Upload): Promise<void> {
-  const {paper} = await paperToWrite(work, engagementId, paperId, null)
-  await keep(work, paper, upload, null)
+export async function addEvidence(tx: Tx, engagementId: string, paperId: string, upload: Upload): Promise<void> {
+  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
+  await keep(tx, paper, upload, null)
 }
 
 /**
  * Makes files that an agency sent evidence of the paper, without copying them.
  * @throws Refusal invalid at `sent`: none, one that was not sent to this engagement, or one it has already
  */
-export async function useAsEvidence(work: Work, engagementId: string, paperId: string, ids: string[]): Promise<void> {
-  const {engagement, paper} = await paperToWrite(work, engagementId, paperId, null)
+export async function useAsEvidence(tx: Tx, engagementId: string, paperId: string, ids: string[]): Promise<void> {
+  const {engagement, paper} = await paperToWrite(tx, engagementId, paperId, null)
   if (ids.length === 0) throw invalidField('sent', 'form.choiceRequired')
   const known = ids.length <= mostSent && ids.every((id) => idPattern.test(id))
-  const files = known ? await sentFiles(work.db, engagement, {ids}) : []
+  const files = known ? await sentFiles(tx.db, engagement, {ids}) : []
   if (files.length !== ids.length) throw invalidField('sent', 'form.choiceUnknown')
   const distinct = new Map(files.map((file) => [file.sha256, file]))
   for (const file of [...distinct.values()].reverse()) {
     const {id: fileId, name, sha256, origin} = file
-    await assertNew(work, paper, sha256, 'sent')
+    await assertNew(tx, paper, sha256, 'sent')
     const row = {engagementId, unitId: paper.unitId, paperId, fileId, name, edition: 1, sha256, origin}
-    await evidence.add(work, {...row, originWords: originOf(file, engagementId, 'th')}, 'evidence-added')
+    await evidence.add(tx, {...row, originWords: originOf(file, engagementId, 'th')}, 'evidence-added')
   }
-  await writeInPaper(work, paper)
+  await writeInPaper(tx, paper)
 }
 
 /** Replaces a file with a new edition. The old one is kept, together with whatever refers to it. */
 export async function replaceEvidence(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   paperId: string,
   evidenceId: string,
   upload: Upload,
 ): Promise<void> {
-  const {paper} = await paperToWrite(work, engagementId, paperId, null)
-  const old = await evidence.locked(work, evidenceId, null, {paperId})
+  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const old = await evidence.locked(tx, evidenceId, null, {paperId})
   if (old.replacedById !== null) throw conflict('paper.problem.replacedAlready')
-  await keep(work, paper, upload, old)
+  await keep(tx, paper, upload, old)
 }
 
 /** Removes a file that no signature covers. If it had replaced another, that one is current again. */
-export async function removeEvidence(
-  work: Work,
-  engagementId: string,
-  paperId: string,
-  evidenceId: string,
-): Promise<void> {
-  const {paper} = await paperToWrite(work, engagementId, paperId, null)
-  const row = await evidence.locked(work, evidenceId, null, {paperId})
+export async function removeEvidence(tx: Tx, engagementId: string, paperId: string, evidenceId: string): Promise<void> {
+  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const row = await evidence.locked(tx, evidenceId, null, {paperId})
   if (row.replacedById !== null) throw conflict('paper.problem.replacedAlready')
-  if ((await signaturesOf(work.db, paperId)).some((signature) => restsOn(signature, row.id)))
+  if ((await signaturesOf(tx.db, paperId)).some((signature) => restsOn(signature, row.id)))
     throw conflict('paper.problem.signatureRests')
-  await deleteReferencesTo(work.db, engagementId, row.id)
-  if (row.replacesId !== null) await setReplacedBy(work.db, row.replacesId, null)
-  await evidence.remove(work, row, 'evidence-removed')
-  if (row.origin === null) await removeFile(work, row.fileId)
-  await writeInPaper(work, paper)
+  await deleteReferencesTo(tx.db, engagementId, row.id)
+  if (row.replacesId !== null) await setReplacedBy(tx.db, row.replacesId, null)
+  await evidence.remove(tx, row, 'evidence-removed')
+  if (row.origin === null) await removeFile(tx, row.fileId)
+  await writeInPaper(tx, paper)
 }

@@ -20,16 +20,14 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     action: `${paperRoute}/evidence`,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.attached', (work, id, paperId) =>
-        addEvidence(work, id, paperId, uploadOf(ctx)),
-      ),
+      changePaper(ctx, deps, 'paper.said.attached', (tx, id, paperId) => addEvidence(tx, id, paperId, uploadOf(ctx))),
   })
   formRoute(router, {
     path: `${paperRoute}/evidence/sent`,
     show: (ctx, given) => showSent(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.attached', (work, id, paperId) =>
-        useAsEvidence(work, id, paperId, readForm(sentChosen, ctx.state.body).sent),
+      changePaper(ctx, deps, 'paper.said.attached', (tx, id, paperId) =>
+        useAsEvidence(tx, id, paperId, readForm(sentChosen, ctx.state.body).sent),
       ),
   })
   router.get(`${one}/file`, (ctx) => download(ctx as Ctx, deps))
@@ -37,13 +35,13 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     path: `${one}/replacement`,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.replaced', (work, id, paperId) =>
-        replaceEvidence(work, id, paperId, String(ctx.params.evidenceId), uploadOf(ctx)),
+      changePaper(ctx, deps, 'paper.said.replaced', (tx, id, paperId) =>
+        replaceEvidence(tx, id, paperId, String(ctx.params.evidenceId), uploadOf(ctx)),
       ),
   })
   actionRoute(router, `${one}/removal`, (ctx) =>
-    changePaper(ctx, deps, 'paper.said.evidenceRemoved', (work, id, paperId) =>
-      removeEvidence(work, id, paperId, String(ctx.params.evidenceId)),
+    changePaper(ctx, deps, 'paper.said.evidenceRemoved', (tx, id, paperId) =>
+      removeEvidence(tx, id, paperId, String(ctx.params.evidenceId)),
     ),
   )
 }

@@ -1,6 +1,6 @@
 // What the routes below a working paper share.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {type Ctx, callerOf, type Done} from '#web'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {engagementsAddress} from '../engagement/engagement.ts'
@@ -19,12 +19,12 @@ export async function changePaper(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (work: Work, engagementId: string, paperId: string) => Promise<void>,
+  act: (tx: Tx, engagementId: string, paperId: string) => Promise<void>,
 ): Promise<Done> {
   const {engagement} = await paperFileOf(ctx, deps)
   const paper = await paperOf(ctx, deps, engagement.id)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, engagement.id, paper.id)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, engagement.id, paper.id)
     return paperAddress(paper)
   })
   return {location, said: {key: said}}

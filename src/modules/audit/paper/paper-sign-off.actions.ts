@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, forbidden, invalidField, Refusal} from '#lib'
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {wayOf} from '../programme/review-way.ts'
@@ -11,9 +11,9 @@ import {handsOf, missingParts, paperContent, secondLookChecklist} from './workin
 
 type Signing = Pick<SignOffTable, 'role' | 'way'> & Partial<Pick<SignOffTable, 'checklist' | 'note'>>
 
-async function keepSignature(work: Work, paper: WorkingPaperTable, signing: Signing): Promise<void> {
+async function keepSignature(tx: Tx, paper: WorkingPaperTable, signing: Signing): Promise<void> {
   const {id, engagementId, unitId, version} = paper
-  await keepSignOff(work, {
+  await keepSignOff(tx, {
     checklist: null,
     note: null,
     ...signing,
@@ -22,7 +22,7 @@ async function keepSignature(work: Work, paper: WorkingPaperTable, signing: Sign
     subject: 'paper',
     subjectId: id,
     signedVersion: version,
-    content: paperContent(paper, await evidenceOf(work.db, id)),
+    content: paperContent(paper, await evidenceOf(tx.db, id)),
   })
 }
 
@@ -32,20 +32,20 @@ async function keepSignature(work: Work, paper: WorkingPaperTable, signing: Sign
  * already, or incomplete
  */
 export async function signPaper(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   paperId: string,
   {version}: {version: number},
 ): Promise<void> {
-  const {engagement, paper} = await paperToWrite(work, engagementId, paperId, version)
-  await requireUnimpaired(work, engagement)
-  if (!handsOf(paper).includes(work.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
+  const {engagement, paper} = await paperToWrite(tx, engagementId, paperId, version)
+  await requireUnimpaired(tx, engagement)
+  if (!handsOf(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
   if (paper.state !== 'draft') throw conflict('paper.problem.signedAlready')
   if (missingParts(paper).length > 0) throw conflict('paper.problem.incomplete')
-  await keepSignature(work, paper, {role: 'preparer', way: 'own'})
-  const prepared = {state: 'prepared', preparerId: work.actor.accountId, preparedOn: work.today} as const
+  await keepSignature(tx, paper, {role: 'preparer', way: 'own'})
+  const prepared = {state: 'prepared', preparerId: tx.actor.accountId, preparedOn: tx.today} as const
   const after = {reference: paper.reference, signedVersion: paper.version}
-  await papers.change(work, paper, prepared, 'signed', {after})
+  await papers.change(tx, paper, prepared, 'signed', {after})
 }
 
 export type Review = {version: number; note: string | null; checklist: readonly string[]}
@@ -56,38 +56,38 @@ export type Review = {version: number; note: string | null; checklist: readonly 
  * every item; conflict: changed meanwhile, not signed by its preparer, reviewed already, or notes are open
  */
 export async function reviewPaper(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   paperId: string,
   {version, note, checklist}: Review,
 ): Promise<void> {
-  const engagement = await writtenEngagement(work, engagementId, 'review')
-  const paper = await paperInHand(work, engagement, paperId, version)
-  await requireUnimpaired(work, engagement)
+  const engagement = await writtenEngagement(tx, engagementId, 'review')
+  const paper = await paperInHand(tx, engagement, paperId, version)
+  await requireUnimpaired(tx, engagement)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
-  const way = wayOf(await paperReviewAsked(work.db, engagement, paper, work.today), work.actor.accountId)
+  const way = wayOf(await paperReviewAsked(tx.db, engagement, paper, tx.today), tx.actor.accountId)
   if (way === null) throw forbidden('paper.problem.noWay')
   // the ability to review excludes every preparer, so a second look at one's own work cannot go through it
-  work.require(way === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
+  tx.require(way === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
   if (way === 'second-look' && secondLookChecklist.some((key) => !checklist.includes(key)))
     throw invalidField('checklist', 'paper.problem.checklist')
-  const open = (await notesOf(work.db, paperId)).filter(({clearedAt}) => clearedAt === null).length
+  const open = (await notesOf(tx.db, paperId)).filter(({clearedAt}) => clearedAt === null).length
   if (open > 0) throw new Refusal('conflict', {key: 'paper.problem.notesOpen', values: {count: open}})
-  await assertStands(work, paper)
-  await keepSignature(work, paper, {
+  await assertStands(tx, paper)
+  await keepSignature(tx, paper, {
     role: 'reviewer',
     way,
     note,
     checklist: way === 'second-look' ? JSON.stringify(checklist) : null,
   })
   const after = {reference: paper.reference, signedVersion: paper.version, reviewWay: way}
-  await papers.change(work, paper, {state: 'reviewed', reviewerId: work.actor.accountId}, 'reviewed', {after})
+  await papers.change(tx, paper, {state: 'reviewed', reviewerId: tx.actor.accountId}, 'reviewed', {after})
 }
 
 /** Whether the preparer signed the paper as it is now. */
-async function assertStands(work: Work, paper: WorkingPaperTable): Promise<void> {
-  const content = paperContent(paper, await evidenceOf(work.db, paper.id))
-  const signed = (await signaturesOf(work.db, paper.id)).findLast(({role}) => role === 'preparer')
+async function assertStands(tx: Tx, paper: WorkingPaperTable): Promise<void> {
+  const content = paperContent(paper, await evidenceOf(tx.db, paper.id))
+  const signed = (await signaturesOf(tx.db, paper.id)).findLast(({role}) => role === 'preparer')
   if (signed?.content !== content) throw conflict('paper.problem.notSigned')
 }

@@ -18,21 +18,21 @@ export function reviewNoteRoutes(router: Routes, deps: Deps): void {
     action: `${paperRoute}/notes`,
     show: (ctx, given) => showNote(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.noted', (work, id, paperId) =>
-        addNote(work, id, paperId, readForm(newNote, ctx.state.body)),
+      changePaper(ctx, deps, 'paper.said.noted', (tx, id, paperId) =>
+        addNote(tx, id, paperId, readForm(newNote, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/answer`,
     show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.answered', (work, id, paperId) =>
-        answerNote(work, id, paperId, String(ctx.params.noteId), readForm(noteAnswer, ctx.state.body)),
+      changePaper(ctx, deps, 'paper.said.answered', (tx, id, paperId) =>
+        answerNote(tx, id, paperId, String(ctx.params.noteId), readForm(noteAnswer, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/clearing`, (ctx) =>
-    changePaper(ctx, deps, 'paper.said.cleared', (work, id, paperId) =>
-      clearNote(work, id, paperId, String(ctx.params.noteId), readForm(noteCleared, ctx.state.body)),
+    changePaper(ctx, deps, 'paper.said.cleared', (tx, id, paperId) =>
+      clearNote(tx, id, paperId, String(ctx.params.noteId), readForm(noteCleared, ctx.state.body)),
     ),
   )
 }

@@ -1,4 +1,4 @@
-import {type Caller, can, type Deps, type Work} from '#core'
+import {type Caller, can, type Deps, type Tx} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import type {About, Intake} from '#services/imports'
 import {drawSample, hashOfLines, type Sample} from './sample.ts'
@@ -21,8 +21,8 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Abo
     from: {label: 'paper.sample.draw', href: `${paperAddress(paper)}/sample`},
     form: populationForm(column),
     atOnce: true,
-    async take(work, {name}, table) {
-      await samplePaper(work, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})
+    async take(tx, {name}, table) {
+      await samplePaper(tx, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})
       return {location: paperAddress(paper), said: {key: 'paper.said.sampled'}}
     },
   }
@@ -30,23 +30,23 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Abo
 
 /** Draws the sample and stores it with its seed. An earlier sample remains in the trail. */
 export async function samplePaper(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   paperId: string,
   {version, ...asked}: SampleAsked,
 ): Promise<void> {
   const {lines, count} = asked
   if (asked.size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
-  const {paper} = await paperToWrite(work, engagementId, paperId, version)
+  const {paper} = await paperToWrite(tx, engagementId, paperId, version)
   const sample: Sample = {
     ...asked,
     populationHash: lines && hashOfLines(lines),
     drawn: drawSample(asked).map((number) => ({number, text: lines?.[number - 1] ?? null})),
-    drawnOn: work.today,
-    drawnByName: work.actor.name,
+    drawnOn: tx.today,
+    drawnByName: tx.actor.name,
   }
-  await writeInPaper(work, paper, {sample: JSON.stringify(sample)})
-  papers.tell(work, paper, 'sampled', {
+  await writeInPaper(tx, paper, {sample: JSON.stringify(sample)})
+  papers.tell(tx, paper, 'sampled', {
     ...(paper.sample === null ? {} : {before: saidOf(JSON.parse(paper.sample) as Sample)}),
     after: saidOf(sample),
   })

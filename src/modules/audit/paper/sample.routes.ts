@@ -37,7 +37,7 @@ async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
   const drawing = {size, method, seed, version}
   if (given.population !== 'workbook') {
     const asked = {...typedPopulation(given), ...drawing}
-    return changePaper(ctx, deps, 'paper.said.sampled', (work, _, paperId) => samplePaper(work, id, paperId, asked))
+    return changePaper(ctx, deps, 'paper.said.sampled', (tx, _, paperId) => samplePaper(tx, id, paperId, asked))
   }
   const {id: paperId} = await paperOf(ctx, deps, id)
   const about = {id, paperId, column: column ?? '', drawing: JSON.stringify(drawing)}
@@ -69,7 +69,7 @@ async function sendSample(ctx: Ctx, deps: Deps): Promise<void> {
     rows: sample.drawn.map(({number, text}, at) => [at + 1, number, text, null, at === 0 ? seed : null]),
   })
   const after = {population: count, sampleSize: size, sampleMethod: method}
-  await recordSeen(deps, ctx.state.caller, async (work) => papers.tell(work, paper, 'exported', {after}))
+  await recordSeen(deps, ctx.state.caller, async (tx) => papers.tell(tx, paper, 'exported', {after}))
   ctx.attachment(`${paper.reference} ${t('paper.sample.one')}.xlsx`)
   ctx.body = Buffer.from(bytes)
 }

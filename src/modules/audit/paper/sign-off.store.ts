@@ -1,11 +1,11 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {newId} from '#lib'
 import type {SignOffTable} from '../engagement/tables.ts'
 
 type Signed = Omit<SignOffTable, 'id' | 'accountId' | 'officialId' | 'name' | 'signedOn' | 'recordedAt'>
 
 /** Keeps the actor's signature with the text he signed. The event of what he signed tells of it. */
-export const keepSignOff = ({db, actor, today, now}: Work, signed: Signed) =>
+export const keepSignOff = ({db, actor, today, now}: Tx, signed: Signed) =>
   db
     .insertInto('signOff')
     .values({

@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, can, type More, type Work} from '#core'
+import {type Action, assertUnchanged, can, type More, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
@@ -11,12 +11,8 @@ import {handsOf, type PaperInput, referenceKey, whyNotWritten} from './working-p
  * The engagement, locked, if its papers can be written now.
  * @throws Refusal not-found, forbidden; conflict: too early, too late, or the engagement is over
  */
-export async function writtenEngagement(
-  work: Work,
-  id: string,
-  action: Action<'Engagement'>,
-): Promise<EngagementTable> {
-  const row = await engagements.held(work, id, action, null)
+export async function writtenEngagement(tx: Tx, id: string, action: Action<'Engagement'>): Promise<EngagementTable> {
+  const row = await engagements.held(tx, id, action, null)
   const why = whyNotWritten(row)
   if (why) throw new Refusal('conflict', why)
   return row
@@ -26,61 +22,61 @@ export type PaperInHand = {engagement: EngagementTable; paper: WorkingPaperTable
 
 /** The paper, locked. `version` is the one the person saw, or null if the change replaces nothing he typed over. */
 export async function paperInHand(
-  work: Work,
+  tx: Tx,
   engagement: EngagementTable,
   paperId: string,
   version: number | null,
 ): Promise<WorkingPaperTable> {
-  const paper = await papers.locked(work, paperId, null, {engagementId: engagement.id})
-  if (!can(work.ability, 'read', 'WorkingPaper', paper)) throw notFound()
+  const paper = await papers.locked(tx, paperId, null, {engagementId: engagement.id})
+  if (!can(tx.ability, 'read', 'WorkingPaper', paper)) throw notFound()
   if (version !== null) assertUnchanged(paper, version)
   return paper
 }
 
 /** The paper for somebody who writes in it: a member of the team, while papers can be written. */
 export async function paperToWrite(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   paperId: string,
   version: number | null,
 ): Promise<PaperInHand> {
-  const engagement = await writtenEngagement(work, engagementId, 'work')
-  const paper = await paperInHand(work, engagement, paperId, version)
-  work.require('work', 'WorkingPaper', paper)
-  await requireTeam(work, engagement)
+  const engagement = await writtenEngagement(tx, engagementId, 'work')
+  const paper = await paperInHand(tx, engagement, paperId, version)
+  tx.require('work', 'WorkingPaper', paper)
+  await requireTeam(tx, engagement)
   return {engagement, paper}
 }
 
 /** Changes the text of a paper, which makes it a draft again, and keeps who changed it. An event has to tell of it. */
 export async function writeInPaper(
-  work: Work,
+  tx: Tx,
   paper: WorkingPaperTable,
   changes: Partial<WorkingPaperTable> = {},
 ): Promise<More> {
-  const me = work.actor.accountId
+  const me = tx.actor.accountId
   const hands = [...new Set([...handsOf(paper), ...(me === null ? [] : [me])])]
   const drafted = {state: 'draft', reviewerId: null, preparedOn: null, editedById: me} as const
-  return unlessTaken(() => papers.update(work, paper, {...changes, ...drafted, hands: JSON.stringify(hands)}))
+  return unlessTaken(() => papers.update(tx, paper, {...changes, ...drafted, hands: JSON.stringify(hands)}))
 }
 
 /** The procedure it belongs to, as the trail names it. @throws Refusal invalid at `procedureId` */
-async function procedureNamed(work: Work, engagementId: string, procedureId: string | null) {
+async function procedureNamed(tx: Tx, engagementId: string, procedureId: string | null) {
   if (procedureId === null) return {procedure: null}
-  const found = (await procedureChoices(work.db, engagementId)).find(({id}) => id === procedureId)
+  const found = (await procedureChoices(tx.db, engagementId)).find(({id}) => id === procedureId)
   if (!found) throw invalidField('procedureId', 'form.choiceUnknown')
   return {procedure: found.subject}
 }
 
 /** Starts a paper. @throws Refusal invalid at `reference` or `procedureId` */
 export async function openPaper(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   {version: _version, ...given}: PaperInput,
 ): Promise<string> {
-  const engagement = await writtenEngagement(work, engagementId, 'work')
-  await requireTeam(work, engagement)
-  const after = await procedureNamed(work, engagementId, given.procedureId)
-  const {accountId} = work.actor
+  const engagement = await writtenEngagement(tx, engagementId, 'work')
+  await requireTeam(tx, engagement)
+  const after = await procedureNamed(tx, engagementId, given.procedureId)
+  const {accountId} = tx.actor
   const row = {
     engagementId,
     unitId: engagement.unitId,
@@ -91,35 +87,35 @@ export async function openPaper(
     editedById: accountId,
     hands: JSON.stringify(accountId === null ? [] : [accountId]),
   } as const
-  return unlessTaken(() => papers.add(work, 'work', row, 'opened', {after}))
+  return unlessTaken(() => papers.add(tx, 'work', row, 'opened', {after}))
 }
 
 /** @throws Refusal conflict: changed meanwhile; invalid at `reference` or `procedureId` */
 export async function editPaper(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   paperId: string,
   {version, ...given}: PaperInput,
 ): Promise<void> {
-  const {paper} = await paperToWrite(work, engagementId, paperId, version)
-  const is = await procedureNamed(work, engagementId, given.procedureId)
-  const was = await procedureNamed(work, engagementId, paper.procedureId)
-  const said = await writeInPaper(work, paper, {...given, referenceKey: referenceKey(given.reference)})
+  const {paper} = await paperToWrite(tx, engagementId, paperId, version)
+  const is = await procedureNamed(tx, engagementId, given.procedureId)
+  const was = await procedureNamed(tx, engagementId, paper.procedureId)
+  const said = await writeInPaper(tx, paper, {...given, referenceKey: referenceKey(given.reference)})
   const moved = given.procedureId !== paper.procedureId
-  papers.tell(work, paper, 'edited', moved ? {before: {...said.before, ...was}, after: {...said.after, ...is}} : said)
+  papers.tell(tx, paper, 'edited', moved ? {before: {...said.before, ...was}, after: {...said.after, ...is}} : said)
 }
 
 /**
  * Deletes a paper that was started by mistake.
  * @throws Refusal conflict: it was signed once, or something belongs to it
  */
-export async function removePaper(work: Work, engagementId: string, paperId: string): Promise<void> {
-  const {engagement, paper} = await paperToWrite(work, engagementId, paperId, null)
-  if ((await signaturesOf(work.db, paperId)).length > 0) throw conflict('paper.problem.signedOnce')
-  const held = [...(await evidenceOf(work.db, paperId)), ...(await notesOf(work.db, paperId))]
+export async function removePaper(tx: Tx, engagementId: string, paperId: string): Promise<void> {
+  const {engagement, paper} = await paperToWrite(tx, engagementId, paperId, null)
+  if ((await signaturesOf(tx.db, paperId)).length > 0) throw conflict('paper.problem.signedOnce')
+  const held = [...(await evidenceOf(tx.db, paperId)), ...(await notesOf(tx.db, paperId))]
   if (held.length > 0) throw conflict('paper.problem.holdsSomething')
-  await deleteReferencesTo(work.db, engagementId, paperId)
-  await papers.remove(work, paper)
+  await deleteReferencesTo(tx.db, engagementId, paperId)
+  await papers.remove(tx, paper)
   // by this event its history is found when the engagement is destroyed
-  engagements.tell(work, engagement, 'paper-removed')
+  engagements.tell(tx, engagement, 'paper-removed')
 }

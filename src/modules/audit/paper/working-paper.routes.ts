@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -49,21 +49,21 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
     path: `${paperRoute}/edit`,
     show: (ctx, given) => showEdit(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.saved', (work, id, paperId) =>
-        editPaper(work, id, paperId, readForm(workingPaper, ctx.state.body)),
+      changePaper(ctx, deps, 'paper.said.saved', (tx, id, paperId) =>
+        editPaper(tx, id, paperId, readForm(workingPaper, ctx.state.body)),
       ),
   })
   actionRoute(router, `${paperRoute}/signature`, (ctx) =>
-    changePaper(ctx, deps, 'paper.said.signed', (work, id, paperId) =>
-      signPaper(work, id, paperId, readForm(paperSigned, ctx.state.body)),
+    changePaper(ctx, deps, 'paper.said.signed', (tx, id, paperId) =>
+      signPaper(tx, id, paperId, readForm(paperSigned, ctx.state.body)),
     ),
   )
   formRoute(router, {
     path: `${paperRoute}/review`,
     show: (ctx, given) => showReview(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.reviewed', (work, id, paperId) =>
-        reviewPaper(work, id, paperId, readForm(paperReviewed, ctx.state.body)),
+      changePaper(ctx, deps, 'paper.said.reviewed', (tx, id, paperId) =>
+        reviewPaper(tx, id, paperId, readForm(paperReviewed, ctx.state.body)),
       ),
   })
   actionRoute(router, `${paperRoute}/removal`, (ctx) => submitRemoval(ctx, deps))
@@ -133,8 +133,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {engagement} = await paperFileOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const id = await openPaper(work, engagement.id, readForm(workingPaper, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const id = await openPaper(tx, engagement.id, readForm(workingPaper, ctx.state.body))
     return paperAddress({engagementId: engagement.id, id})
   })
   return {location, said: {key: 'paper.said.opened'}, created: true}
@@ -179,8 +179,8 @@ async function showReview(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
   const {engagement} = await paperFileOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await removePaper(work, engagement.id, String(ctx.params.paperId))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await removePaper(tx, engagement.id, String(ctx.params.paperId))
     return papersAddress(engagement.id)
   })
   return {location, said: {key: 'paper.said.removed'}}

@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Deps, unlessThere, type Work} from '#core'
+import {assertUnchanged, can, type Deps, type Tx, unlessThere} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
@@ -20,17 +20,17 @@ const notEarlier = {earlierOn: null, earlierBy: null, earlierLetter: null}
 const undecided = {state: 'draft', approvedOn: null, approvedBy: null, decisionId: null} as const
 
 /** Creates the plan of a year with its first edition as a draft. @throws Refusal invalid at `year`: it has a plan */
-export async function makePlan(work: Work, unitId: string, year: number): Promise<string> {
-  const unit = (await auditUnits(work.db)).find(({id}) => id === unitId)
-  if (!unit || !can(work.ability, 'read', 'AuditUnit', unit)) throw notFound()
-  work.require('draft', 'AnnualAuditPlan', {unitId})
+export async function makePlan(tx: Tx, unitId: string, year: number): Promise<string> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('draft', 'AnnualAuditPlan', {unitId})
   const plan = {unitId, provinceId: unit.provinceId, fiscalYear: year}
-  const planId = await unlessThere({execute: () => plans.add(work, 'draft', plan, 'drafted')}, () =>
+  const planId = await unlessThere({execute: () => plans.add(tx, 'draft', plan, 'drafted')}, () =>
     invalidField('year', 'audit.problem.planThere', {year}),
   )
-  const people = await auditorsToJudge(work.db, {after: null, limit: 50})
-  const [longTerm] = await longTermPlansFor(work.db, unitId, year)
-  await editions.insert(work, {
+  const people = await auditorsToJudge(tx.db, {after: null, limit: 50})
+  const [longTerm] = await longTermPlansFor(tx.db, unitId, year)
+  await editions.insert(tx, {
     planId,
     unitId,
     number: 1,
@@ -45,24 +45,24 @@ export async function makePlan(work: Work, unitId: string, year: number): Promis
 export type DraftPlan = {plan: AnnualAuditPlanTable; edition: PlanEditionTable}
 
 /** The plan and its draft edition, locked. @throws Refusal not-found, forbidden; conflict: there is no draft */
-export async function draftOf(work: Work, planId: string, action: 'draft' | 'propose' = 'draft'): Promise<DraftPlan> {
-  const plan = await plans.held(work, planId, action, null)
-  const [latest] = await editionsOfPlans(work.db, [planId])
+export async function draftOf(tx: Tx, planId: string, action: 'draft' | 'propose' = 'draft'): Promise<DraftPlan> {
+  const plan = await plans.held(tx, planId, action, null)
+  const [latest] = await editionsOfPlans(tx.db, [planId])
   if (latest?.state !== 'draft') throw conflict('audit.problem.notADraft')
-  return {plan, edition: await editions.locked(work, latest.id, null)}
+  return {plan, edition: await editions.locked(tx, latest.id, null)}
 }
 
 /** Saves the basis and the capacity of the plan. @throws Refusal invalid at `longTermPlanId`; conflict */
-export async function settleFoundation(work: Work, planId: string, {version, ...given}: PlanFoundation): Promise<void> {
-  const {plan, edition} = await draftOf(work, planId)
+export async function settleFoundation(tx: Tx, planId: string, {version, ...given}: PlanFoundation): Promise<void> {
+  const {plan, edition} = await draftOf(tx, planId)
   assertUnchanged(edition, version)
-  const known = await longTermPlansFor(work.db, plan.unitId, plan.fiscalYear)
+  const known = await longTermPlansFor(tx.db, plan.unitId, plan.fiscalYear)
   if (given.longTermPlanId !== null && !known.some(({id}) => id === given.longTermPlanId))
     throw invalidField('longTermPlanId', 'form.choiceUnknown')
-  if (given.earlierOn !== null && given.earlierOn > work.today) throw invalidField('earlierOn', 'audit.problem.notYet')
+  if (given.earlierOn !== null && given.earlierOn > tx.today) throw invalidField('earlierOn', 'audit.problem.notYet')
   // only a first edition can have been approved before the office used this program
   const changes = edition.number === 1 ? given : {...given, ...notEarlier}
-  await editions.change(work, edition, changes, 'foundation-settled')
+  await editions.change(tx, edition, changes, 'foundation-settled')
 }
 
 /**
@@ -70,37 +70,37 @@ export async function settleFoundation(work: Work, planId: string, {version, ...
  * @throws Refusal conflict: the plan is empty, or has items of closed agencies
  */
 export async function proposePlan(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   planId: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
-  const {plan, edition} = await draftOf(work, planId, 'propose')
-  const planned = await itemsOf(work.db, edition.id)
+  const {plan, edition} = await draftOf(tx, planId, 'propose')
+  const planned = await itemsOf(tx.db, edition.id)
   if (planned.length === 0) throw conflict('audit.problem.noItems')
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
-  await freezeAssessment(work, plan)
-  await editions.update(work, edition, {state: 'proposed'})
-  const decisionId = await propose(work, deps, {matter: planMatter, subjectId: plan.id, ...given})
-  plans.tell(work, plan, 'proposed', {after: {edition: edition.number, decisionId}})
+  await freezeAssessment(tx, plan)
+  await editions.update(tx, edition, {state: 'proposed'})
+  const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...given})
+  plans.tell(tx, plan, 'proposed', {after: {edition: edition.number, decisionId}})
   return decisionId
 }
 
 /** Applies the governor's decision on an edition to the plan. */
-export async function planEnded(work: Work, planId: string, ended: Ended): Promise<void> {
-  const plan = await plans.locked(work, planId, null)
-  const [latest] = await editionsOfPlans(work.db, [planId])
+export async function planEnded(tx: Tx, planId: string, ended: Ended): Promise<void> {
+  const plan = await plans.locked(tx, planId, null)
+  const [latest] = await editionsOfPlans(tx.db, [planId])
   if (latest?.state !== 'proposed') throw notFound()
-  const edition = await editions.locked(work, latest.id, null)
+  const edition = await editions.locked(tx, latest.id, null)
   const changes = recordedAs(edition, changesOf(ended))
-  await editions.update(work, edition, changes)
+  await editions.update(tx, edition, changes)
   if (changes.state === 'approved') {
-    await supersedeEditions(work.db, edition)
+    await supersedeEditions(tx.db, edition)
     // an approval by somebody without the power to give it does not prevent a valid one
     if (plan.approvedOn === null || plan.approvedBy === 'other')
-      await plans.update(work, plan, {approvedOn: changes.approvedOn, approvedBy: changes.approvedBy})
-  } else if (plan.approvedOn === null) await thawAssessment(work, plan)
-  plans.tell(work, plan, ended.state, {after: {edition: edition.number, day: ended.on}})
+      await plans.update(tx, plan, {approvedOn: changes.approvedOn, approvedBy: changes.approvedBy})
+  } else if (plan.approvedOn === null) await thawAssessment(tx, plan)
+  plans.tell(tx, plan, ended.state, {after: {edition: edition.number, day: ended.on}})
 }
 
 /**
@@ -113,27 +113,27 @@ const recordedAs = (edition: PlanEditionTable, changes: ReturnType<typeof change
     : changes
 
 /** Creates a new edition of an approved plan, with all items of the one in force. */
-export async function beginEdition(work: Work, planId: string, {reason}: {reason: string}): Promise<void> {
-  const plan = await plans.held(work, planId, 'draft', null)
-  const all = await editionsOfPlans(work.db, [planId])
+export async function beginEdition(tx: Tx, planId: string, {reason}: {reason: string}): Promise<void> {
+  const plan = await plans.held(tx, planId, 'draft', null)
+  const all = await editionsOfPlans(tx.db, [planId])
   if (all.some(({state}) => state === 'draft' || state === 'proposed')) throw conflict('audit.problem.draftThere')
   const from = all.find(({state}) => state === 'approved') ?? all[0]
   if (!from) throw notFound()
   const {id: _, ...same} = from
   const number = (all[0]?.number ?? 0) + 1
   const next = {...same, number, ...undecided, changeReason: reason, ...notEarlier}
-  const {id: editionId} = await unlessThere({execute: () => editions.insert(work, next)}, () =>
+  const {id: editionId} = await unlessThere({execute: () => editions.insert(tx, next)}, () =>
     conflict('audit.problem.draftThere'),
   )
-  const copies = (await itemsOf(work.db, from.id)).map(
+  const copies = (await itemsOf(tx.db, from.id)).map(
     ({id: _id, agencyName: _a, agencyClosedOn: _c, risk: _r, ...item}) => ({...item, editionId}),
   )
-  await items.insertAll(work, copies)
+  await items.insertAll(tx, copies)
   await insertOmissions(
-    work.db,
-    (await omissionsOf(work.db, from.id)).map((each) => ({...each, editionId})),
+    tx.db,
+    (await omissionsOf(tx.db, from.id)).map((each) => ({...each, editionId})),
   )
-  plans.tell(work, plan, 'edition-begun', {after: {edition: number}, reason})
+  plans.tell(tx, plan, 'edition-begun', {after: {edition: number}, reason})
 }
 
 /**
@@ -141,13 +141,13 @@ export async function beginEdition(work: Work, planId: string, {reason}: {reason
  * @throws Refusal invalid: before its approval, or in the future
  */
 export async function publishPlan(
-  work: Work,
+  tx: Tx,
   planId: string,
   {publishedOn, publishedLetter}: {publishedOn: string; publishedLetter: string},
 ): Promise<void> {
-  const plan = await plans.held(work, planId, 'propose', null)
+  const plan = await plans.held(tx, planId, 'propose', null)
   if (plan.approvedOn === null) throw conflict('audit.problem.notApproved')
-  if (publishedOn > work.today) throw invalidField('publishedOn', 'audit.problem.notYet')
+  if (publishedOn > tx.today) throw invalidField('publishedOn', 'audit.problem.notYet')
   if (publishedOn < plan.approvedOn) throw invalidField('publishedOn', 'audit.problem.beforeApproval')
-  await plans.change(work, plan, {publishedOn, publishedLetter}, 'published')
+  await plans.change(tx, plan, {publishedOn, publishedLetter}, 'published')
 }

@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, inWork} from '#core'
+import {type Action, can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -55,8 +55,8 @@ export function planRoutes(router: Routes, deps: Deps): void {
     path: `${one}/foundation`,
     show: (ctx, given) => showFoundation(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.edited', (work, id) =>
-        settleFoundation(work, id, readForm(planFoundation, ctx.state.body)),
+      change(ctx, deps, 'audit.said.edited', (tx, id) =>
+        settleFoundation(tx, id, readForm(planFoundation, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -64,16 +64,16 @@ export function planRoutes(router: Routes, deps: Deps): void {
     action: `${one}/editions`,
     show: (ctx, given) => showOwnForm(ctx, deps, 'draft', given, editionForm),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.editionBegun', (work, id) =>
-        beginEdition(work, id, readForm(newEdition, ctx.state.body)),
+      change(ctx, deps, 'audit.said.editionBegun', (tx, id) =>
+        beginEdition(tx, id, readForm(newEdition, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/publication`,
     show: (ctx, given) => showOwnForm(ctx, deps, 'propose', given, publicationForm),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.published', (work, id) =>
-        publishPlan(work, id, readForm(planPublication, ctx.state.body)),
+      change(ctx, deps, 'audit.said.published', (tx, id) =>
+        publishPlan(tx, id, readForm(planPublication, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -128,8 +128,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AnnualAuditPlan')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    planAddress(await makePlan(work, unit.id, readForm(newPlan, ctx.state.body).year)),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    planAddress(await makePlan(tx, unit.id, readForm(newPlan, ctx.state.body).year)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
@@ -196,8 +196,8 @@ const publicationForm: OwnForm = (plan, given, t) => {
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await planOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    decisionAddress(await proposePlan(work, deps, id, readForm(proposal, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    decisionAddress(await proposePlan(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {agencies} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
@@ -13,23 +13,23 @@ import {deleteOmission, insertOmissions, items, itemsOf} from './plan-item.store
 type Given = Omit<PlanItemInput, 'version'>
 
 /** Checks what the form alone cannot tell. @throws Refusal invalid, with all fields at once */
-async function assertKnown(work: Work, {plan}: DraftPlan, given: Given, current: PlanItemTable | null): Promise<void> {
+async function assertKnown(tx: Tx, {plan}: DraftPlan, given: Given, current: PlanItemTable | null): Promise<void> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  const agency = (await agencies(work.db, work.ability)).find(({id}) => id === given.agencyId)
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === given.agencyId)
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
   else if (agency.closedOn !== null) wrong('agencyId', 'audit.problem.agencyClosed')
   if (given.auditableId !== null) {
-    const thing = await visibleAuditable(work.db, work.ability, given.auditableId)
+    const thing = await visibleAuditable(tx.db, tx.ability, given.auditableId)
     if (!thing || thing.unitId !== plan.unitId || thing.fiscalYear !== plan.fiscalYear)
       wrong('auditableId', 'form.choiceUnknown')
     else if (thing.withinRemit === 0) wrong('auditableId', 'audit.problem.outsideRemit')
     else problems.push(...agencyProblems(thing, given.agencyId))
   }
-  const people = new Set((await visibleAuditors(work.db, work.ability)).map(({id}) => id))
+  const people = new Set((await visibleAuditors(tx.db, tx.ability)).map(({id}) => id))
   const before = current ? (JSON.parse(current.auditors) as string[]) : []
   if (given.auditors.some((id) => !people.has(id) && !before.includes(id))) wrong('auditors', 'form.choiceUnknown')
-  if (given.orderedOn !== null && given.orderedOn > work.today) wrong('orderedOn', 'audit.problem.notYet')
+  if (given.orderedOn !== null && given.orderedOn > tx.today) wrong('orderedOn', 'audit.problem.notYet')
   if (problems.length > 0) throw invalid(problems)
 }
 
@@ -42,43 +42,39 @@ const columnsOf = ({months, auditors, ...rest}: Given) => ({
 const ofPlan = ({plan}: DraftPlan) => ({subjectId: plan.id, unitId: plan.unitId})
 
 /** Adds an audit to the plan. If its item had been left out with a reason, that reason is removed. */
-export async function addItem(
-  work: Work,
-  planId: string,
-  {version: _version, ...given}: PlanItemInput,
-): Promise<string> {
-  const draft = await draftOf(work, planId)
-  await assertKnown(work, draft, given, null)
+export async function addItem(tx: Tx, planId: string, {version: _version, ...given}: PlanItemInput): Promise<string> {
+  const draft = await draftOf(tx, planId)
+  await assertKnown(tx, draft, given, null)
   const editionId = draft.edition.id
   const id = newId()
-  const position = ((await itemsOf(work.db, editionId)).at(-1)?.position ?? 0) + 1
-  if (given.auditableId) await deleteOmission(work.db, editionId, given.auditableId)
+  const position = ((await itemsOf(tx.db, editionId)).at(-1)?.position ?? 0) + 1
+  if (given.auditableId) await deleteOmission(tx.db, editionId, given.auditableId)
   const row = {editionId, lineageId: id, position, ...columnsOf(given)}
-  return items.add(work, row, 'item-added', ofPlan(draft), id)
+  return items.add(tx, row, 'item-added', ofPlan(draft), id)
 }
 
-export async function changeItem(work: Work, planId: string, itemId: string, {version, ...given}: PlanItemInput) {
-  const draft = await draftOf(work, planId)
-  const item = await items.locked(work, itemId, version, {editionId: draft.edition.id})
-  await assertKnown(work, draft, given, item)
-  if (given.auditableId) await deleteOmission(work.db, draft.edition.id, given.auditableId)
-  await items.change(work, item, columnsOf(given), 'item-changed', ofPlan(draft))
+export async function changeItem(tx: Tx, planId: string, itemId: string, {version, ...given}: PlanItemInput) {
+  const draft = await draftOf(tx, planId)
+  const item = await items.locked(tx, itemId, version, {editionId: draft.edition.id})
+  await assertKnown(tx, draft, given, item)
+  if (given.auditableId) await deleteOmission(tx.db, draft.edition.id, given.auditableId)
+  await items.change(tx, item, columnsOf(given), 'item-changed', ofPlan(draft))
 }
 
-export async function removeItem(work: Work, planId: string, itemId: string): Promise<void> {
-  const draft = await draftOf(work, planId)
-  const item = await items.locked(work, itemId, null, {editionId: draft.edition.id})
-  await items.remove(work, item, 'item-removed', ofPlan(draft))
+export async function removeItem(tx: Tx, planId: string, itemId: string): Promise<void> {
+  const draft = await draftOf(tx, planId)
+  const item = await items.locked(tx, itemId, null, {editionId: draft.edition.id})
+  await items.remove(tx, item, 'item-removed', ofPlan(draft))
 }
 
 /** Saves why a high-risk item is not in the plan. Replaces an earlier reason. */
-export async function leaveOut(work: Work, planId: string, auditableId: string, {reason}: {reason: string}) {
-  const {plan, edition} = await draftOf(work, planId)
-  const thing = await visibleAuditable(work.db, work.ability, auditableId)
+export async function leaveOut(tx: Tx, planId: string, auditableId: string, {reason}: {reason: string}) {
+  const {plan, edition} = await draftOf(tx, planId)
+  const thing = await visibleAuditable(tx.db, tx.ability, auditableId)
   if (!thing || thing.unitId !== plan.unitId || thing.fiscalYear !== plan.fiscalYear) throw notFound()
-  if ((await itemsOf(work.db, edition.id)).some((item) => item.auditableId === auditableId))
+  if ((await itemsOf(tx.db, edition.id)).some((item) => item.auditableId === auditableId))
     throw conflict('audit.problem.inPlan')
-  await deleteOmission(work.db, edition.id, auditableId)
-  await insertOmissions(work.db, [{editionId: edition.id, auditableId, reason}])
-  plans.tell(work, plan, 'left-out', {after: {auditableId}, reason})
+  await deleteOmission(tx.db, edition.id, auditableId)
+  await insertOmissions(tx.db, [{editionId: edition.id, auditableId, reason}])
+  plans.tell(tx, plan, 'left-out', {after: {auditableId}, reason})
 }

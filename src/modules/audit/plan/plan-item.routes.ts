@@ -27,27 +27,27 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
     action: `${one}/items`,
     show: (ctx, given) => showItem(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.itemAdded', async (work, id) =>
-        addItem(work, id, await readWithSubject(work, planItem, ctx.state.body)),
+      change(ctx, deps, 'audit.said.itemAdded', async (tx, id) =>
+        addItem(tx, id, await readWithSubject(tx, planItem, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/items/:item/edit`,
     show: (ctx, given) => showItem(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.edited', async (work, id) =>
-        changeItem(work, id, String(ctx.params.item), await readWithSubject(work, planItem, ctx.state.body)),
+      change(ctx, deps, 'audit.said.edited', async (tx, id) =>
+        changeItem(tx, id, String(ctx.params.item), await readWithSubject(tx, planItem, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/items/:item/removal`, (ctx) =>
-    change(ctx, deps, 'audit.said.itemRemoved', (work, id) => removeItem(work, id, String(ctx.params.item))),
+    change(ctx, deps, 'audit.said.itemRemoved', (tx, id) => removeItem(tx, id, String(ctx.params.item))),
   )
   formRoute(router, {
     path: `${one}/omissions/:thing`,
     show: (ctx, given) => showOmission(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'audit.said.explained', (work, id) =>
-        leaveOut(work, id, String(ctx.params.thing), readForm(omission, ctx.state.body)),
+      change(ctx, deps, 'audit.said.explained', (tx, id) =>
+        leaveOut(tx, id, String(ctx.params.thing), readForm(omission, ctx.state.body)),
       ),
   })
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {
   actionRoute,
@@ -41,15 +41,13 @@ export function libraryRoutes(router: Routes, deps: Deps): void {
     action: one,
     show: (ctx, given) => showEdit(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'templateChanged', (work, id) =>
-        changeTemplate(work, id, readForm(templateForm, ctx.state.body)),
-      ),
+      change(ctx, deps, 'templateChanged', (tx, id) => changeTemplate(tx, id, readForm(templateForm, ctx.state.body))),
   })
   actionRoute(router, `${one}/withdrawal`, (ctx) =>
-    change(ctx, deps, 'withdrawn', (work, id) => withdrawTemplate(work, id, true)),
+    change(ctx, deps, 'withdrawn', (tx, id) => withdrawTemplate(tx, id, true)),
   )
   actionRoute(router, `${one}/restoration`, (ctx) =>
-    change(ctx, deps, 'restored', (work, id) => withdrawTemplate(work, id, false)),
+    change(ctx, deps, 'restored', (tx, id) => withdrawTemplate(tx, id, false)),
   )
 }
 
@@ -78,8 +76,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'ProcedureTemplate')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await addTemplate(work, unit.id, readForm(templateForm, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))
     return libraryAddress
   })
   return {location, said: {key: 'programme.said.templateAdded'}, created: true}

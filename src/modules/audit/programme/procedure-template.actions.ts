@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {appendMissing, programmeFor} from './procedure.actions.ts'
@@ -8,49 +8,49 @@ import {library, sameTemplate, visibleTemplates} from './procedure-template.stor
 import type {TemplateInput} from './procedure-template.ts'
 
 /** Adds a procedure to the library. @returns its id @throws Refusal forbidden; conflict: the library has it already */
-export async function addTemplate(work: Work, unitId: string, given: Words): Promise<string> {
-  work.require('keep', 'ProcedureTemplate', {unitId})
-  if (await sameTemplate(work.db, unitId, given)) throw conflict('programme.problem.inLibrary')
+export async function addTemplate(tx: Tx, unitId: string, given: Words): Promise<string> {
+  tx.require('keep', 'ProcedureTemplate', {unitId})
+  if (await sameTemplate(tx.db, unitId, given)) throw conflict('programme.problem.inLibrary')
   const words = wordsOf(given)
-  return library.add(work, 'keep', {unitId, sortKey: sortKey(words.subject, ''), ...words, withdrawn: 0})
+  return library.add(tx, 'keep', {unitId, sortKey: sortKey(words.subject, ''), ...words, withdrawn: 0})
 }
 
 /**
  * Changes a procedure in the library. Programmes that took it over earlier stay as they are.
  * @throws Refusal conflict with `theirs`: changed meanwhile
  */
-export async function changeTemplate(work: Work, id: string, {version, ...given}: TemplateInput): Promise<void> {
-  const row = await library.held(work, id, 'keep', version)
-  const same = await sameTemplate(work.db, row.unitId, given)
+export async function changeTemplate(tx: Tx, id: string, {version, ...given}: TemplateInput): Promise<void> {
+  const row = await library.held(tx, id, 'keep', version)
+  const same = await sameTemplate(tx.db, row.unitId, given)
   if (same && same.id !== id) throw conflict('programme.problem.inLibrary')
-  await library.change(work, row, {...given, sortKey: sortKey(given.subject, '')})
+  await library.change(tx, row, {...given, sortKey: sortKey(given.subject, '')})
 }
 
 /**
  * Withdraws a procedure from use, or restores it.
  * @throws Refusal conflict: done already, or the library holds the same procedure
  */
-export async function withdrawTemplate(work: Work, id: string, withdrawn: boolean): Promise<void> {
-  const row = await library.held(work, id, 'keep', null)
+export async function withdrawTemplate(tx: Tx, id: string, withdrawn: boolean): Promise<void> {
+  const row = await library.held(tx, id, 'keep', null)
   if ((row.withdrawn === 1) === withdrawn) throw conflict('programme.problem.withdrawnAlready')
-  if (!withdrawn && (await sameTemplate(work.db, row.unitId, row))) throw conflict('programme.problem.inLibrary')
-  await library.change(work, row, {withdrawn: withdrawn ? 1 : 0}, withdrawn ? 'withdrawn' : 'restored')
+  if (!withdrawn && (await sameTemplate(tx.db, row.unitId, row))) throw conflict('programme.problem.inLibrary')
+  await library.change(tx, row, {withdrawn: withdrawn ? 1 : 0}, withdrawn ? 'withdrawn' : 'restored')
 }
 
 /**
  * Adds these procedures to the end of the programme, except those it already has.
  * @throws Refusal not-found: one of them does not exist
  */
-export async function takeFromLibrary(work: Work, engagementId: string, ids: readonly string[]): Promise<void> {
-  const engagement = await programmeFor(work, engagementId)
-  const rows = await visibleTemplates(work.db, work.ability, [...new Set(ids)])
+export async function takeFromLibrary(tx: Tx, engagementId: string, ids: readonly string[]): Promise<void> {
+  const engagement = await programmeFor(tx, engagementId)
+  const rows = await visibleTemplates(tx.db, tx.ability, [...new Set(ids)])
   if (rows.length === 0 || rows.length < new Set(ids).size) throw notFound()
-  await appendMissing(work, engagement, rows, 'taken-from-library', {})
+  await appendMissing(tx, engagement, rows, 'taken-from-library', {})
 }
 
 /** Adds a procedure of a programme to the library, without the population it had there. @throws as `addTemplate` */
-export async function keepInLibrary(work: Work, engagementId: string, procedureId: string): Promise<string> {
-  const engagement = await programmeFor(work, engagementId)
-  const row = await procedures.locked(work, procedureId, null, {engagementId})
-  return addTemplate(work, engagement.unitId, {...row, population: null})
+export async function keepInLibrary(tx: Tx, engagementId: string, procedureId: string): Promise<string> {
+  const engagement = await programmeFor(tx, engagementId)
+  const row = await procedures.locked(tx, procedureId, null, {engagementId})
+  return addTemplate(tx, engagement.unitId, {...row, population: null})
 }

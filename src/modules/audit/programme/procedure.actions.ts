@@ -1,6 +1,6 @@
 // The procedures of a programme: adding, ordering and assigning them, or leaving them out with a reason.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import {hasReached} from '../engagement/engagement.ts'
@@ -15,55 +15,55 @@ import {draftersOf, type ProcedureInput, sameProcedure, type Words, wordsOf} fro
 import {approveWhereFree} from './programme-review.actions.ts'
 
 /** The engagement, locked, while its programme can still change. @throws Refusal conflict: the report has gone up */
-export async function programmeFor(work: Work, id: string): Promise<EngagementTable> {
-  const engagement = await engagementOfTeam(work, id)
+export async function programmeFor(tx: Tx, id: string): Promise<EngagementTable> {
+  const engagement = await engagementOfTeam(tx, id)
   if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
   return engagement
 }
 
 /** @throws Refusal invalid at `officialId`: neither on the team today nor assigned already */
 async function assertOnTeam(
-  work: Work,
+  tx: Tx,
   engagement: EngagementTable,
   {officialId}: Pick<ProcedureInput, 'officialId'>,
   before: string | null,
 ) {
   if (officialId === null || officialId === before) return
-  if (!(await isMember(work.db, engagement.id, officialId, work.today)))
+  if (!(await isMember(tx.db, engagement.id, officialId, tx.today)))
     throw invalidField('officialId', 'programme.problem.notOnTeam')
 }
 
 /** @returns the id of the new procedure, which comes last */
 export async function addProcedure(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   {version: _, ...given}: ProcedureInput,
 ): Promise<string> {
-  const engagement = await programmeFor(work, engagementId)
-  await assertOnTeam(work, engagement, given, null)
-  const position = ((await proceduresInFile(work.db, engagementId)).at(-1)?.position ?? 0) + 1
-  const row = {...given, engagementId, position, draftedBy: work.actor.accountId}
-  return procedures.add(work, row, 'procedure-added', {unitId: engagement.unitId})
+  const engagement = await programmeFor(tx, engagementId)
+  await assertOnTeam(tx, engagement, given, null)
+  const position = ((await proceduresInFile(tx.db, engagementId)).at(-1)?.position ?? 0) + 1
+  const row = {...given, engagementId, position, draftedBy: tx.actor.accountId}
+  return procedures.add(tx, row, 'procedure-added', {unitId: engagement.unitId})
 }
 
 /** @throws Refusal conflict with `theirs`, the present row: changed meanwhile; invalid at `officialId` */
 export async function changeProcedure(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   id: string,
   {version, ...given}: ProcedureInput,
 ): Promise<void> {
-  const engagement = await programmeFor(work, engagementId)
-  const before = await procedures.locked(work, id, version, {engagementId})
-  await assertOnTeam(work, engagement, given, before.officialId)
-  const changes = {...given, ...redrafted(work, before, given)}
-  await procedures.change(work, before, changes, 'procedure-changed', {unitId: engagement.unitId})
-  await approveWhereFree(work, engagement)
+  const engagement = await programmeFor(tx, engagementId)
+  const before = await procedures.locked(tx, id, version, {engagementId})
+  await assertOnTeam(tx, engagement, given, before.officialId)
+  const changes = {...given, ...redrafted(tx, before, given)}
+  await procedures.change(tx, before, changes, 'procedure-changed', {unitId: engagement.unitId})
+  await approveWhereFree(tx, engagement)
 }
 
 /** Records who changed the text. A new assignee or due date does not count. */
-function redrafted(work: Work, before: AuditProcedureTable, given: Words): Partial<AuditProcedureTable> {
-  const {accountId} = work.actor
+function redrafted(tx: Tx, before: AuditProcedureTable, given: Words): Partial<AuditProcedureTable> {
+  const {accountId} = tx.actor
   if (JSON.stringify(wordsOf(before)) === JSON.stringify(wordsOf(given))) return {}
   const drafters = draftersOf(before)
   if (accountId === null || drafters.includes(accountId)) return {}
@@ -73,44 +73,44 @@ function redrafted(work: Work, before: AuditProcedureTable, given: Words): Parti
 
 /** Moves a procedure one place up or down. @throws Refusal conflict: it is at the end already */
 export async function moveProcedure(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   id: string,
   {to}: {to: 'up' | 'down'},
 ): Promise<void> {
-  const engagement = await programmeFor(work, engagementId)
-  const rows = await proceduresInFile(work.db, engagement.id)
+  const engagement = await programmeFor(tx, engagementId)
+  const rows = await proceduresInFile(tx.db, engagement.id)
   const at = rows.findIndex((row) => row.id === id)
   const [row, other] = [rows[at], rows[to === 'up' ? at - 1 : at + 1]]
   if (!row) throw notFound()
   if (!other) throw conflict('programme.problem.atTheEnd')
-  await placeProcedure(work.db, row.id, other.position)
-  await placeProcedure(work.db, other.id, row.position)
+  await placeProcedure(tx.db, row.id, other.position)
+  await placeProcedure(tx.db, other.id, row.position)
   const after = {auditSubject: row.subject, direction: to}
-  tellOfProgramme(work, engagement, 'procedure-moved', {after})
+  tellOfProgramme(tx, engagement, 'procedure-moved', {after})
 }
 
 /** @throws Refusal conflict: it has working papers */
-export async function removeProcedure(work: Work, engagementId: string, id: string): Promise<void> {
-  const engagement = await programmeFor(work, engagementId)
-  const row = await procedures.locked(work, id, null, {engagementId})
-  if ((await papersOfProcedure(work.db, id)) > 0) throw conflict('programme.problem.papersRest')
-  await unlinkProcedure(work, engagement, row)
-  await procedures.remove(work, row, 'procedure-removed', {unitId: engagement.unitId})
+export async function removeProcedure(tx: Tx, engagementId: string, id: string): Promise<void> {
+  const engagement = await programmeFor(tx, engagementId)
+  const row = await procedures.locked(tx, id, null, {engagementId})
+  if ((await papersOfProcedure(tx.db, id)) > 0) throw conflict('programme.problem.papersRest')
+  await unlinkProcedure(tx, engagement, row)
+  await procedures.remove(tx, row, 'procedure-removed', {unitId: engagement.unitId})
 }
 
 /** Marks a procedure as not done, with the reason. With null, it is to be done after all. */
 export async function leaveUndone(
-  work: Work,
+  tx: Tx,
   engagementId: string,
   id: string,
   {reason, version}: {reason: string | null; version: number},
 ): Promise<void> {
-  const engagement = await programmeFor(work, engagementId)
-  const row = await procedures.locked(work, id, version, {engagementId})
+  const engagement = await programmeFor(tx, engagementId)
+  const row = await procedures.locked(tx, id, version, {engagementId})
   const verb = reason === null ? 'procedure-resumed' : 'procedure-left-undone'
   const {unitId} = engagement
-  await procedures.change(work, row, {notDoneReason: reason}, verb, {unitId, ...(reason === null ? {} : {reason})})
+  await procedures.change(tx, row, {notDoneReason: reason}, verb, {unitId, ...(reason === null ? {} : {reason})})
 }
 
 /** A procedure from elsewhere, with the day it had there. */
@@ -118,47 +118,47 @@ export type Brought = Words & Partial<Pick<AuditProcedureTable, 'dueOn'>>
 
 /** Adds those of `some` that the programme does not have yet, with days that fit this engagement. @returns how many */
 export async function appendProcedures(
-  work: Work,
+  tx: Tx,
   engagement: EngagementTable,
   some: readonly Brought[],
   officialId: string | null = null,
 ): Promise<number> {
-  await assertOnTeam(work, engagement, {officialId}, null)
-  const held = await proceduresInFile(work.db, engagement.id)
+  await assertOnTeam(tx, engagement, {officialId}, null)
+  const held = await proceduresInFile(tx.db, engagement.id)
   const missing = some.filter((each) => !held.some((there) => sameProcedure(there, each)))
   if (missing.length === 0) return 0
-  const period = await periodLeft(work.db, engagement, work.today)
+  const period = await periodLeft(tx.db, engagement, tx.today)
   const before = missing.map(({dueOn}) => dueOn ?? null)
   const days = period ? dueDays(before, period) : []
   const next = (held.at(-1)?.position ?? 0) + 1
-  const own = {engagementId: engagement.id, draftedBy: work.actor.accountId, officialId}
+  const own = {engagementId: engagement.id, draftedBy: tx.actor.accountId, officialId}
   const rows = missing.map((each, at) => ({...wordsOf(each), ...own, position: next + at, dueOn: days[at] ?? null}))
-  await procedures.addAll(work, rows, 'procedure-added', {unitId: engagement.unitId})
+  await procedures.addAll(tx, rows, 'procedure-added', {unitId: engagement.unitId})
   return missing.length
 }
 
 /** The same, and says where they come from. @throws Refusal conflict: the programme has them all */
 export async function appendMissing(
-  work: Work,
+  tx: Tx,
   engagement: EngagementTable,
   some: readonly Brought[],
   verb: string,
   from: Record<string, string | number>,
 ): Promise<void> {
-  const count = await appendProcedures(work, engagement, some)
+  const count = await appendProcedures(tx, engagement, some)
   if (count === 0) throw conflict('programme.problem.allThere')
-  tellOfProgramme(work, engagement, verb, {after: {...from, count}})
+  tellOfProgramme(tx, engagement, verb, {after: {...from, count}})
 }
 
 /**
  * Copies the procedures of the previous engagement without their populations, which have to be stated anew.
  * @throws Refusal not-found: there is no previous engagement
  */
-export async function copyEarlierProgramme(work: Work, engagementId: string): Promise<void> {
-  const engagement = await programmeFor(work, engagementId)
-  const earlier = await earlierProgramme(work.db, engagement)
+export async function copyEarlierProgramme(tx: Tx, engagementId: string): Promise<void> {
+  const engagement = await programmeFor(tx, engagementId)
+  const earlier = await earlierProgramme(tx.db, engagement)
   if (!earlier) throw notFound()
   const from = {title: earlier.title, fiscalYear: earlier.fiscalYear, number: earlier.number}
-  const some = (await proceduresInFile(work.db, earlier.id)).map((each) => ({...each, population: null}))
-  await appendMissing(work, engagement, some, 'copied', from)
+  const some = (await proceduresInFile(tx.db, earlier.id)).map((each) => ({...each, population: null}))
+  await appendMissing(tx, engagement, some, 'copied', from)
 }

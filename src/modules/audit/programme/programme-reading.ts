@@ -7,9 +7,9 @@ import {engagementAddress, engagementsAddress, isOver} from '../engagement/engag
 import {type EngagementFile, readEngagementFile, teamOf} from '../engagement/read-engagement.ts'
 import {type PageReader, readerOf} from '../reader.ts'
 
-export type WorkReader = PageReader & {actor: Actor}
+export type EngagementReader = PageReader & {actor: Actor}
 
-export const workReaderOf = (ctx: Ctx, deps: Deps): WorkReader => ({
+export const engagementReaderOf = (ctx: Ctx, deps: Deps): EngagementReader => ({
   ...readerOf(ctx, deps),
   actor: ctx.state.caller.actor,
 })
@@ -33,14 +33,14 @@ export async function fileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
  * Only the team of the day and the head of the unit, and only until the engagement is over. The same rule as
  * `requireTeam`.
  */
-export function mayWork({engagement, small}: EngagementFile, {ability, actor, today}: WorkReader): boolean {
+export function mayWork({engagement, small}: EngagementFile, {ability, actor, today}: EngagementReader): boolean {
   if (isOver(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false
   if (can(ability, 'lead', 'Engagement', engagement)) return true
   return actor.officialId !== null && teamOf(small, today).some(({who}) => who === actor.officialId)
 }
 
 /** Forms are shown only to those who may submit them. @throws Refusal forbidden */
-export function assertWorks({engagement, file}: FileRead, reader: WorkReader): void {
+export function assertWorks({engagement, file}: FileRead, reader: EngagementReader): void {
   if (!can(reader.ability, 'work', 'Engagement', engagement)) throw forbidden()
   if (isOver(engagement)) throw forbidden('engagement.problem.over')
   if (!mayWork(file, reader)) throw forbidden('team.problem.notMember')

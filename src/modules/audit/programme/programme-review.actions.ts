@@ -1,6 +1,6 @@
 // The signatures on a programme: the preparer's and the reviewer's. It takes effect as soon as nothing prevents that.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {engagementFor, engagementOfTeam} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
@@ -18,8 +18,8 @@ import {programmeReviewAsked} from './review-people.ts'
 
 type Signature = Pick<SignOffTable, 'role' | 'checklist' | 'note'> & {way: SignOffWay}
 
-const sign = (work: Work, file: EngagementFile, signature: Signature) =>
-  keepSignOff(work, {
+const sign = (tx: Tx, file: EngagementFile, signature: Signature) =>
+  keepSignOff(tx, {
     engagementId: file.engagement.id,
     unitId: file.engagement.unitId,
     subject: 'programme',
@@ -33,18 +33,18 @@ const sign = (work: Work, file: EngagementFile, signature: Signature) =>
  * Signs the programme as its preparer and submits it for review.
  * @throws Refusal forbidden: impaired; conflict: nothing to sign, or signed already
  */
-export async function submitProgramme(work: Work, id: string): Promise<void> {
-  const engagement = await engagementOfTeam(work, id)
+export async function submitProgramme(tx: Tx, id: string): Promise<void> {
+  const engagement = await engagementOfTeam(tx, id)
   if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
-  await requireUnimpaired(work, engagement)
-  const file = await readEngagementFile(work.db, engagement, work.today)
+  await requireUnimpaired(tx, engagement)
+  const file = await readEngagementFile(tx.db, engagement, tx.today)
   const state = programmeState(file)
   if (state === 'empty') throw conflict('programme.problem.empty')
   if (state === 'submitted' || state === 'approved') throw conflict('programme.problem.signedAlready')
   if (state === 'returned') throw conflict('programme.problem.unchangedSinceReturn')
-  await sign(work, file, {role: 'preparer', way: 'own', checklist: null, note: null})
+  await sign(tx, file, {role: 'preparer', way: 'own', checklist: null, note: null})
   const after = {edition: editionOf(file), count: file.procedures.length}
-  tellOfProgramme(work, engagement, 'submitted', {after})
+  tellOfProgramme(tx, engagement, 'submitted', {after})
 }
 
 export type Review = {note: string | null; checks: string[]; content: string}
@@ -55,45 +55,45 @@ export type Return = {note: string; content: string}
  * @throws Refusal not-found; forbidden: not a reviewer, wrote part of it, or impaired; conflict: changed since he saw
  * it, not submitted, too early for a second look, or signed already
  */
-export async function reviewProgramme(work: Work, id: string, {note, checks, content}: Review): Promise<void> {
-  const {engagement, file, way} = await reviewed(work, id, content)
+export async function reviewProgramme(tx: Tx, id: string, {note, checks, content}: Review): Promise<void> {
+  const {engagement, file, way} = await reviewed(tx, id, content)
   const missing = way === 'second-look' && checklist.some((item) => !checks.includes(item))
   if (missing) throw invalidField('checks', 'programme.problem.checklist')
   const gone = way === 'second-look' ? JSON.stringify(checklist) : null
-  await sign(work, file, {role: 'reviewer', way, checklist: gone, note})
+  await sign(tx, file, {role: 'reviewer', way, checklist: gone, note})
   const after = {edition: editionOf(file), way}
-  tellOfProgramme(work, engagement, 'approved', {after, ...(note ? {reason: note} : {})})
-  await approveWhereFree(work, engagement)
+  tellOfProgramme(tx, engagement, 'approved', {after, ...(note ? {reason: note} : {})})
+  await approveWhereFree(tx, engagement)
 }
 
 /**
  * Returns the programme to its authors with a reason. Open to the same people as the approval.
  * @throws Refusal as `reviewProgramme`
  */
-export async function returnProgramme(work: Work, id: string, {note, content}: Return): Promise<void> {
-  const {engagement, file, way} = await reviewed(work, id, content)
-  await sign(work, file, {role: 'returner', way, checklist: null, note})
-  tellOfProgramme(work, engagement, 'returned', {after: {edition: editionOf(file), way}, reason: note})
+export async function returnProgramme(tx: Tx, id: string, {note, content}: Return): Promise<void> {
+  const {engagement, file, way} = await reviewed(tx, id, content)
+  await sign(tx, file, {role: 'returner', way, checklist: null, note})
+  tellOfProgramme(tx, engagement, 'returned', {after: {edition: editionOf(file), way}, reason: note})
 }
 
 /** The programme as its reviewer saw it, and the way in which he may sign or return it. */
-async function reviewed(work: Work, id: string, content: string) {
-  const engagement = await engagementFor(work, id, 'review', null)
-  const file = await readEngagementFile(work.db, engagement, work.today)
-  await requireUnimpaired(work, engagement)
-  const asked = await programmeReviewAsked(work.db, file, work.today)
-  const way = openWay(file, asked, work.actor.accountId)
+async function reviewed(tx: Tx, id: string, content: string) {
+  const engagement = await engagementFor(tx, id, 'review', null)
+  const file = await readEngagementFile(tx.db, engagement, tx.today)
+  await requireUnimpaired(tx, engagement)
+  const asked = await programmeReviewAsked(tx.db, file, tx.today)
+  const way = openWay(file, asked, tx.actor.accountId)
   if (content !== fingerprint(file)) throw conflict('programme.problem.changedSinceSeen')
   return {engagement, file, way}
 }
 
 /** Moves the engagement to its next state if the signature is valid and no gate prevents it. */
-export async function approveWhereFree(work: Work, {id}: Pick<EngagementTable, 'id'>): Promise<boolean> {
-  const engagement = await engagements.locked(work, id, null)
+export async function approveWhereFree(tx: Tx, {id}: Pick<EngagementTable, 'id'>): Promise<boolean> {
+  const engagement = await engagements.locked(tx, id, null)
   if (nextState(engagement) !== 'programme-approved') return false
-  const file = await readEngagementFile(work.db, engagement, work.today)
-  if (blocksBefore('programme-approved', file, work.today).length > 0) return false
-  await comeInto(work, engagement, 'programme-approved', work.today, {programmeApprovedOn: work.today})
+  const file = await readEngagementFile(tx.db, engagement, tx.today)
+  if (blocksBefore('programme-approved', file, tx.today).length > 0) return false
+  await comeInto(tx, engagement, 'programme-approved', tx.today, {programmeApprovedOn: tx.today})
   return true
 }
 
@@ -101,7 +101,7 @@ export async function approveWhereFree(work: Work, {id}: Pick<EngagementTable, '
  * Puts a programme into effect that was signed while a gate still prevented it.
  * @throws Refusal conflict: a gate prevents it
  */
-export async function effectProgramme(work: Work, id: string): Promise<void> {
-  const engagement = await engagementOfTeam(work, id)
-  await comeInto(work, engagement, 'programme-approved', work.today, {programmeApprovedOn: work.today})
+export async function effectProgramme(tx: Tx, id: string): Promise<void> {
+  const engagement = await engagementOfTeam(tx, id)
+  await comeInto(tx, engagement, 'programme-approved', tx.today, {programmeApprovedOn: tx.today})
 }

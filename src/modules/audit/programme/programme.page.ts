@@ -15,7 +15,7 @@ import type {Period} from './due-days.ts'
 import {type Progress, procedureAddress, programmeAddress, progressOf, sameProcedure} from './procedure.ts'
 import {periodSaid} from './procedure-form.page.ts'
 import {libraryAddress} from './procedure-template.ts'
-import {above, type FileRead, mayWork, type WorkReader} from './programme-reading.ts'
+import {above, type EngagementReader, type FileRead, mayWork} from './programme-reading.ts'
 import {signaturesOf} from './programme-review.page.ts'
 import {type ProgrammeState, preparersOf, programmeState, returnOf} from './programme-review.ts'
 import {type ReviewAsked, reviewWays, wayOf} from './review-way.ts'
@@ -47,7 +47,7 @@ type Read = FileRead & {
   earlier: (Earlier & {procedures: AuditProcedureTable[]; period: Period | null}) | null
 }
 
-export function programmePage({engagement, file, asked, earlier}: Read, reader: WorkReader) {
+export function programmePage({engagement, file, asked, earlier}: Read, reader: EngagementReader) {
   const {ability, actor, t} = reader
   const {id} = engagement
   const base = programmeAddress(id)
@@ -111,13 +111,13 @@ const wayRow = ({way, open, reason}: ReturnType<typeof reviewWays>[number], t: T
 /**
  * Signed, and nothing prevents it from taking effect any more: the last obstacle may have been removed on another page.
  */
-const takesEffect = (file: EngagementFile, {today}: WorkReader): boolean =>
+const takesEffect = (file: EngagementFile, {today}: EngagementReader): boolean =>
   nextState(file.engagement) === 'programme-approved' && blocksBefore('programme-approved', file, today).length === 0
 
 /**
  * A notice about the approval: returned with a reason, changed since it was signed, or signed but not yet in effect.
  */
-function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: WorkReader) {
+function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: EngagementReader) {
   const sentBack = state === 'approved' ? undefined : returnOf(file)
   if (sentBack) {
     const title = t('programme.sentBack', {name: sentBack.name, day: sentBack.signedOn})
@@ -139,7 +139,7 @@ function procedureOf(
   row: AuditProcedureTable,
   at: number,
   {file, edits, keeps, writes}: Around,
-  {today, t}: WorkReader,
+  {today, t}: EngagementReader,
 ) {
   const {engagement, small, papers, procedures} = file
   const address = procedureAddress(engagement.id, row.id)

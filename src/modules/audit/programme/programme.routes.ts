@@ -25,7 +25,7 @@ import {keepInLibrary, takeFromLibrary} from './procedure-template.actions.ts'
 import {countTemplates, listTemplates, templateSubjects} from './procedure-template.store.ts'
 import {readLibraryFilter, taking} from './procedure-template.ts'
 import {programmePage} from './programme.page.ts'
-import {assertWorks, engagementOf, type FileRead, fileOf, workReaderOf} from './programme-reading.ts'
+import {assertWorks, engagementOf, engagementReaderOf, type FileRead, fileOf} from './programme-reading.ts'
 import {effectProgramme, returnProgramme, reviewProgramme, submitProgramme} from './programme-review.actions.ts'
 import {returnForm, returnPage, reviewForm, reviewPage} from './programme-review.page.ts'
 import {editionOf, fingerprint, openWay} from './programme-review.ts'
@@ -51,43 +51,43 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     action: `${base}/procedures`,
     show: (ctx, given) => showProcedure(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'added', (work, id) => addProcedure(work, id, readForm(procedureForm, ctx.state.body))),
+      change(ctx, deps, 'added', (tx, id) => addProcedure(tx, id, readForm(procedureForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${row}/edit`,
     show: (ctx, given) => showProcedure(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'changed', (work, id) =>
-        changeProcedure(work, id, procedureIn(ctx), readForm(procedureForm, ctx.state.body)),
+      change(ctx, deps, 'changed', (tx, id) =>
+        changeProcedure(tx, id, procedureIn(ctx), readForm(procedureForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${row}/not-done`,
     show: (ctx, given) => showNotDone(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'leftUndone', (work, id) =>
-        leaveUndone(work, id, procedureIn(ctx), readForm(notDone, ctx.state.body)),
+      change(ctx, deps, 'leftUndone', (tx, id) =>
+        leaveUndone(tx, id, procedureIn(ctx), readForm(notDone, ctx.state.body)),
       ),
   })
   actionRoute(router, `${row}/not-done/removal`, (ctx) =>
-    change(ctx, deps, 'resumed', (work, id) =>
-      leaveUndone(work, id, procedureIn(ctx), {reason: null, version: Number(ctx.state.body.version)}),
+    change(ctx, deps, 'resumed', (tx, id) =>
+      leaveUndone(tx, id, procedureIn(ctx), {reason: null, version: Number(ctx.state.body.version)}),
     ),
   )
   actionRoute(router, `${row}/position`, (ctx) =>
-    change(ctx, deps, 'moved', (work, id) => moveProcedure(work, id, procedureIn(ctx), readForm(move, ctx.state.body))),
+    change(ctx, deps, 'moved', (tx, id) => moveProcedure(tx, id, procedureIn(ctx), readForm(move, ctx.state.body))),
   )
   actionRoute(router, `${row}/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (work, id) => removeProcedure(work, id, procedureIn(ctx))),
+    change(ctx, deps, 'removed', (tx, id) => removeProcedure(tx, id, procedureIn(ctx))),
   )
   actionRoute(router, `${row}/library`, (ctx) =>
-    change(ctx, deps, 'kept', (work, id) => keepInLibrary(work, id, procedureIn(ctx))),
+    change(ctx, deps, 'kept', (tx, id) => keepInLibrary(tx, id, procedureIn(ctx))),
   )
   formRoute(router, {
     path: `${base}/library`,
     show: (ctx, given) => showTaking(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'taken', (work, id) => takeFromLibrary(work, id, readForm(taking, ctx.state.body).ids)),
+      change(ctx, deps, 'taken', (tx, id) => takeFromLibrary(tx, id, readForm(taking, ctx.state.body).ids)),
   })
   actionRoute(router, `${base}/copy`, (ctx) => change(ctx, deps, 'copied', copyEarlierProgramme))
   actionRoute(router, `${base}/submission`, (ctx) => change(ctx, deps, 'submitted', submitProgramme))
@@ -96,13 +96,13 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     path: `${base}/review`,
     show: (ctx, given) => showReview(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'approved', (work, id) => reviewProgramme(work, id, readForm(reviewForm, ctx.state.body))),
+      change(ctx, deps, 'approved', (tx, id) => reviewProgramme(tx, id, readForm(reviewForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/return`,
     show: (ctx, given) => showReturn(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'returned', (work, id) => returnProgramme(work, id, readForm(returnForm, ctx.state.body))),
+      change(ctx, deps, 'returned', (tx, id) => returnProgramme(tx, id, readForm(returnForm, ctx.state.body))),
   })
 }
 
@@ -124,7 +124,7 @@ async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
           }
         : null,
     },
-    workReaderOf(ctx, deps),
+    engagementReaderOf(ctx, deps),
   )
   show(ctx, deps, 'audit/programme/show', page)
 }
@@ -138,7 +138,7 @@ async function showPrint(ctx: Ctx, deps: Deps, draw: typeof planSheet): Promise<
 /** What a form needs that only the team may see. */
 async function workedOn(ctx: Ctx, deps: Deps): Promise<FileRead> {
   const read = await fileOf(ctx, deps)
-  assertWorks(read, workReaderOf(ctx, deps))
+  assertWorks(read, engagementReaderOf(ctx, deps))
   if (hasReached(read.engagement, 'final-report')) throw conflict('programme.problem.reported')
   return read
 }

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
@@ -13,9 +13,9 @@ const longest = 240
  * @throws Refusal not-found, forbidden; conflict: not issued yet, or over; invalid: no recipient, or a day before the
  * issue
  */
-export async function distribute(work: Work, id: string, paper: IssuedPaper, given: NewDistribution): Promise<void> {
-  const engagement = await engagements.held(work, id, 'work', null)
-  await requireTeam(work, engagement)
+export async function distribute(tx: Tx, id: string, paper: IssuedPaper, given: NewDistribution): Promise<void> {
+  const engagement = await engagements.held(tx, id, 'work', null)
+  await requireTeam(tx, engagement)
   // papers about the follow-up are also sent after an engagement is closed
   if (
     engagement.state === 'cancelled' ||
@@ -34,16 +34,16 @@ export async function distribute(work: Work, id: string, paper: IssuedPaper, giv
       field: 'others',
       message: {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max: longest}},
     })
-  if (given.sentOn > work.today) problems.push({field: 'sentOn', message: {key: 'audit.problem.notYet'}})
+  if (given.sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'audit.problem.notYet'}})
   else if (given.sentOn < since)
     problems.push({field: 'sentOn', message: {key: 'distribution.problem.beforeIssue', values: {day: since}}})
   if (problems.length > 0) throw invalid(problems)
   const {letter, sentOn, way} = given
   await distributions.insertAll(
-    work,
+    tx,
     recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way})),
   )
-  engagements.tell(work, engagement, 'distributed', {
+  engagements.tell(tx, engagement, 'distributed', {
     after: {issuedPaper: paper, recipients, sentOn, sendingWay: way, letter},
   })
 }

@@ -46,17 +46,17 @@ export const auditMail: Dispatching = {
     return (await Promise.all(papers)).filter(({edition}) => edition > 0)
   },
 
-  lock: (work, id) => engagements.locked(work, id, null),
+  lock: (tx, id) => engagements.locked(tx, id, null),
 
-  async taken(work, {id, paper, recipients, on: sentOn}) {
-    const engagement = await engagements.locked(work, id, null)
-    const letter = (await distributionsOf(work.db, id)).find((row) => row.paper === paper)?.letter ?? '-'
+  async taken(tx, {id, paper, recipients, on: sentOn}) {
+    const engagement = await engagements.locked(tx, id, null)
+    const letter = (await distributionsOf(tx.db, id)).find((row) => row.paper === paper)?.letter ?? '-'
     const way = 'e-mail'
     await distributions.insertAll(
-      work,
+      tx,
       recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way})),
     )
-    engagements.tell(work, engagement, 'distributed', {
+    engagements.tell(tx, engagement, 'distributed', {
       after: {issuedPaper: paper, recipients, sentOn, sendingWay: way, letter},
     })
   },

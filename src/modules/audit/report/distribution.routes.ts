@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -75,8 +75,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await inspectedEngagement(ctx, deps)
   const paper = paperOf(ctx)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await distribute(work, id, paper, readForm(newDistribution, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await distribute(tx, id, paper, readForm(newDistribution, ctx.state.body))
     return distributionAddress(id)
   })
   return {location, said: {key: 'distribution.said.recorded'}}

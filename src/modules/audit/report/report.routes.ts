@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {contentOf, decisionAddress, decisionsOf, proposal} from '#services/approvals'
 import {showDocument, showIssued} from '#services/documents'
@@ -49,29 +49,25 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     path: `${one}/edit`,
     show: (ctx, given) => showWriting(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'report.said.written', (work, id) =>
-        writeReport(work, id, readForm(reportText, ctx.state.body)),
-      ),
+      change(ctx, deps, 'report.said.written', (tx, id) => writeReport(tx, id, readForm(reportText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/orders/new`,
     action: `${one}/orders`,
     show: (ctx, given) => showOrder(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'report.said.order', (work, id) =>
-        putOrder(work, id, readForm(reportOrder, ctx.state.body), null),
-      ),
+      change(ctx, deps, 'report.said.order', (tx, id) => putOrder(tx, id, readForm(reportOrder, ctx.state.body), null)),
   })
   formRoute(router, {
     path: `${one}/orders/:order/edit`,
     show: (ctx, given) => showOrder(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'report.said.order', (work, id) =>
-        putOrder(work, id, readForm(reportOrder, ctx.state.body), String(ctx.params.order)),
+      change(ctx, deps, 'report.said.order', (tx, id) =>
+        putOrder(tx, id, readForm(reportOrder, ctx.state.body), String(ctx.params.order)),
       ),
   })
   actionRoute(router, `${one}/orders/:order/removal`, (ctx) =>
-    change(ctx, deps, 'report.said.orderRemoved', (work, id) => removeOrder(work, id, String(ctx.params.order))),
+    change(ctx, deps, 'report.said.orderRemoved', (tx, id) => removeOrder(tx, id, String(ctx.params.order))),
   )
   formRoute(router, {
     path: `${one}/proposal`,
@@ -163,8 +159,8 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await inspectedEngagement(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeReport(work, deps, id, readForm(proposal, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    decisionAddress(await proposeReport(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Upload} from '#web'
@@ -14,27 +14,27 @@ import {linesOf, type RequestsAsked, requestSubject} from './document-request.ts
  * Only the team can request documents.
  * @throws Refusal not-found, forbidden; conflict: over, or the agency is not notified yet
  */
-async function askingOf(work: Work, engagementId: string): Promise<EngagementTable> {
-  const engagement = await engagementFor(work, engagementId, 'read', null)
-  work.require('ask', requestSubject, {unitId: engagement.unitId})
-  await requireTeam(work, engagement)
+async function askingOf(tx: Tx, engagementId: string): Promise<EngagementTable> {
+  const engagement = await engagementFor(tx, engagementId, 'read', null)
+  tx.require('ask', requestSubject, {unitId: engagement.unitId})
+  await requireTeam(tx, engagement)
   if (engagement.notifiedOn === null) throw conflict('auditee.problem.notNotified')
   return engagement
 }
 
 /** Makes one request for each line. @returns how many */
-export async function askForDocuments(work: Work, engagementId: string, asked: RequestsAsked): Promise<number> {
-  const {agencyId, unitId, provinceId, notifiedOn} = await askingOf(work, engagementId)
+export async function askForDocuments(tx: Tx, engagementId: string, asked: RequestsAsked): Promise<number> {
+  const {agencyId, unitId, provinceId, notifiedOn} = await askingOf(tx, engagementId)
   const {what, letter, askedOn, dueOn} = asked
   const problems: Problem[] = []
-  if (askedOn > work.today) problems.push({field: 'askedOn', message: {key: 'audit.problem.notYet'}})
+  if (askedOn > tx.today) problems.push({field: 'askedOn', message: {key: 'audit.problem.notYet'}})
   if (notifiedOn !== null && askedOn < notifiedOn)
     problems.push({field: 'askedOn', message: {key: 'auditee.problem.beforeNotice', values: {day: notifiedOn}}})
   if (problems.length > 0) throw invalid(problems)
   const lines = linesOf(what)
   const shared = {letter, askedOn, dueOn, agencyId, engagementId, unitId, provinceId}
   await requests.addAll(
-    work,
+    tx,
     lines.map((line) => ({what: line, ...shared})),
     'asked',
   )
@@ -42,9 +42,9 @@ export async function askForDocuments(work: Work, engagementId: string, asked: R
 }
 
 /** @throws Refusal not-found; conflict: changed meanwhile, withdrawn, or delivered */
-async function openRequest(work: Work, engagementId: string, id: string, version: number) {
-  await askingOf(work, engagementId)
-  const row = await requests.locked(work, id, null, {engagementId})
+async function openRequest(tx: Tx, engagementId: string, id: string, version: number) {
+  await askingOf(tx, engagementId)
+  const row = await requests.locked(tx, id, null, {engagementId})
   if (row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
   if (row.deliveredOn !== null) throw conflict('auditee.problem.delivered')
   assertUnchanged(row, version)
@@ -53,20 +53,20 @@ async function openRequest(work: Work, engagementId: string, id: string, version
 
 type Withdrawal = {reason: string; version: number}
 
-export async function withdrawRequest(work: Work, engagementId: string, id: string, {reason, version}: Withdrawal) {
-  const row = await openRequest(work, engagementId, id, version)
-  await requests.change(work, row, {withdrawnReason: reason}, 'withdrawn', {reason})
+export async function withdrawRequest(tx: Tx, engagementId: string, id: string, {reason, version}: Withdrawal) {
+  const row = await openRequest(tx, engagementId, id, version)
+  await requests.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {reason})
 }
 
 type ByHand = {deliveredOn: string; deliveredByName: string; note: string | null; version: number}
 
 /** Records documents that came by hand or by letter. @throws Refusal invalid at `deliveredOn` */
-export async function recordDelivery(work: Work, engagementId: string, id: string, {version, ...given}: ByHand) {
-  const row = await openRequest(work, engagementId, id, version)
+export async function recordDelivery(tx: Tx, engagementId: string, id: string, {version, ...given}: ByHand) {
+  const row = await openRequest(tx, engagementId, id, version)
   const {deliveredOn, deliveredByName, note} = given
-  if (deliveredOn > work.today) throw invalidField('deliveredOn', 'audit.problem.notYet')
+  if (deliveredOn > tx.today) throw invalidField('deliveredOn', 'audit.problem.notYet')
   if (deliveredOn < row.askedOn) throw invalidField('deliveredOn', 'auditee.problem.beforeAsked', {day: row.askedOn})
-  await requests.change(work, row, {deliveredOn, deliveredByName, deliveryNote: note}, 'delivery-recorded')
+  await requests.change(tx, row, {deliveredOn, deliveredByName, deliveryNote: note}, 'delivery-recorded')
 }
 
 /**
@@ -74,27 +74,27 @@ export async function recordDelivery(work: Work, engagementId: string, id: strin
  * @throws Refusal not-found; invalid: neither text nor files, or files that are not accepted; conflict: withdrawn, over
  */
 export async function deliver(
-  work: Work,
+  tx: Tx,
   id: string,
   {note}: {note: string | null},
   uploads: readonly Upload[],
 ): Promise<Attached> {
-  const seen = await visibleRequest(work.db, work.ability, id, 'deliver')
+  const seen = await visibleRequest(tx.db, tx.ability, id, 'deliver')
   if (!seen) throw notFound()
-  work.require('deliver', requestSubject, seen)
-  const engagement = await engagements.locked(work, seen.engagementId, null)
-  const row = await requests.locked(work, id, null)
+  tx.require('deliver', requestSubject, seen)
+  const engagement = await engagements.locked(tx, seen.engagementId, null)
+  const row = await requests.locked(tx, id, null)
   if (isOver(engagement)) throw conflict('engagement.problem.over')
   if (row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
   if (uploads.length === 0 && note === null) throw invalidField('files', 'auditee.problem.nothingSent')
-  const attached = await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId})
+  const attached = await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId})
   if (attached.kept === 0 && note === null)
     throw invalidField('files', 'auditee.problem.allRepeated', {names: attached.repeated.join(', ')})
   const first = row.deliveredOn === null
   const changes = {
     deliveryNote: [row.deliveryNote, note].filter(Boolean).join('\n') || null,
-    ...(first ? {deliveredOn: work.today, deliveredByName: work.actor.name} : {}),
+    ...(first ? {deliveredOn: tx.today, deliveredByName: tx.actor.name} : {}),
   }
-  await requests.change(work, row, changes, first ? 'delivered' : 'added-to', {after: {files: attached.kept}})
+  await requests.change(tx, row, changes, first ? 'delivered' : 'added-to', {after: {files: attached.kept}})
   return attached
 }

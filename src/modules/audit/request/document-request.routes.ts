@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Work} from '#core'
+import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {formatDay} from '#thai'
@@ -31,8 +31,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', withdrawalForm(place, given, wordsFor(ctx)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'auditee.said.withdrawn', (work, id, request) =>
-        withdrawRequest(work, id, request, readForm(requestWithdrawal, ctx.state.body)),
+      change(ctx, deps, 'auditee.said.withdrawn', (tx, id, request) =>
+        withdrawRequest(tx, id, request, readForm(requestWithdrawal, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -43,8 +43,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', handForm(place, given, wordsFor(ctx), today), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'auditee.said.deliveryRecorded', (work, id, request) =>
-        recordDelivery(work, id, request, readForm(handDelivery, ctx.state.body)),
+      change(ctx, deps, 'auditee.said.deliveryRecorded', (tx, id, request) =>
+        recordDelivery(tx, id, request, readForm(handDelivery, ctx.state.body)),
       ),
   })
 }
@@ -89,8 +89,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await engagementOf(ctx, deps)
   let count = 0
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    count = await askForDocuments(work, id, readForm(requestsAsked, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    count = await askForDocuments(tx, id, readForm(requestsAsked, ctx.state.body))
     return requestsAddress(id)
   })
   return {location, said: {key: 'auditee.said.asked', values: {count}}, created: true}
@@ -111,11 +111,11 @@ async function change(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (work: Work, id: string, request: string) => Promise<unknown>,
+  act: (tx: Tx, id: string, request: string) => Promise<unknown>,
 ): Promise<Done> {
   const {id} = await engagementOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, id, String(ctx.params.request))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, id, String(ctx.params.request))
     return requestsAddress(id)
   })
   return {location, said: {key: said}}

@@ -1,4 +1,4 @@
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import {countYear, emptyYear} from '../audit-year.store.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
@@ -14,31 +14,26 @@ import {meanRisk, type NewOpinion} from './risk-assessment.ts'
  * Locks a year, so that auditors who score at once take turns and nobody concludes it meanwhile.
  * @throws Refusal not-found, forbidden; conflict: concluded or frozen
  */
-export async function yearToScore(work: Work, unitId: string, year: number): Promise<PlanningBasis> {
-  const assessment = await lockedAssessment(work.db, unitId, year)
-  const basis = await openYear(work, unitId, year)
+export async function yearToScore(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
+  const assessment = await lockedAssessment(tx.db, unitId, year)
+  const basis = await openYear(tx, unitId, year)
   if (assessment?.completedOn) throw conflict('audit.problem.concluded')
   return basis
 }
 
 /** Saves an auditor's own scores for an item. They replace his earlier ones, or a score that was carried on. */
-export async function giveOpinion(work: Work, auditableId: string, given: NewOpinion): Promise<void> {
-  const seen = await auditables.one(work.db, work.ability, auditableId)
+export async function giveOpinion(tx: Tx, auditableId: string, given: NewOpinion): Promise<void> {
+  const seen = await auditables.one(tx.db, tx.ability, auditableId)
   if (!seen) throw notFound()
-  const basis = await yearToScore(work, seen.unitId, seen.fiscalYear)
-  await keepScores(work, await auditables.held(work, auditableId, 'draft', null), basis, given)
-  await countYear(work.db, seen.unitId, seen.fiscalYear)
+  const basis = await yearToScore(tx, seen.unitId, seen.fiscalYear)
+  await keepScores(tx, await auditables.held(tx, auditableId, 'draft', null), basis, given)
+  await countYear(tx.db, seen.unitId, seen.fiscalYear)
 }
 
 /** The same for a locked item of a year that is open. The year must be counted afterwards. */
-export async function keepScores(
-  work: Work,
-  row: AuditableTable,
-  basis: PlanningBasis,
-  given: NewOpinion,
-): Promise<void> {
+export async function keepScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, given: NewOpinion): Promise<void> {
   const auditableId = row.id
-  const {accountId, name} = work.actor
+  const {accountId, name} = tx.actor
   if (accountId === null) throw notFound()
   const {reason, evidence, ...scores} = given
   const opinion: RiskOpinionTable = {
@@ -50,14 +45,14 @@ export async function keepScores(
     risk: riskOf(scores, basis),
     reason,
     evidence,
-    givenAt: work.now,
+    givenAt: tx.now,
   }
-  const before = (await opinionsOf(work.db, auditableId)).find((each) => each.accountId === accountId)
-  await keepOpinion(work.db, opinion)
-  const all = await opinionsOf(work.db, auditableId)
+  const before = (await opinionsOf(tx.db, auditableId)).find((each) => each.accountId === accountId)
+  await keepOpinion(tx.db, opinion)
+  const all = await opinionsOf(tx.db, auditableId)
   const risk = meanRisk(all.map((each) => each.risk))
   await auditables.change(
-    work,
+    tx,
     row,
     {risk, assessors: all.length, carriedFromYear: null, carriedReason: null},
     'risk-scored',
@@ -69,15 +64,15 @@ export async function keepScores(
   )
 }
 
-async function assessmentFor(work: Work, unitId: string, year: number): Promise<RiskAssessmentTable> {
-  const unit = (await auditUnits(work.db)).find(({id}) => id === unitId)
-  if (!unit || !can(work.ability, 'read', 'AuditUnit', unit)) throw notFound()
-  work.require('conclude', 'RiskAssessment', {unitId})
-  const known = await lockedAssessment(work.db, unitId, year)
+async function assessmentFor(tx: Tx, unitId: string, year: number): Promise<RiskAssessmentTable> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('conclude', 'RiskAssessment', {unitId})
+  const known = await lockedAssessment(tx.db, unitId, year)
   if (known?.frozenAt) throw conflict('audit.problem.frozen')
   if (known) return known
   const row = emptyYear(unitId, year)
-  await insertAssessment(work.db, row)
+  await insertAssessment(tx.db, row)
   return row
 }
 
@@ -85,33 +80,33 @@ async function assessmentFor(work: Work, unitId: string, year: number): Promise<
  * Concludes the risk assessment of the year, which only the head can do. From this day the plan may be based on it.
  * @throws Refusal conflict: the universe is empty, or a thing has no score
  */
-export async function concludeAssessment(work: Work, unitId: string, {year, summary}: {year: number; summary: string}) {
-  const row = await assessmentFor(work, unitId, year)
+export async function concludeAssessment(tx: Tx, unitId: string, {year, summary}: {year: number; summary: string}) {
+  const row = await assessmentFor(tx, unitId, year)
   if (row.completedOn) throw conflict('audit.problem.concluded')
   if (row.things === 0) throw conflict('risk.problem.empty')
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
-  const completed = {completedOn: work.today, completedByName: work.actor.name, summary}
-  await riskAssessments.change(work, row, completed, 'concluded', {after: {fiscalYear: year}, reason: summary})
+  const completed = {completedOn: tx.today, completedByName: tx.actor.name, summary}
+  await riskAssessments.change(tx, row, completed, 'concluded', {after: {fiscalYear: year}, reason: summary})
 }
 
-export async function reopenAssessment(work: Work, unitId: string, {year}: {year: number}): Promise<void> {
-  const row = await assessmentFor(work, unitId, year)
+export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: number}): Promise<void> {
+  const row = await assessmentFor(tx, unitId, year)
   const open = {completedOn: null, completedByName: null}
-  await riskAssessments.change(work, row, open, 'reopened', {after: {fiscalYear: year}})
+  await riskAssessments.change(tx, row, open, 'reopened', {after: {fiscalYear: year}})
 }
 
 /**
  * Sets the planning basis from a fiscal year on.
  * @throws Refusal invalid at `fromYear`: risks of that year or a later one were already scored by the old basis
  */
-export async function settleBasis(work: Work, unitId: string, given: NewBasis): Promise<void> {
-  const unit = (await auditUnits(work.db)).find(({id}) => id === unitId)
-  if (!unit || !can(work.ability, 'read', 'AuditUnit', unit)) throw notFound()
-  work.require('settle', 'PlanningBasis', {unitId})
+export async function settleBasis(tx: Tx, unitId: string, given: NewBasis): Promise<void> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('settle', 'PlanningBasis', {unitId})
   const {fromYear, scale, highFrom, sources, reason} = given
-  if (await isAssessedSince(work.db, unitId, fromYear)) throw invalidField('fromYear', 'audit.problem.scoredAlready')
+  if (await isAssessedSince(tx.db, unitId, fromYear)) throw invalidField('fromYear', 'audit.problem.scoredAlready')
   const factors = factorKeys.map((key) => ({key, weight: given[key]}))
-  const later = (await basesOf(work.db, unitId)).map((each) => each.fromYear).filter((year) => year > fromYear)
+  const later = (await basesOf(tx.db, unitId)).map((each) => each.fromYear).filter((year) => year > fromYear)
   const row = {
     unitId,
     fromYear,
@@ -122,6 +117,6 @@ export async function settleBasis(work: Work, unitId: string, given: NewBasis): 
     reason,
   }
   const weights = Object.fromEntries(factors.map(({key, weight}) => [key, weight / 100]))
-  await bases.add(work, row, 'settled', {after: {highFrom: highFrom / 100, ...weights}, reason})
-  await remitAnew(work.db, unitId, {fromYear, before: later.length > 0 ? Math.min(...later) : null}, sources)
+  await bases.add(tx, row, 'settled', {after: {highFrom: highFrom / 100, ...weights}, reason})
+  await remitAnew(tx.db, unitId, {fromYear, before: later.length > 0 ? Math.min(...later) : null}, sources)
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -124,9 +124,9 @@ async function showConclusion(ctx: Ctx, deps: Deps, given: Given): Promise<void>
 
 async function submitConclusion(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(conclusion, ctx.state.body)
-    await concludeAssessment(work, unit.id, given)
+    await concludeAssessment(tx, unit.id, given)
     return `${riskAddress}?year=${given.year}`
   })
   return {location, said: {key: 'audit.said.concluded'}}
@@ -134,9 +134,9 @@ async function submitConclusion(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function submitReopening(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(reopening, {year: String(ctx.params.year)})
-    await reopenAssessment(work, unit.id, given)
+    await reopenAssessment(tx, unit.id, given)
     return `${riskAddress}?year=${given.year}`
   })
   return {location, said: {key: 'audit.said.reopened'}}
@@ -151,9 +151,9 @@ async function showBasis(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitBasis(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'settle', 'PlanningBasis')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(newBasis, ctx.state.body)
-    await settleBasis(work, unit.id, given)
+    await settleBasis(tx, unit.id, given)
     return `${riskAddress}?year=${given.fromYear}`
   })
   return {location, said: {key: 'audit.said.settled'}}
@@ -177,9 +177,9 @@ async function showOpinion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitOpinion(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await auditableOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const basis = await basisOfYear(work.db, row.unitId, row.fiscalYear)
-    await giveOpinion(work, row.id, readForm(newOpinion(basis), ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const basis = await basisOfYear(tx.db, row.unitId, row.fiscalYear)
+    await giveOpinion(tx, row.id, readForm(newOpinion(basis), ctx.state.body))
     return auditableAddress(row.id)
   })
   return {location, said: {key: 'audit.said.scored'}}

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalid, type Problem} from '#lib'
 import {countYear} from '../audit-year.store.ts'
 import {auditables, auditablesOfYear} from '../universe/auditable.store.ts'
@@ -9,12 +9,12 @@ import {yearToScore} from './risk-assessment.actions.ts'
  * Lets things that nobody has scored this year keep their last score, which only the head can do.
  * @throws Refusal not-found, forbidden; conflict: concluded or frozen; invalid at `things`: scored by now, or never
  */
-export async function carryScores(work: Work, unitId: string, given: {year: number; things: string[]; reason: string}) {
+export async function carryScores(tx: Tx, unitId: string, given: {year: number; things: string[]; reason: string}) {
   const {year, reason} = given
-  work.require('conclude', 'RiskAssessment', {unitId})
-  await yearToScore(work, unitId, year)
-  const things = new Map((await auditablesOfYear(work.db, unitId, year)).map((thing) => [thing.id, thing]))
-  const lastOf = await lastScores(work.db, unitId, year)
+  tx.require('conclude', 'RiskAssessment', {unitId})
+  await yearToScore(tx, unitId, year)
+  const things = new Map((await auditablesOfYear(tx.db, unitId, year)).map((thing) => [thing.id, thing]))
+  const lastOf = await lastScores(tx.db, unitId, year)
   const problems: Problem[] = []
   const wrong = (key: string, name = '') => problems.push({field: 'things', message: {key, values: {name}}})
   for (const id of given.things) {
@@ -26,9 +26,9 @@ export async function carryScores(work: Work, unitId: string, given: {year: numb
     else {
       const carried = {risk: last.risk, carriedFromYear: last.fiscalYear, carriedReason: reason}
       const told = {after: {risk: last.risk / 100, fiscalYear: last.fiscalYear}, reason}
-      await auditables.change(work, await auditables.locked(work, id, null), carried, 'risk-carried', told)
+      await auditables.change(tx, await auditables.locked(tx, id, null), carried, 'risk-carried', told)
     }
   }
   if (problems.length > 0) throw invalid(problems)
-  await countYear(work.db, unitId, year)
+  await countYear(tx.db, unitId, year)
 }

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden} from '#lib'
 import {
   type Ctx,
@@ -77,8 +77,8 @@ async function showCarry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitCarry(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
   const given = readForm(carrying, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await carryScores(work, unit.id, given)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await carryScores(tx, unit.id, given)
     return `${riskAddress}?year=${given.year}`
   })
   return {location, said: {key: 'risk.carry.said', values: {count: given.things.length}}}

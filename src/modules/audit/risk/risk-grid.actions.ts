@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalid} from '#lib'
 import type {State} from '#web'
 import {countYear} from '../audit-year.store.ts'
@@ -14,13 +14,13 @@ import {markOfOpinion, readGrid} from './risk-grid.ts'
  * @throws Refusal not-found, forbidden; conflict: concluded or frozen; invalid, with all fields at once, and at
  * `<thing>.was` where he has saved other scores meanwhile
  */
-export async function scoreGrid(work: Work, unitId: string, year: number, body: State['body']): Promise<void> {
-  const basis = await yearToScore(work, unitId, year)
+export async function scoreGrid(tx: Tx, unitId: string, year: number, body: State['body']): Promise<void> {
+  const basis = await yearToScore(tx, unitId, year)
   const {rows, problems} = readGrid(body, basis.scale)
   const ids = rows.map(({id}) => id)
-  const there = await idsOfYear(work.db, unitId, year, ids)
-  const opinions = await opinionsOfAll(work.db, ids)
-  const ownOf = (id: string) => opinions.get(id)?.find(({accountId}) => accountId === work.actor.accountId)
+  const there = await idsOfYear(tx.db, unitId, year, ids)
+  const opinions = await opinionsOfAll(tx.db, ids)
+  const ownOf = (id: string) => opinions.get(id)?.find(({accountId}) => accountId === tx.actor.accountId)
   const fresh = rows.filter(({id, mark}) => mark !== markOfOpinion(ownOf(id)))
   for (const {id, was} of fresh) {
     const own = ownOf(id)
@@ -33,7 +33,7 @@ export async function scoreGrid(work: Work, unitId: string, year: number, body: 
   if (problems.length > 0) throw invalid(problems)
   for (const {id, said} of fresh) {
     const given = {...said, reason: said.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
-    await keepScores(work, await auditables.held(work, id, 'draft', null), basis, given)
+    await keepScores(tx, await auditables.held(tx, id, 'draft', null), basis, given)
   }
-  if (fresh.length > 0) await countYear(work.db, unitId, year)
+  if (fresh.length > 0) await countYear(tx.db, unitId, year)
 }

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {searchText} from '#thai'
 import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -70,6 +70,6 @@ async function submitGrid(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
   const {year} = readForm(yearForm, body)
   const filter = readGridFilter({...queryOf(ctx), ...(typeof body.after === 'string' && {after: body.after})})
-  await inWork(deps, callerOf(ctx), (work) => scoreGrid(work, unit.id, year, body))
+  await transact(deps, callerOf(ctx), (tx) => scoreGrid(tx, unit.id, year, body))
   return {location: gridAddressOf(year, filter), ...(filter.thing === '' && {said: {key: 'audit.said.scored'}})}
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -53,9 +53,9 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'leave', 'Auditor')) throw forbidden()
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(newLeave, ctx.state.body)
-    await recordLeave(work, given)
+    await recordLeave(tx, given)
     return scheduleOf(fiscalYearOf(given.fromDay))
   })
   return {location, said: {key: 'schedule.said.leaveRecorded'}, created: true}
@@ -63,9 +63,9 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await leaveOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(leaveChange, ctx.state.body)
-    await changeLeave(work, id, given)
+    await changeLeave(tx, id, given)
     return scheduleOf(fiscalYearOf(given.fromDay))
   })
   return {location, said: {key: 'schedule.said.leaveChanged'}}
@@ -73,8 +73,8 @@ async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id, fromDay} = await leaveOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await removeLeave(work, id, Number(ctx.state.body.version))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await removeLeave(tx, id, Number(ctx.state.body.version))
     return scheduleOf(fiscalYearOf(fromDay))
   })
   return {location, said: {key: 'schedule.said.leaveRemoved'}}

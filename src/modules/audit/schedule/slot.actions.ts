@@ -1,4 +1,4 @@
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf} from '#thai'
@@ -21,8 +21,8 @@ import {
 } from './slot.ts'
 import {monthAround} from './working-time.ts'
 
-const nameOf = async (work: Work, {officialId}: Pick<Placing, 'officialId'>) => ({
-  auditor: (await auditorNames(work.db, [officialId])).get(officialId) ?? null,
+const nameOf = async (tx: Tx, {officialId}: Pick<Placing, 'officialId'>) => ({
+  auditor: (await auditorNames(tx.db, [officialId])).get(officialId) ?? null,
 })
 
 /**
@@ -32,87 +32,83 @@ const nameOf = async (work: Work, {officialId}: Pick<Placing, 'officialId'>) => 
  * @throws Refusal invalid at fields with impossible values; with `warnings` in its detail if there are objections
  */
 export async function placeSlot(
-  work: Work,
+  tx: Tx,
   {what, accept, reason, ...slot}: Placing & Accepted & {what: string},
 ): Promise<string> {
   const [kind, id = ''] = what.split('.')
   if (kind !== 'engagement' && kind !== 'item') throw invalidField('what', 'form.choiceUnknown')
-  const engagementId = kind === 'item' ? await openPlanned(work, id) : id
-  const engagement = await engagementFor(work, engagementId, 'lead', null)
-  const kept = await checkPlacing(work, engagement, slot, {accept, reason}, null)
-  await slots.add(work, {engagementId, ...slot, reason: kept}, 'slot-placed', {
+  const engagementId = kind === 'item' ? await openPlanned(tx, id) : id
+  const engagement = await engagementFor(tx, engagementId, 'lead', null)
+  const kept = await checkPlacing(tx, engagement, slot, {accept, reason}, null)
+  await slots.add(tx, {engagementId, ...slot, reason: kept}, 'slot-placed', {
     unitId: engagement.unitId,
-    after: await nameOf(work, slot),
+    after: await nameOf(tx, slot),
     ...(kept ? {reason: kept} : {}),
   })
-  await refuseImpaired(work, engagement, slot)
-  await joinTeam(work, engagement, slot.officialId, slot)
+  await refuseImpaired(tx, engagement, slot)
+  await joinTeam(tx, engagement, slot.officialId, slot)
   return scheduleOf(fiscalYearOf(slot.fromDay))
 }
 
 /** Changes the days or the auditor, who joins the team. @throws Refusal as `placeSlot`; conflict: changed meanwhile */
 export async function moveSlot(
-  work: Work,
+  tx: Tx,
   id: string,
   {version, accept, reason, ...slot}: Placing & Accepted & {version: number},
 ): Promise<string> {
-  const {row, engagement} = await slotFor(work, id, version)
-  const kept = await checkPlacing(work, engagement, slot, {accept, reason}, id)
-  await slots.change(work, row, {...slot, reason: kept}, 'slot-moved', {
+  const {row, engagement} = await slotFor(tx, id, version)
+  const kept = await checkPlacing(tx, engagement, slot, {accept, reason}, id)
+  await slots.change(tx, row, {...slot, reason: kept}, 'slot-moved', {
     unitId: engagement.unitId,
-    before: await nameOf(work, row),
-    after: await nameOf(work, slot),
+    before: await nameOf(tx, row),
+    after: await nameOf(tx, slot),
     ...(kept ? {reason: kept} : {}),
   })
-  await refuseImpaired(work, engagement, slot)
-  await joinTeam(work, engagement, slot.officialId, slot)
+  await refuseImpaired(tx, engagement, slot)
+  await joinTeam(tx, engagement, slot.officialId, slot)
   return scheduleOf(fiscalYearOf(slot.fromDay))
 }
 
 /** Splits a slot in two on a day. @throws Refusal invalid at `onDay` */
-export async function splitSlot(
-  work: Work,
-  id: string,
-  {onDay, version}: {onDay: Day; version: number},
-): Promise<string> {
-  const {row, engagement} = await slotFor(work, id, version)
+export async function splitSlot(tx: Tx, id: string, {onDay, version}: {onDay: Day; version: number}): Promise<string> {
+  const {row, engagement} = await slotFor(tx, id, version)
   if (onDay <= row.fromDay || onDay > row.toDay)
     throw invalidField('onDay', 'schedule.problem.splitOutside', {from: row.fromDay, to: row.toDay})
   if (row.personDays < 2) throw invalidField('onDay', 'schedule.problem.tooFewToSplit')
-  const [first, second] = splitAt(row, onDay, await holidayCalendar(work.db))
+  const [first, second] = splitAt(row, onDay, await holidayCalendar(tx.db))
   const {engagementId, officialId, reason} = row
-  await slots.insert(work, {engagementId, officialId, reason, ...second})
-  const after = {...(await nameOf(work, row)), day: onDay}
-  await slots.change(work, row, first, 'slot-split', {unitId: engagement.unitId, after})
+  await slots.insert(tx, {engagementId, officialId, reason, ...second})
+  const after = {...(await nameOf(tx, row)), day: onDay}
+  await slots.change(tx, row, first, 'slot-split', {unitId: engagement.unitId, after})
   return scheduleOf(fiscalYearOf(row.fromDay))
 }
 
-export async function removeSlot(work: Work, id: string, version: number): Promise<string> {
-  const {row, engagement} = await slotFor(work, id, version)
-  await slots.remove(work, row, 'slot-removed', {unitId: engagement.unitId, before: await nameOf(work, row)})
+export async function removeSlot(tx: Tx, id: string, version: number): Promise<string> {
+  const {row, engagement} = await slotFor(tx, id, version)
+  await slots.remove(tx, row, 'slot-removed', {unitId: engagement.unitId, before: await nameOf(tx, row)})
   return scheduleOf(fiscalYearOf(row.fromDay))
 }
 
-async function slotFor(work: Work, id: string, version: number) {
-  const row = await slots.locked(work, id, null)
-  const engagement = await engagementFor(work, row.engagementId, 'lead', null)
+async function slotFor(tx: Tx, id: string, version: number) {
+  const row = await slots.locked(tx, id, null)
+  const engagement = await engagementFor(tx, row.engagementId, 'lead', null)
   assertUnchanged(row, version)
   return {row, engagement}
 }
 
 /** @returns the reason to store, or null if there are no objections */
 async function checkPlacing(
-  work: Work,
+  tx: Tx,
   engagement: EngagementTable,
   slot: Placing,
   {accept, reason}: Accepted,
   except: string | null,
 ): Promise<string | null> {
-  const auditors = await visibleAuditors(work.db, work.ability)
+  const auditors = await visibleAuditors(tx.db, tx.ability)
   if (!auditors.some(({id, unitId}) => id === slot.officialId && unitId === engagement.unitId))
     throw invalidField('officialId', 'schedule.problem.notInService')
-  await lockAuditor(work.db, slot.officialId)
-  const around = await aroundOf(work, engagement, slot, except)
+  await lockAuditor(tx.db, slot.officialId)
+  const around = await aroundOf(tx, engagement, slot, except)
   const warnings = warningsOf(slot, around)
   const open = warnings.filter(({kind}) => !accept.includes(kind))
   const problems: Problem[] = [
@@ -131,7 +127,7 @@ const warned = (problems: Problem[], warnings: Warning[]) =>
 
 /** Everything else the auditor has in the months of the slot. */
 async function aroundOf(
-  work: Work,
+  tx: Tx,
   {id, fiscalYear, planItemId}: EngagementTable,
   slot: Placing,
   except: string | null,
@@ -140,10 +136,10 @@ async function aroundOf(
   return {
     engagementId: id,
     fiscalYear,
-    plannedMonths: await plannedMonths(work.db, planItemId),
-    slots: await slotsAround(work.db, slot.officialId, months, except),
-    leaves: await leavesOf(work.db, [slot.officialId], months),
-    calendar: await holidayCalendar(work.db),
+    plannedMonths: await plannedMonths(tx.db, planItemId),
+    slots: await slotsAround(tx.db, slot.officialId, months, except),
+    leaves: await leavesOf(tx.db, [slot.officialId], months),
+    calendar: await holidayCalendar(tx.db),
   }
 }
 
@@ -151,13 +147,13 @@ async function aroundOf(
  * Checked after the slot is saved, because the engagement may begin with it.
  * @throws Refusal invalid at `officialId`
  */
-async function refuseImpaired(work: Work, engagement: EngagementTable, {officialId, fromDay}: Placing): Promise<void> {
-  const found = await impairmentsOf(work.db, engagement, [officialId], fromDay)
+async function refuseImpaired(tx: Tx, engagement: EngagementTable, {officialId, fromDay}: Placing): Promise<void> {
+  const found = await impairmentsOf(tx.db, engagement, [officialId], fromDay)
   const barring = found.filter(({bars}) => bars)
   if (barring.length === 0) return
   const problems: Problem[] = []
   for (const {kind, reference, what} of barring) {
-    const until = kind === 'look-back' && reference ? await lookBackEnds(work.db, officialId, reference) : null
+    const until = kind === 'look-back' && reference ? await lookBackEnds(tx.db, officialId, reference) : null
     const message: Message = until
       ? {key: 'schedule.problem.lookBack', values: {what, until}}
       : {key: 'schedule.problem.impaired', values: {what}}

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork, type Work} from '#core'
+import {can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
@@ -37,7 +37,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', moveForm(slot, auditors, given, wordsFor(ctx)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'schedule.said.moved', (work, id) => moveSlot(work, id, readForm(slotChange, ctx.state.body))),
+      change(ctx, deps, 'schedule.said.moved', (tx, id) => moveSlot(tx, id, readForm(slotChange, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/split`,
@@ -46,10 +46,10 @@ export function slotRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', splitForm(slot, given, wordsFor(ctx)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'schedule.said.split', (work, id) => splitSlot(work, id, readForm(slotSplit, ctx.state.body))),
+      change(ctx, deps, 'schedule.said.split', (tx, id) => splitSlot(tx, id, readForm(slotSplit, ctx.state.body))),
   })
   actionRoute(router, `${one}/removal`, (ctx) =>
-    change(ctx, deps, 'schedule.said.removed', (work, id) => removeSlot(work, id, Number(ctx.state.body.version))),
+    change(ctx, deps, 'schedule.said.removed', (tx, id) => removeSlot(tx, id, Number(ctx.state.body.version))),
   )
 }
 
@@ -97,17 +97,12 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
-  const location = await inWork(deps, callerOf(ctx), (work) => placeSlot(work, readForm(newSlot, ctx.state.body)))
+  const location = await transact(deps, callerOf(ctx), (tx) => placeSlot(tx, readForm(newSlot, ctx.state.body)))
   return {location, said: {key: 'schedule.said.placed'}, created: true}
 }
 
-async function change(
-  ctx: Ctx,
-  deps: Deps,
-  said: string,
-  act: (work: Work, id: string) => Promise<string>,
-): Promise<Done> {
+async function change(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<string>): Promise<Done> {
   const {id} = await slotOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), (work) => act(work, id))
+  const location = await transact(deps, callerOf(ctx), (tx) => act(tx, id))
   return {location, said: {key: said}}
 }

@@ -1,4 +1,4 @@
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {conflict, forbidden, invalid, type Problem} from '#lib'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
@@ -6,56 +6,50 @@ import {isMember} from '../team/team.store.ts'
 import {minutesOn, workHours} from './work-hours.store.ts'
 import {type HoursInput, isRemovable} from './work-hours.ts'
 
-const leads = (work: Work, engagement: EngagementTable): boolean => can(work.ability, 'lead', 'Engagement', engagement)
+const leads = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 'lead', 'Engagement', engagement)
 
 /**
  * Records hours: auditors their own, the chief auditor anybody's.
  * @throws Refusal forbidden: another person's; invalid: a day in the future, not on the team then, or more than 24
  * hours in a day
  */
-export async function recordHours(work: Work, engagementId: string, given: HoursInput): Promise<string> {
-  const engagement = await engagementOfTeam(work, engagementId)
-  const own = work.actor.officialId
+export async function recordHours(tx: Tx, engagementId: string, given: HoursInput): Promise<string> {
+  const engagement = await engagementOfTeam(tx, engagementId)
+  const own = tx.actor.officialId
   const officialId = given.officialId ?? own
   if (officialId === null) throw forbidden('programme.problem.noOfficial')
-  if (officialId !== own && !leads(work, engagement)) throw forbidden('programme.problem.othersHours')
-  const problems = await problemsOf(work, engagement, officialId, given)
+  if (officialId !== own && !leads(tx, engagement)) throw forbidden('programme.problem.othersHours')
+  const problems = await problemsOf(tx, engagement, officialId, given)
   if (problems.length > 0) throw invalid(problems)
   const {workedOn: day, hours: minutes, what} = given
   const row = {engagementId, unitId: engagement.unitId, officialId, workedOn: day, minutes, what}
-  return workHours.add(work, row, 'recorded', {after: {hours: minutes / 60}})
+  return workHours.add(tx, row, 'recorded', {after: {hours: minutes / 60}})
 }
 
 async function problemsOf(
-  work: Work,
+  tx: Tx,
   engagement: EngagementTable,
   officialId: string,
   {workedOn: day, hours}: HoursInput,
 ): Promise<Problem[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  if (day > work.today) wrong('workedOn', 'audit.problem.notYet')
+  if (day > tx.today) wrong('workedOn', 'audit.problem.notYet')
   // the head of the unit works on its engagements without being on their teams
   else if (
-    !(officialId === work.actor.officialId && leads(work, engagement)) &&
-    !(await isMember(work.db, engagement.id, officialId, day))
+    !(officialId === tx.actor.officialId && leads(tx, engagement)) &&
+    !(await isMember(tx.db, engagement.id, officialId, day))
   )
     wrong('workedOn', 'programme.problem.notOnTeamThen')
-  if ((await minutesOn(work.db, officialId, day)) + hours > 24 * 60) wrong('hours', 'programme.problem.overDay')
+  if ((await minutesOn(tx.db, officialId, day)) + hours > 24 * 60) wrong('hours', 'programme.problem.overDay')
   return problems
 }
 
 /** @throws Refusal forbidden: another person's; conflict: too old to be deleted */
-export async function removeHours(
-  work: Work,
-  engagementId: string,
-  id: string,
-  {reason}: {reason: string},
-): Promise<void> {
-  const engagement = await engagementOfTeam(work, engagementId)
-  const row = await workHours.locked(work, id, null, {engagementId})
-  if (row.officialId !== work.actor.officialId && !leads(work, engagement))
-    throw forbidden('programme.problem.othersHours')
-  if (!isRemovable(row.workedOn, work.today)) throw conflict('programme.problem.hoursStand')
-  await workHours.remove(work, row, 'removed', {before: {hours: row.minutes / 60}, reason})
+export async function removeHours(tx: Tx, engagementId: string, id: string, {reason}: {reason: string}): Promise<void> {
+  const engagement = await engagementOfTeam(tx, engagementId)
+  const row = await workHours.locked(tx, id, null, {engagementId})
+  if (row.officialId !== tx.actor.officialId && !leads(tx, engagement)) throw forbidden('programme.problem.othersHours')
+  if (!isRemovable(row.workedOn, tx.today)) throw conflict('programme.problem.hoursStand')
+  await workHours.remove(tx, row, 'removed', {before: {hours: row.minutes / 60}, reason})
 }

@@ -2,10 +2,10 @@ import {can, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given, type Option} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {above, type FileRead, mayWork, type WorkReader} from '../programme/programme-reading.ts'
+import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {hoursAddress, isRemovable, sayDays, sayHours, workedBy} from './work-hours.ts'
 
-export function hoursPage({engagement, file}: FileRead, reader: WorkReader) {
+export function hoursPage({engagement, file}: FileRead, reader: EngagementReader) {
   const {ability, actor, today, t} = reader
   const title = t('programme.hours.title')
   const works = mayWork(file, reader)

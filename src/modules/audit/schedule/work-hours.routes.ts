@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsAddress} from '../engagement/engagement.ts'
-import {assertWorks, engagementOf, type FileRead, fileOf, workReaderOf} from '../programme/programme-reading.ts'
+import {assertWorks, engagementOf, engagementReaderOf, type FileRead, fileOf} from '../programme/programme-reading.ts'
 import {recordHours, removeHours} from './work-hours.actions.ts'
 import {hoursPage, hoursRemovalPage, newHoursPage} from './work-hours.page.ts'
 import {hoursAddress, hoursForm, hoursRemoval} from './work-hours.ts'
@@ -21,25 +21,25 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
     action: base,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'recorded', (work, id) => recordHours(work, id, readForm(hoursForm, ctx.state.body))),
+      change(ctx, deps, 'recorded', (tx, id) => recordHours(tx, id, readForm(hoursForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/:hours/removal`,
     show: (ctx, given) => showRemoval(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'removed', (work, id) =>
-        removeHours(work, id, String(ctx.params.hours), readForm(hoursRemoval, ctx.state.body)),
+      change(ctx, deps, 'removed', (tx, id) =>
+        removeHours(tx, id, String(ctx.params.hours), readForm(hoursRemoval, ctx.state.body)),
       ),
   })
 }
 
 async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
-  show(ctx, deps, 'audit/hours/index', hoursPage(await fileOf(ctx, deps), workReaderOf(ctx, deps)))
+  show(ctx, deps, 'audit/hours/index', hoursPage(await fileOf(ctx, deps), engagementReaderOf(ctx, deps)))
 }
 
 async function workedOn(ctx: Ctx, deps: Deps): Promise<FileRead> {
   const read = await fileOf(ctx, deps)
-  assertWorks(read, workReaderOf(ctx, deps))
+  assertWorks(read, engagementReaderOf(ctx, deps))
   return read
 }
 

@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, inWork, recordSeen, type Work} from '#core'
+import {type Action, can, type Deps, recordSeen, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -21,14 +21,14 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     action: kin,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'team.said.kinRecorded', (work, id) => recordKin(work, id, readForm(newKin, ctx.state.body))),
+      change(ctx, deps, 'team.said.kinRecorded', (tx, id) => recordKin(tx, id, readForm(newKin, ctx.state.body))),
   })
   formRoute(router, {
     path: `${kin}/:kin/end`,
     show: (ctx, given) => showEnd(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'team.said.kinEnded', (work, id) =>
-        endKin(work, id, String(ctx.params.kin), readForm(kinEnd, ctx.state.body)),
+      change(ctx, deps, 'team.said.kinEnded', (tx, id) =>
+        endKin(tx, id, String(ctx.params.kin), readForm(kinEnd, ctx.state.body)),
       ),
   })
 }
@@ -49,7 +49,7 @@ async function auditorOf(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): Pr
 async function showKin(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await auditorOf(ctx, deps, 'read')
   const {caller} = ctx.state
-  if (caller.actor.officialId !== row.id) await recordSeen(deps, caller, (work) => noteKinViewed(work, row.id))
+  if (caller.actor.officialId !== row.id) await recordSeen(deps, caller, (tx) => noteKinViewed(tx, row.id))
   show(ctx, deps, 'audit/auditor/kin', kinPage(row, await kinOf(deps.db, row.id), readerOf(ctx, deps)))
 }
 
@@ -66,15 +66,10 @@ async function showEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), given, wordsFor(ctx)), given.status)
 }
 
-async function change(
-  ctx: Ctx,
-  deps: Deps,
-  said: string,
-  act: (work: Work, id: string) => Promise<void>,
-): Promise<Done> {
+async function change(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<void>): Promise<Done> {
   const row = await auditorOf(ctx, deps, 'keep')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, row.id)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, row.id)
     return kinAddress(row.id)
   })
   return {location, said: {key: said}}

@@ -1,6 +1,6 @@
 // Impairments that auditors declare themselves, and the chief auditor's disclosure of his own to the governor.
 
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Day} from '#thai'
 import {engagementFor} from '../engagement/engagement.actions.ts'
@@ -13,35 +13,35 @@ import {type Impairment, keyOf} from './impairment.ts'
  * @throws Refusal forbidden; invalid at `declaredOn`
  */
 export async function declareImpairment(
-  work: Work,
+  tx: Tx,
   id: string,
   {what, declaredOn}: {what: string; declaredOn: Day},
 ): Promise<void> {
-  const row = await engagementFor(work, id, 'work', null)
-  const officialId = work.actor.officialId ?? ''
-  work.require('declare', 'Impairment', {officialId, unitId: row.unitId})
-  if (declaredOn > work.today) throw invalidField('declaredOn', 'audit.problem.notYet')
+  const row = await engagementFor(tx, id, 'work', null)
+  const officialId = tx.actor.officialId ?? ''
+  tx.require('declare', 'Impairment', {officialId, unitId: row.unitId})
+  if (declaredOn > tx.today) throw invalidField('declaredOn', 'audit.problem.notYet')
   const {unitId} = row
-  await impairments.add(work, {engagementId: id, officialId, kind: 'declared', what, declaredOn}, 'declared', {unitId})
-  engagements.tell(work, row, 'impairment-declared', {after: {auditor: work.actor.name}})
+  await impairments.add(tx, {engagementId: id, officialId, kind: 'declared', what, declaredOn}, 'declared', {unitId})
+  engagements.tell(tx, row, 'impairment-declared', {after: {auditor: tx.actor.name}})
 }
 
 /** Ends an impairment on a day, with a reason. @throws Refusal invalid at `endedOn`; conflict: changed meanwhile */
 export async function endImpairment(
-  work: Work,
+  tx: Tx,
   id: string,
   impairmentId: string,
   {endedOn, endReason, version}: {endedOn: Day; endReason: string; version: number},
 ): Promise<void> {
-  const row = await engagementFor(work, id, 'work', null)
-  const impairment = await impairments.locked(work, impairmentId, null, {engagementId: id, kind: 'declared'})
-  work.require('declare', 'Impairment', {officialId: impairment.officialId, unitId: row.unitId})
+  const row = await engagementFor(tx, id, 'work', null)
+  const impairment = await impairments.locked(tx, impairmentId, null, {engagementId: id, kind: 'declared'})
+  tx.require('declare', 'Impairment', {officialId: impairment.officialId, unitId: row.unitId})
   assertUnchanged(impairment, version)
   if (impairment.endedOn !== null) throw conflict('refusal.changed')
   if (endedOn < impairment.declaredOn) throw invalidField('endedOn', 'team.problem.endsBeforeDeclared')
   const more = {unitId: row.unitId, reason: endReason}
-  await impairments.change(work, impairment, {endedOn, endReason}, 'ended', more)
-  engagements.tell(work, row, 'impairment-ended', {after: {auditor: work.actor.name, toDay: endedOn}})
+  await impairments.change(tx, impairment, {endedOn, endReason}, 'ended', more)
+  engagements.tell(tx, row, 'impairment-ended', {after: {auditor: tx.actor.name, toDay: endedOn}})
 }
 
 type Disclosure = {safeguard: string; disclosureLetter: string; disclosedOn: Day; version: number}
@@ -53,26 +53,26 @@ type Disclosure = {safeguard: string; disclosureLetter: string; disclosedOn: Day
  * already; invalid at `disclosedOn`
  */
 export async function discloseImpairment(
-  work: Work,
+  tx: Tx,
   id: string,
   key: string,
   {version, ...given}: Disclosure,
 ): Promise<string> {
-  const row = await engagementFor(work, id, 'lead', null)
-  const officialId = work.actor.officialId ?? ''
-  work.require('disclose', 'Impairment', {officialId, unitId: row.unitId})
-  const impairment = (await impairmentsOf(work.db, row, [officialId], work.today)).find((each) => keyOf(each) === key)
+  const row = await engagementFor(tx, id, 'lead', null)
+  const officialId = tx.actor.officialId ?? ''
+  tx.require('disclose', 'Impairment', {officialId, unitId: row.unitId})
+  const impairment = (await impairmentsOf(tx.db, row, [officialId], tx.today)).find((each) => keyOf(each) === key)
   if (!impairment) throw notFound()
   if (impairment.kind === 'look-back') throw conflict('team.problem.lookBackAlwaysBars')
   if (impairment.disclosed) throw conflict('team.problem.disclosedAlready')
-  if (given.disclosedOn > work.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
-  const disclosed = await keepDisclosure(work, row, impairment, version, given)
-  engagements.tell(work, row, 'impairment-disclosed', {after: {auditor: work.actor.name, day: given.disclosedOn}})
+  if (given.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
+  const disclosed = await keepDisclosure(tx, row, impairment, version, given)
+  engagements.tell(tx, row, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: given.disclosedOn}})
   return disclosed
 }
 
 async function keepDisclosure(
-  work: Work,
+  tx: Tx,
   {id: engagementId, unitId}: {id: string; unitId: string},
   {officialId, kind, reference, what, row}: Impairment,
   version: number,
@@ -80,9 +80,9 @@ async function keepDisclosure(
 ): Promise<string> {
   if (row) {
     assertUnchanged(row, version)
-    await impairments.change(work, row, given, 'disclosed', {unitId})
+    await impairments.change(tx, row, given, 'disclosed', {unitId})
     return row.id
   }
   const stated = {engagementId, officialId, kind, reference, what, declaredOn: given.disclosedOn}
-  return impairments.add(work, {...stated, ...given}, 'disclosed', {unitId})
+  return impairments.add(tx, {...stated, ...given}, 'disclosed', {unitId})
 }

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {addDays} from '#thai'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
@@ -11,13 +11,13 @@ import {members} from './team.store.ts'
  * its lead.
  */
 export async function joinTeam(
-  work: Work,
+  tx: Tx,
   engagement: EngagementTable,
   officialId: string,
   {fromDay, toDay}: Span,
 ): Promise<void> {
-  const since = fromDay < work.today ? fromDay : work.today
-  const team = await teamFrom(work.db, engagement.id, since)
+  const since = fromDay < tx.today ? fromDay : tx.today
+  const team = await teamFrom(tx.db, engagement.id, since)
   const own = team.filter((each) => each.officialId === officialId)
   if (own.some((each) => each.toDay === null || each.toDay >= toDay)) return
   // he had left the team, so he rejoins it on the day after
@@ -26,9 +26,9 @@ export async function joinTeam(
     .sort()
     .at(-1)
   const joined = {officialId, fromDay: left ? addDays(left, 1) : since}
-  const led = team.some(({role, toDay: until}) => role === 'lead' && (until === null || until >= work.today))
-  const names = await auditorNames(work.db, [officialId])
-  await members.add(work, {engagementId: engagement.id, ...joined, role: led ? 'member' : 'lead'}, 'member-assigned', {
+  const led = team.some(({role, toDay: until}) => role === 'lead' && (until === null || until >= tx.today))
+  const names = await auditorNames(tx.db, [officialId])
+  await members.add(tx, {engagementId: engagement.id, ...joined, role: led ? 'member' : 'lead'}, 'member-assigned', {
     unitId: engagement.unitId,
     after: {auditor: names.get(officialId) ?? null},
   })

@@ -1,6 +1,6 @@
 // The team of an engagement: who joins, leads and leaves it, and the reviewer from outside.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
@@ -21,12 +21,12 @@ type NewMember = {officialId: string; role: MemberRole; fromDay: Day}
  * @throws Refusal invalid at `officialId`: not an auditor of this unit, on the team already, or barred, with the
  * reason; at `role`: the team has a lead
  */
-export async function assignMember(work: Work, id: string, given: NewMember): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', null)
-  const auditor = await visibleAuditor(work.db, work.ability, given.officialId)
+export async function assignMember(tx: Tx, id: string, given: NewMember): Promise<void> {
+  const row = await engagementFor(tx, id, 'lead', null)
+  const auditor = await visibleAuditor(tx.db, tx.ability, given.officialId)
   if (!auditor || auditor.unitId !== row.unitId) throw invalidField('officialId', 'form.choiceUnknown')
-  const team = (await membersOf(work.db, id)).filter((member) => isOnFrom(member, given.fromDay))
-  const problems: Problem[] = (await impairmentsOf(work.db, row, [auditor.id], work.today))
+  const team = (await membersOf(tx.db, id)).filter((member) => isOnFrom(member, given.fromDay))
+  const problems: Problem[] = (await impairmentsOf(tx.db, row, [auditor.id], tx.today))
     .filter(({bars}) => bars)
     .map(({message}) => ({
       field: 'officialId',
@@ -38,37 +38,30 @@ export async function assignMember(work: Work, id: string, given: NewMember): Pr
     problems.push({field: 'role', message: {key: 'team.problem.leadAlready'}})
   if (problems.length > 0) throw invalid(problems)
   const after = {auditor: fullName(auditor)}
-  await members.add(work, {engagementId: id, ...given}, 'member-assigned', {unitId: row.unitId, after})
+  await members.add(tx, {engagementId: id, ...given}, 'member-assigned', {unitId: row.unitId, after})
 }
 
 /** Makes a present member the lead. The previous lead stays as a member. @throws Refusal conflict: changed meanwhile */
-export async function changeLead(
-  work: Work,
-  id: string,
-  memberId: string,
-  {version}: {version: number},
-): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', null)
-  const chosen = await members.locked(work, memberId, version, {engagementId: id})
-  if (chosen.role === 'lead' || !isOn(chosen, work.today)) throw conflict('refusal.changed')
-  const leads = (await membersOf(work.db, id)).filter(
-    (member) => member.role === 'lead' && isOnFrom(member, work.today),
-  )
-  for (const lead of leads) await standAs(work, lead, 'member')
-  await standAs(work, chosen, 'lead')
-  const names = await namesOf(work, [chosen, ...leads])
-  engagements.tell(work, row, 'lead-changed', {
+export async function changeLead(tx: Tx, id: string, memberId: string, {version}: {version: number}): Promise<void> {
+  const row = await engagementFor(tx, id, 'lead', null)
+  const chosen = await members.locked(tx, memberId, version, {engagementId: id})
+  if (chosen.role === 'lead' || !isOn(chosen, tx.today)) throw conflict('refusal.changed')
+  const leads = (await membersOf(tx.db, id)).filter((member) => member.role === 'lead' && isOnFrom(member, tx.today))
+  for (const lead of leads) await standAs(tx, lead, 'member')
+  await standAs(tx, chosen, 'lead')
+  const names = await namesOf(tx, [chosen, ...leads])
+  engagements.tell(tx, row, 'lead-changed', {
     before: {auditor: leads.map(({officialId}) => names.get(officialId)).join(', ') || null},
     after: {auditor: names.get(chosen.officialId) ?? null},
   })
 }
 
 /** Gives a member another role from today. His earlier role is kept on record. */
-async function standAs(work: Work, member: EngagementMemberTable, role: MemberRole): Promise<void> {
+async function standAs(tx: Tx, member: EngagementMemberTable, role: MemberRole): Promise<void> {
   const {engagementId, officialId, fromDay, toDay} = member
-  const isNew = fromDay >= work.today
-  await members.update(work, member, isNew ? {role} : {toDay: addDays(work.today, -1)})
-  if (!isNew) await members.insert(work, {engagementId, officialId, role, fromDay: work.today, toDay})
+  const isNew = fromDay >= tx.today
+  await members.update(tx, member, isNew ? {role} : {toDay: addDays(tx.today, -1)})
+  if (!isNew) await members.insert(tx, {engagementId, officialId, role, fromDay: tx.today, toDay})
 }
 
 /**
@@ -76,21 +69,21 @@ async function standAs(work: Work, member: EngagementMemberTable, role: MemberRo
  * @throws Refusal invalid at `toDay`
  */
 export async function removeMember(
-  work: Work,
+  tx: Tx,
   id: string,
   memberId: string,
   {toDay, reason, version}: {toDay: Day; reason: string; version: number},
 ): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', null)
-  const member = await members.locked(work, memberId, version, {engagementId: id})
+  const row = await engagementFor(tx, id, 'lead', null)
+  const member = await members.locked(tx, memberId, version, {engagementId: id})
   if (toDay < member.fromDay) throw invalidField('toDay', 'audit.problem.endsBeforeItBegins')
-  const after = {auditor: (await namesOf(work, [member])).get(member.officialId) ?? null}
-  await members.change(work, member, {toDay, reason}, 'member-removed', {unitId: row.unitId, after, reason})
+  const after = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
+  await members.change(tx, member, {toDay, reason}, 'member-removed', {unitId: row.unitId, after, reason})
 }
 
-const namesOf = (work: Work, some: readonly EngagementMemberTable[]): Promise<Map<string, string>> =>
+const namesOf = (tx: Tx, some: readonly EngagementMemberTable[]): Promise<Map<string, string>> =>
   auditorNames(
-    work.db,
+    tx.db,
     some.map(({officialId}) => officialId),
   )
 
@@ -102,22 +95,22 @@ const role = 'peer-reviewer'
  * Opens the engagement to an auditor from outside, through the account the administrator created for him.
  * @throws Refusal invalid at `accountName`: no such account, one of this unit or of the agency, or a reviewer already
  */
-export async function namePeer(work: Work, id: string, given: NewPeer): Promise<void> {
-  const row = await engagementFor(work, id, 'lead', null)
-  const accountId = await accountIdOf(work.db, given.accountName.toLowerCase())
-  const account = accountId === null ? undefined : await officialOfAccount(work.db, accountId)
+export async function namePeer(tx: Tx, id: string, given: NewPeer): Promise<void> {
+  const row = await engagementFor(tx, id, 'lead', null)
+  const accountId = await accountIdOf(tx.db, given.accountName.toLowerCase())
+  const account = accountId === null ? undefined : await officialOfAccount(tx.db, accountId)
   if (!accountId || !account) throw invalidField('accountName', 'team.problem.noAccount')
   const isOurs = account.unitId !== null && [row.unitId, row.agencyId].includes(account.unitId)
-  if (isOurs || accountId === work.actor.accountId) throw invalidField('accountName', 'team.problem.notOutside')
-  if (given.toDay !== null && given.toDay < work.today) throw invalidField('toDay', 'team.problem.overAlready')
-  const there = (await peersOf(work.db, id)).filter((each) => each.accountId === accountId)
+  if (isOurs || accountId === tx.actor.accountId) throw invalidField('accountName', 'team.problem.notOutside')
+  if (given.toDay !== null && given.toDay < tx.today) throw invalidField('toDay', 'team.problem.overAlready')
+  const there = (await peersOf(tx.db, id)).filter((each) => each.accountId === accountId)
   if (there.some((peer) => peer.reason === null && overlaps(peer, given)))
     throw invalidField('accountName', 'team.problem.peerAlready')
   const {office, fromDay, toDay} = given
   const grant = {role, scopeKind: 'engagement', scopeId: id, fromDay, toDay, reason: office} as const
-  await grantOverRecord(work, accountId, grant, row.unitId)
+  await grantOverRecord(tx, accountId, grant, row.unitId)
   const peer = {engagementId: id, accountId, name: account.name, office, fromDay, toDay}
-  await peers.add(work, peer, 'peer-named', {unitId: row.unitId})
+  await peers.add(tx, peer, 'peer-named', {unitId: row.unitId})
 }
 
 /**
@@ -125,22 +118,22 @@ export async function namePeer(work: Work, id: string, given: NewPeer): Promise<
  * @throws Refusal conflict: changed meanwhile
  */
 export async function endPeer(
-  work: Work,
+  tx: Tx,
   id: string,
   peerId: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = await visibleEngagement(work.db, work.ability, id)
+  const row = await visibleEngagement(tx.db, tx.ability, id)
   if (!row) throw notFound()
-  work.require('lead', 'Engagement', row)
-  const peer = await peers.locked(work, peerId, version, {engagementId: id})
-  if (peer.reason !== null || !isOnFrom(peer, work.today)) throw conflict('refusal.changed')
+  tx.require('lead', 'Engagement', row)
+  const peer = await peers.locked(tx, peerId, version, {engagementId: id})
+  if (peer.reason !== null || !isOnFrom(peer, tx.today)) throw conflict('refusal.changed')
   await endGrantsOverRecord(
-    work,
+    tx,
     peer.accountId,
     {role, scopeKind: 'engagement', scopeId: id},
     {unitId: row.unitId, reason},
   )
-  const toDay = peer.fromDay > work.today ? peer.fromDay : work.today
-  await peers.change(work, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
+  const toDay = peer.fromDay > tx.today ? peer.fromDay : tx.today
+  await peers.change(tx, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
 }

@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, inWork, type Subject, type Work} from '#core'
+import {type Action, can, type Deps, type Subject, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -50,28 +50,28 @@ export function teamRoutes(router: Routes, deps: Deps): void {
       show: (ctx, given) => showForm(ctx, deps, of, given),
       submit: (ctx) => changeTeam(ctx, deps, said, act),
     })
-  form('/members/new', '/members', 'team.said.assigned', newMemberForm, (work, id, ctx) =>
-    assignMember(work, id, readForm(newMember, ctx.state.body)),
+  form('/members/new', '/members', 'team.said.assigned', newMemberForm, (tx, id, ctx) =>
+    assignMember(tx, id, readForm(newMember, ctx.state.body)),
   )
   actionRoute(router, `${team}/members/:member/lead`, (ctx) =>
-    changeTeam(ctx, deps, 'team.said.leadChanged', (work, id) =>
-      changeLead(work, id, String(ctx.params.member), readForm(leadChange, ctx.state.body)),
+    changeTeam(ctx, deps, 'team.said.leadChanged', (tx, id) =>
+      changeLead(tx, id, String(ctx.params.member), readForm(leadChange, ctx.state.body)),
     ),
   )
   const removal = '/members/:member/removal'
-  form(removal, removal, 'team.said.removed', memberRemovalForm, (work, id, ctx) =>
-    removeMember(work, id, String(ctx.params.member), readForm(memberRemoval, ctx.state.body)),
+  form(removal, removal, 'team.said.removed', memberRemovalForm, (tx, id, ctx) =>
+    removeMember(tx, id, String(ctx.params.member), readForm(memberRemoval, ctx.state.body)),
   )
-  form('/impairments/new', '/impairments', 'team.said.declared', ownDeclarationForm, (work, id, ctx) =>
-    declareImpairment(work, id, readForm(newDeclaration, ctx.state.body)),
+  form('/impairments/new', '/impairments', 'team.said.declared', ownDeclarationForm, (tx, id, ctx) =>
+    declareImpairment(tx, id, readForm(newDeclaration, ctx.state.body)),
   )
   const end = '/impairments/:impairment/end'
-  form(end, end, 'team.said.ended', ownEndForm, (work, id, ctx) =>
-    endImpairment(work, id, String(ctx.params.impairment), readForm(declarationEnd, ctx.state.body)),
+  form(end, end, 'team.said.ended', ownEndForm, (tx, id, ctx) =>
+    endImpairment(tx, id, String(ctx.params.impairment), readForm(declarationEnd, ctx.state.body)),
   )
   const disclosure = '/impairments/:impairment/disclosure'
-  form(disclosure, disclosure, 'team.said.disclosed', ownDisclosureForm, (work, id, ctx) =>
-    discloseImpairment(work, id, String(ctx.params.impairment), readForm(newDisclosure, ctx.state.body)),
+  form(disclosure, disclosure, 'team.said.disclosed', ownDisclosureForm, (tx, id, ctx) =>
+    discloseImpairment(tx, id, String(ctx.params.impairment), readForm(newDisclosure, ctx.state.body)),
   )
   router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx as Ctx, deps))
   form(
@@ -82,15 +82,15 @@ export function teamRoutes(router: Routes, deps: Deps): void {
       allowed(asked, 'lead', 'Engagement', asked.engagement)
       return peerForm(asked.today)
     },
-    (work, id, ctx) => namePeer(work, id, readForm(newPeer, ctx.state.body)),
+    (tx, id, ctx) => namePeer(tx, id, readForm(newPeer, ctx.state.body)),
   )
   const peer = '/peers/:peer/end'
-  form(peer, peer, 'team.said.peerEnded', endOfPeerForm, (work, id, ctx) =>
-    endPeer(work, id, String(ctx.params.peer), readForm(peerEnd, ctx.state.body)),
+  form(peer, peer, 'team.said.peerEnded', endOfPeerForm, (tx, id, ctx) =>
+    endPeer(tx, id, String(ctx.params.peer), readForm(peerEnd, ctx.state.body)),
   )
 }
 
-type Act = (work: Work, id: string, ctx: Ctx) => Promise<unknown>
+type Act = (tx: Tx, id: string, ctx: Ctx) => Promise<unknown>
 
 /** What a form needs: the engagement and the reader. */
 type Asked = ReturnType<typeof readerOf> & {ctx: Ctx; deps: Deps; engagement: EngagementRow; ownId: string | null}
@@ -205,8 +205,8 @@ async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function changeTeam(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
   const {id} = await engagementOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, id, ctx)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, id, ctx)
     return teamAddress(id)
   })
   return {location, said: {key: said}}

@@ -1,6 +1,6 @@
 // Who works on an engagement: its team on the day, and whoever leads the unit's engagements.
 import {z} from 'zod'
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {forbidden} from '#lib'
 import type {Day} from '#thai'
 import {alsoBetween, choice, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
@@ -10,11 +10,10 @@ import {isMember} from './team.store.ts'
 import {requireUnimpaired} from './unimpaired.ts'
 
 /** @throws Refusal forbidden, with the reason: neither an unimpaired member of the team today nor head of the unit */
-export async function requireTeam(work: Work, engagement: EngagementTable): Promise<void> {
-  if (can(work.ability, 'lead', 'Engagement', engagement)) return
-  if (!(await isMember(work.db, engagement.id, work.actor.officialId, work.today)))
-    throw forbidden('team.problem.notMember')
-  await requireUnimpaired(work, engagement)
+export async function requireTeam(tx: Tx, engagement: EngagementTable): Promise<void> {
+  if (can(tx.ability, 'lead', 'Engagement', engagement)) return
+  if (!(await isMember(tx.db, engagement.id, tx.actor.officialId, tx.today))) throw forbidden('team.problem.notMember')
+  await requireUnimpaired(tx, engagement)
 }
 
 export const teamAddress = (id: string): string => `${engagementAddress(id)}/team`

@@ -1,4 +1,4 @@
-import type {Reader, Work} from '#core'
+import type {Reader, Tx} from '#core'
 import {forbidden} from '#lib'
 import type {Day} from '#thai'
 import type {EngagementTable} from '../engagement/tables.ts'
@@ -8,8 +8,8 @@ import {impairmentsOf} from './impairment.store.ts'
  * Whoever may not audit the agency may not sign any work on it, whether his own or another's, even as head of the unit.
  * @throws Refusal forbidden
  */
-export async function requireUnimpaired(work: Work, engagement: EngagementTable): Promise<void> {
-  if (await isBarred(work.db, engagement, work.actor.officialId, work.today)) throw forbidden('team.problem.impaired')
+export async function requireUnimpaired(tx: Tx, engagement: EngagementTable): Promise<void> {
+  if (await isBarred(tx.db, engagement, tx.actor.officialId, tx.today)) throw forbidden('team.problem.impaired')
 }
 
 /** Whether an impairment keeps this official from auditing the agency today. */

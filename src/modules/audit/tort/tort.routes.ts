@@ -33,16 +33,16 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     path: `${one}/steps/new/:kind`,
     show: (ctx, given) => showNewStep(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'recorded', (work, id) =>
-        recordStep(work, id, kindOf(ctx), ctx.state.body, {uploads: uploadsOf(ctx.state.uploads), keys: deps.keys}),
+      change(ctx, deps, 'recorded', (tx, id) =>
+        recordStep(tx, id, kindOf(ctx), ctx.state.body, {uploads: uploadsOf(ctx.state.uploads), keys: deps.keys}),
       ),
   })
   formRoute(router, {
     path: `${one}/steps/:step`,
     show: (ctx, given) => showCorrection(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'corrected', (work, id) =>
-        correctStep(work, id, String(ctx.params.step), ctx.state.body, {
+      change(ctx, deps, 'corrected', (tx, id) =>
+        correctStep(tx, id, String(ctx.params.step), ctx.state.body, {
           uploads: uploadsOf(ctx.state.uploads),
           keys: deps.keys,
         }),
@@ -55,13 +55,12 @@ export function tortRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'withdrawn', (work, id) => withdrawStep(work, id, readForm(withReason, ctx.state.body))),
+      change(ctx, deps, 'withdrawn', (tx, id) => withdrawStep(tx, id, readForm(withReason, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/handover`,
     show: (ctx, given) => showHandover(ctx, deps, given),
-    submit: (ctx) =>
-      change(ctx, deps, 'handedOver', (work, id) => handOver(work, id, readForm(handover, ctx.state.body))),
+    submit: (ctx) => change(ctx, deps, 'handedOver', (tx, id) => handOver(tx, id, readForm(handover, ctx.state.body))),
   })
 }
 
@@ -93,7 +92,7 @@ async function toChange(ctx: Ctx, deps: Deps, action: 'keep' | 'settle'): Promis
 async function noteViewed(ctx: Ctx, deps: Deps, {row, steps}: TortRead): Promise<void> {
   const {caller} = ctx.state
   if (row && can(caller.ability, 'confide', 'TortCase', row) && steps.some(({persons}) => persons !== null))
-    await recordSeen(deps, caller, async (work) => cases.tell(work, row, 'viewed'))
+    await recordSeen(deps, caller, async (tx) => cases.tell(tx, row, 'viewed'))
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {

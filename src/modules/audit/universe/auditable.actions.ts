@@ -1,4 +1,4 @@
-import {can, type Given, type Work} from '#core'
+import {can, type Given, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {type Agency, agencies} from '../agencies.ts'
@@ -17,13 +17,13 @@ import {leftToCopy} from './universe-copy.store.ts'
  * The unit whose universe this is, and its planning basis for the year.
  * @throws Refusal not-found, forbidden, conflict when frozen
  */
-export async function openYear(work: Work, unitId: string, year: number): Promise<PlanningBasis> {
-  const unit = (await auditUnits(work.db)).find(({id}) => id === unitId)
-  if (!unit || !can(work.ability, 'read', 'AuditUnit', unit)) throw notFound()
-  work.require('draft', 'Auditable', {unitId})
-  const assessment = await assessmentOf(work.db, unitId, year)
+export async function openYear(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('draft', 'Auditable', {unitId})
+  const assessment = await assessmentOf(tx.db, unitId, year)
   if (assessment?.frozenAt) throw conflict('audit.problem.frozen')
-  return basisOfYear(work.db, unitId, year)
+  return basisOfYear(tx.db, unitId, year)
 }
 
 /** The columns of an item, including those derived from others. */
@@ -49,48 +49,48 @@ export const newRow = (unitId: string, year: number, columns: ReturnType<typeof 
   assessors: 0,
 })
 
-async function agencyOf(work: Work, id: string): Promise<Agency> {
-  const agency = (await agencies(work.db, work.ability)).find((each) => each.id === id)
+async function agencyOf(tx: Tx, id: string): Promise<Agency> {
+  const agency = (await agencies(tx.db, tx.ability)).find((each) => each.id === id)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.problem.agencyClosed')
   return agency
 }
 
-export async function addAuditable(work: Work, unitId: string, year: number, input: AuditableInput): Promise<string> {
-  const basis = await openYear(work, unitId, year)
-  const row = newRow(unitId, year, columnsOf(input, await agencyOf(work, input.agencyId), basis))
-  const id = await auditables.add(work, 'draft', row)
-  await countYear(work.db, unitId, year)
+export async function addAuditable(tx: Tx, unitId: string, year: number, input: AuditableInput): Promise<string> {
+  const basis = await openYear(tx, unitId, year)
+  const row = newRow(unitId, year, columnsOf(input, await agencyOf(tx, input.agencyId), basis))
+  const id = await auditables.add(tx, 'draft', row)
+  await countYear(tx.db, unitId, year)
   return id
 }
 
 /** The item, locked, if the actor may do this. @throws Refusal not-found, forbidden, conflict */
-export async function auditableFor(work: Work, id: string, version: number | null): Promise<AuditableTable> {
-  const row = await auditables.held(work, id, 'draft', version)
-  await openYear(work, row.unitId, row.fiscalYear)
+export async function auditableFor(tx: Tx, id: string, version: number | null): Promise<AuditableTable> {
+  const row = await auditables.held(tx, id, 'draft', version)
+  await openYear(tx, row.unitId, row.fiscalYear)
   return row
 }
 
-export async function changeAuditable(work: Work, id: string, {version, ...input}: AuditableInput & {version: number}) {
-  const row = await auditableFor(work, id, version)
+export async function changeAuditable(tx: Tx, id: string, {version, ...input}: AuditableInput & {version: number}) {
+  const row = await auditableFor(tx, id, version)
   const agency =
     input.agencyId === row.agencyId
-      ? (await agencies(work.db, work.ability)).find((each) => each.id === row.agencyId)
-      : await agencyOf(work, input.agencyId)
+      ? (await agencies(tx.db, tx.ability)).find((each) => each.id === row.agencyId)
+      : await agencyOf(tx, input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
-  const columns = columnsOf(input, agency, await basisOfYear(work.db, row.unitId, row.fiscalYear))
-  await auditables.change(work, row, columns)
-  await countYear(work.db, row.unitId, row.fiscalYear)
+  const columns = columnsOf(input, agency, await basisOfYear(tx.db, row.unitId, row.fiscalYear))
+  await auditables.change(tx, row, columns)
+  await countYear(tx.db, row.unitId, row.fiscalYear)
 }
 
 /** @throws Refusal conflict: a plan, an engagement or a finding refers to it */
-export async function removeAuditable(work: Work, id: string): Promise<void> {
-  const row = await auditableFor(work, id, null)
-  if (await isPlanned(work.db, id)) throw conflict('audit.problem.planned')
-  if (await isOnRecord(work.db, id)) throw conflict('track.problem.onRecord')
-  await forgetOpinions(work.db, id)
-  await auditables.remove(work, row)
-  await countYear(work.db, row.unitId, row.fiscalYear)
+export async function removeAuditable(tx: Tx, id: string): Promise<void> {
+  const row = await auditableFor(tx, id, null)
+  if (await isPlanned(tx.db, id)) throw conflict('audit.problem.planned')
+  if (await isOnRecord(tx.db, id)) throw conflict('track.problem.onRecord')
+  await forgetOpinions(tx.db, id)
+  await auditables.remove(tx, row)
+  await countYear(tx.db, row.unitId, row.fiscalYear)
 }
 
 /**
@@ -98,9 +98,9 @@ export async function removeAuditable(work: Work, id: string): Promise<void> {
  * old ones. Items of closed agencies are not copied.
  * @returns how many were copied
  */
-export async function copyFromLastYear(work: Work, unitId: string, year: number): Promise<number> {
-  const basis = await openYear(work, unitId, year)
-  const before = await leftToCopy(work.db, work.ability, unitId, year)
+export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Promise<number> {
+  const basis = await openYear(tx, unitId, year)
+  const before = await leftToCopy(tx.db, tx.ability, unitId, year)
   if (before.length === 0) throw conflict('audit.problem.nothingToCopy')
   const rows = before.map(({id: copiedFrom, ...row}) => ({
     ...row,
@@ -114,9 +114,9 @@ export async function copyFromLastYear(work: Work, unitId: string, year: number)
     risk: null,
     assessors: 0,
   }))
-  await auditables.insertAll(work, rows)
-  await countYear(work.db, unitId, year)
-  work.record({
+  await auditables.insertAll(tx, rows)
+  await countYear(tx.db, unitId, year)
+  tx.record({
     type: 'audit.universe.copied',
     subject: 'AuditUnit',
     subjectId: unitId,

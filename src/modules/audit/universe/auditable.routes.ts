@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {timelineFor} from '#services/history'
@@ -191,9 +191,9 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {year, ...input} = readForm(newAuditable, ctx.state.body)
-    return auditableAddress(await addAuditable(work, unit.id, year, input))
+    return auditableAddress(await addAuditable(tx, unit.id, year, input))
   })
   return {location, said: {key: 'audit.said.added'}, created: true}
 }
@@ -209,8 +209,8 @@ async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await auditableOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await changeAuditable(work, id, readForm(auditableChange, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await changeAuditable(tx, id, readForm(auditableChange, ctx.state.body))
     return auditableAddress(id)
   })
   return {location, said: {key: 'audit.said.edited'}}
@@ -218,8 +218,8 @@ async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id, fiscalYear} = await auditableOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await removeAuditable(work, id)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await removeAuditable(tx, id)
     return `${universeAddress}?year=${fiscalYear}`
   })
   return {location, said: {key: 'audit.said.removed'}}
@@ -228,9 +228,9 @@ async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
 async function submitCopy(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
   let count = 0
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {year} = readForm(yearForm, {year: String(ctx.params.year)})
-    count = await copyFromLastYear(work, unit.id, year)
+    count = await copyFromLastYear(tx, unit.id, year)
     return `${universeAddress}?year=${year}`
   })
   return {location, said: {key: 'audit.said.copied', values: {count}}}

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import {agencies} from '../agencies.ts'
 import {countYear} from '../audit-year.store.ts'
@@ -23,9 +23,9 @@ const bare = {
  * @returns how many were added
  * @throws Refusal not-found, forbidden, conflict when frozen; invalid: none was chosen
  */
-export async function addOfficeDuties(work: Work, unitId: string, year: number, keys: ReadonlySet<string>) {
-  const basis = await openYear(work, unitId, year)
-  const groups = officeDuties(await agencies(work.db, work.ability), await auditablesOfYear(work.db, unitId, year))
+export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys: ReadonlySet<string>) {
+  const basis = await openYear(tx, unitId, year)
+  const groups = officeDuties(await agencies(tx.db, tx.ability), await auditablesOfYear(tx.db, unitId, year))
   const chosen = groups.flatMap(({agency, duties}) =>
     duties.filter(({key}) => keys.has(key)).map((duty) => ({agency, ...duty})),
   )
@@ -34,7 +34,7 @@ export async function addOfficeDuties(work: Work, unitId: string, year: number, 
     .filter(({there}) => !there)
     .map(({agency, name}) => newRow(unitId, year, columnsOf({...bare, agencyId: agency.id, name}, agency, basis)))
   if (rows.length === 0) return 0
-  await auditables.addAll(work, rows)
-  await countYear(work.db, unitId, year)
+  await auditables.addAll(tx, rows)
+  await countYear(tx.db, unitId, year)
   return rows.length
 }

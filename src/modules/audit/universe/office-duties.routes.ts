@@ -1,4 +1,4 @@
-import {type Deps, inWork, type Translate} from '#core'
+import {type Deps, type Translate, transact} from '#core'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -76,9 +76,9 @@ async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
   const {body} = ctx.state
   let count = 0
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {year} = readForm(yearForm, body)
-    count = await addOfficeDuties(work, unit.id, year, new Set(Object.values(body).flat()))
+    count = await addOfficeDuties(tx, unit.id, year, new Set(Object.values(body).flat()))
     return addressWith(universeAddress, [
       ['year', String(year)],
       ['kind', 'duty'],

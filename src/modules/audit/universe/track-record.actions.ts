@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import {stampYears} from '../audit-year.store.ts'
 import {auditables} from './auditable.store.ts'
@@ -9,17 +9,17 @@ import {auditsAt, ties, tiesOf} from './track-record.store.ts'
  * meanwhile stays. This changes no score, so a frozen year allows it.
  * @throws Refusal not-found, forbidden; invalid: an engagement of another agency
  */
-export async function tieAudits(work: Work, id: string, {engagements, was}: {engagements: string[]; was: string[]}) {
-  const thing = await auditables.held(work, id, 'draft', null)
-  const there = await tiesOf(work.db, thing)
+export async function tieAudits(tx: Tx, id: string, {engagements, was}: {engagements: string[]; was: string[]}) {
+  const thing = await auditables.held(tx, id, 'draft', null)
+  const there = await tiesOf(tx.db, thing)
   const fresh = [...new Set(engagements)].filter(
     (each) => !was.includes(each) && !there.some(({engagementId}) => engagementId === each),
   )
-  const offered = new Set((await auditsAt(work.db, thing, [])).map((audit) => audit.id))
+  const offered = new Set((await auditsAt(tx.db, thing, [])).map((audit) => audit.id))
   if (fresh.some((each) => !offered.has(each))) throw invalidField('engagements', 'form.choiceUnknown')
   const gone = there.filter(({engagementId}) => was.includes(engagementId) && !engagements.includes(engagementId))
   const told = {subjectId: id, unitId: thing.unitId}
-  for (const engagementId of fresh) await ties.add(work, {auditableId: id, engagementId}, 'audit-tied', told)
-  for (const tie of gone) await ties.remove(work, tie, 'audit-untied', told)
-  if (fresh.length + gone.length > 0) await stampYears(work.db, thing.unitId, 0)
+  for (const engagementId of fresh) await ties.add(tx, {auditableId: id, engagementId}, 'audit-tied', told)
+  for (const tie of gone) await ties.remove(tx, tie, 'audit-untied', told)
+  if (fresh.length + gone.length > 0) await stampYears(tx.db, thing.unitId, 0)
 }

@@ -16,7 +16,7 @@ export function trackRecordRoutes(router: Routes, deps: Deps): void {
     submit: (ctx) => {
       const {engagements = [], was = []} = ctx.state.body
       const given = {engagements: [engagements].flat(), was: [was].flat()}
-      return change(ctx, deps, 'audit.said.edited', (work, id) => tieAudits(work, id, given))
+      return change(ctx, deps, 'audit.said.edited', (tx, id) => tieAudits(tx, id, given))
     },
   })
 }

@@ -1,4 +1,4 @@
-import type {Caller, Deps, Work} from '#core'
+import type {Caller, Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Table} from '#lib/tables'
 import {directoryFor, unitsFor, unitWords} from '#modules/personnel'
@@ -48,8 +48,8 @@ export async function universeIntake({db}: Deps, {ability}: Caller, {year}: Abou
     office: {area: 'audit', unitId},
     from: {label: 'audit.import.title', href: `${universeAddress}/import?year=${year}`},
     form: universeForm(unitWords(units).unit),
-    async take(work, taken, table) {
-      await keepImport(work, {...taken, unitId, year: Number(year)}, table)
+    async take(tx, taken, table) {
+      await keepImport(tx, {...taken, unitId, year: Number(year)}, table)
       return {location: `${universeAddress}/imports/${taken.id}`}
     },
   }
@@ -58,11 +58,11 @@ export async function universeIntake({db}: Deps, {ability}: Caller, {year}: Abou
 type Sent = Taken & {unitId: string; year: number}
 
 /** Stores what a table gives, to be checked before it is applied. @throws Refusal conflict; invalid at `file` */
-async function keepImport(work: Work, {id, name, again, unitId, year}: Sent, table: Table): Promise<void> {
-  const before = again ? await importFor(work, id) : null
-  await openYear(work, unitId, year)
-  const known = new Set((await auditablesOfYear(work.db, unitId, year)).map(sameness))
-  const rows = readUniverse(table, await agenciesById(work.db, work.ability), known)
+async function keepImport(tx: Tx, {id, name, again, unitId, year}: Sent, table: Table): Promise<void> {
+  const before = again ? await importFor(tx, id) : null
+  await openYear(tx, unitId, year)
+  const known = new Set((await auditablesOfYear(tx.db, unitId, year)).map(sameness))
+  const rows = readUniverse(table, await agenciesById(tx.db, tx.ability), known)
   const content = JSON.stringify(rows)
   if (Buffer.byteLength(content) > mostBytes) throw tooMuch()
   const row: UniverseImportTable = {
@@ -72,54 +72,50 @@ async function keepImport(work: Work, {id, name, again, unitId, year}: Sent, tab
     fileName: name.slice(0, 200),
     content,
     state: 'read',
-    recordedAt: work.now,
-    recordedByName: work.actor.name,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
     version: 1,
   }
-  if (before) await updateUniverseImport(work.db, before, {content})
-  else await insertUniverseImport(work.db, row)
-  work.record({...told('read', row), after: {file: row.fileName, fiscalYear: year, rows: rows.length}})
+  if (before) await updateUniverseImport(tx.db, before, {content})
+  else await insertUniverseImport(tx.db, row)
+  tx.record({...told('read', row), after: {file: row.fileName, fiscalYear: year, rows: rows.length}})
 }
 
 const tooMuch = () => invalidField('file', 'audit.import.tooMuch', {most: mostRows.toLocaleString('en')})
 
-async function importFor(work: Work, id: string): Promise<UniverseImportTable> {
-  const seen = await visibleUniverseImport(work.db, work.ability, id)
-  const row = seen && (await lockedUniverseImport(work.db, id))
+async function importFor(tx: Tx, id: string): Promise<UniverseImportTable> {
+  const seen = await visibleUniverseImport(tx.db, tx.ability, id)
+  const row = seen && (await lockedUniverseImport(tx.db, id))
   if (!row) throw notFound()
   if (row.state === 'applied') throw conflict('audit.import.appliedAlready')
   return row
 }
 
 /** Adds the new items to the year, all or none. Items that the year has by now stay as they are. */
-export async function applyImport(
-  work: Work,
-  id: string,
-  version: number | null,
-): Promise<{year: number; count: number}> {
-  const row = await importFor(work, id)
+export async function applyImport(tx: Tx, id: string, version: number | null): Promise<{year: number; count: number}> {
+  const row = await importFor(tx, id)
   if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
-  const basis = await openYear(work, row.unitId, row.fiscalYear)
-  const open = await agenciesById(work.db, work.ability)
-  const known = new Set((await auditablesOfYear(work.db, row.unitId, row.fiscalYear)).map(sameness))
+  const basis = await openYear(tx, row.unitId, row.fiscalYear)
+  const open = await agenciesById(tx.db, tx.ability)
+  const known = new Set((await auditablesOfYear(tx.db, row.unitId, row.fiscalYear)).map(sameness))
   const fresh = rowsOf(row).flatMap((each) => {
     if (each.outcome !== 'new' || known.has(sameness(each.input))) return []
     const agency = open.get(each.input.agencyId)
     if (!agency || agency.closedOn !== null) throw conflict('audit.import.agencyGone')
     return [newRow(row.unitId, row.fiscalYear, columnsOf(each.input, agency, basis))]
   })
-  await auditables.insertAll(work, fresh)
-  await countYear(work.db, row.unitId, row.fiscalYear)
-  await updateUniverseImport(work.db, row, {state: 'applied'})
-  work.record({...told('applied', row), after: {fiscalYear: row.fiscalYear, created: fresh.length}})
+  await auditables.insertAll(tx, fresh)
+  await countYear(tx.db, row.unitId, row.fiscalYear)
+  await updateUniverseImport(tx.db, row, {state: 'applied'})
+  tx.record({...told('applied', row), after: {fiscalYear: row.fiscalYear, created: fresh.length}})
   return {year: row.fiscalYear, count: fresh.length}
 }
 
-export async function discardImport(work: Work, id: string): Promise<number> {
-  const row = await importFor(work, id)
-  work.require('draft', 'Auditable', row)
-  await dropTable(work, id)
-  await deleteUniverseImport(work.db, id)
-  work.record({...told('discarded', row), before: {file: row.fileName}})
+export async function discardImport(tx: Tx, id: string): Promise<number> {
+  const row = await importFor(tx, id)
+  tx.require('draft', 'Auditable', row)
+  await dropTable(tx, id)
+  await deleteUniverseImport(tx.db, id)
+  tx.record({...told('discarded', row), before: {file: row.fileName}})
   return row.fiscalYear
 }

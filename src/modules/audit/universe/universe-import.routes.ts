@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {readingPanel, receiveTable, saidAt, sentOf, tableField, versionSeen} from '#services/imports'
@@ -157,8 +157,8 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
 async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await importOf(ctx, deps)
   let count = 0
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const done = await applyImport(work, id, versionSeen(ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const done = await applyImport(tx, id, versionSeen(ctx.state.body))
     count = done.count
     return `${universeAddress}?year=${done.year}`
   })
@@ -167,10 +167,10 @@ async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await importOf(ctx, deps)
-  const location = await inWork(
+  const location = await transact(
     deps,
     callerOf(ctx),
-    async (work) => `${universeAddress}?year=${await discardImport(work, id)}`,
+    async (tx) => `${universeAddress}?year=${await discardImport(tx, id)}`,
   )
   return {location, said: {key: 'audit.said.discarded'}}
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {type Called, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import type {Concerned} from '#services/agenda-offers'
@@ -14,22 +14,22 @@ import {findRecusals} from './recusal-finding.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
 /** The meeting whose agenda is to change. @throws Refusal conflict: the meeting is over */
-export async function agendaOf(work: Work, meetingId: string): Promise<MeetingTable> {
-  const meeting = await meetings.held(work, meetingId, 'keep', null)
+export async function agendaOf(tx: Tx, meetingId: string): Promise<MeetingTable> {
+  const meeting = await meetings.held(tx, meetingId, 'keep', null)
   if (isOver(meeting)) throw conflict('meeting.problem.over')
   return meeting
 }
 
 /** The item, locked for this change. @throws Refusal not-found, forbidden; conflict: somebody else changed it */
-export async function itemKept(work: Work, meetingId: string, id: string, version: number | null) {
-  const row = await items.held(work, id, 'keep', null)
+export async function itemKept(tx: Tx, meetingId: string, id: string, version: number | null) {
+  const row = await items.held(tx, id, 'keep', null)
   if (row.meetingId !== meetingId) throw notFound()
   if (version !== null) assertUnchanged(row, version)
   return row
 }
 
-async function waitingItem(work: Work, meetingId: string, id: string, version: number | null) {
-  const row = await itemKept(work, meetingId, id, version)
+async function waitingItem(tx: Tx, meetingId: string, id: string, version: number | null) {
+  const row = await itemKept(tx, meetingId, id, version)
   if (row.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
   return row
 }
@@ -37,22 +37,22 @@ async function waitingItem(work: Work, meetingId: string, id: string, version: n
 type Change = Pick<AgendaChangeTable, 'kind' | 'titleBefore' | 'titleAfter'>
 
 /** Tells members who already have the agenda what has changed. */
-export const tellChange = (work: Work, {id, meetingId}: AgendaItemTable, change: Change) =>
-  insertChange(work.db, {
+export const tellChange = (tx: Tx, {id, meetingId}: AgendaItemTable, change: Change) =>
+  insertChange(tx.db, {
     ...change,
     id: newId(),
     meetingId,
     itemId: id,
-    recordedAt: work.now,
-    recordedByName: work.actor.name,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
   })
 
 /** @throws Refusal invalid at `parties`: several officials have this name */
-async function readParties(work: Work, unitId: string, text: string | null): Promise<Concerned[]> {
+async function readParties(tx: Tx, unitId: string, text: string | null): Promise<Concerned[]> {
   const typed = namesTyped(text)
   if (typed.length === 0) return []
   const names = typed.map(({name}) => name)
-  const called = await officialsCalled(work.db, await provinceOfUnit(work.db, unitId), names)
+  const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), names)
   const problems: Problem[] = []
   const rows = typed.map(({name, positionNumber}) => {
     const all: Called[] = called.get(name) ?? []
@@ -83,103 +83,103 @@ function assertSecret({kind, secrecy}: ItemInput): void {
 }
 
 /** Puts a matter last in its part of the agenda. @returns its id */
-export async function addItem(work: Work, meetingId: string, given: ItemInput): Promise<string> {
-  const meeting = await agendaOf(work, meetingId)
-  const committee = await committeeOf(work.db, meeting.committeeId)
+export async function addItem(tx: Tx, meetingId: string, given: ItemInput): Promise<string> {
+  const meeting = await agendaOf(tx, meetingId)
+  const committee = await committeeOf(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, given)
   const {parties, version: _version, part, ...words} = given
-  const people = await readParties(work, meeting.unitId, parties)
-  return putOnAgenda(work, meeting, {...words, part: Number(part)}, people)
+  const people = await readParties(tx, meeting.unitId, parties)
+  return putOnAgenda(tx, meeting, {...words, part: Number(part)}, people)
 }
 
 type NewItem = Pick<AgendaItemTable, 'part' | 'title'> & Partial<AgendaItemTable>
 
 /** Adds a matter with the people it concerns, who are then recused. @returns its id */
 export async function putOnAgenda(
-  work: Work,
+  tx: Tx,
   meeting: MeetingTable,
   given: NewItem,
   people: readonly Concerned[],
 ): Promise<string> {
-  const row = await insertItem(work, meeting, given, people, 'added')
-  await findRecusals(work, row, await seatsOn(work.db, meeting.committeeId, meeting.heldOn))
+  const row = await insertItem(tx, meeting, given, people, 'added')
+  await findRecusals(tx, row, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
   return row.id
 }
 
 /** Puts an item last in its part. Members who already have the agenda see it at once and are told. */
 export async function insertItem(
-  work: Work,
+  tx: Tx,
   meeting: MeetingTable,
   given: NewItem,
   people: readonly Concerned[],
   verb: 'added' | 'carried-over',
 ): Promise<AgendaItemTable> {
   const {id: meetingId, committeeId, unitId} = meeting
-  const place = await lastPlace(work, meeting, given.part)
-  const toldOn = meeting.state === 'draft' ? null : work.today
+  const place = await lastPlace(tx, meeting, given.part)
+  const toldOn = meeting.state === 'draft' ? null : tx.today
   const {secrecy = 'open'} = given
   const row = {...given, secrecy, meetingId, committeeId, unitId, place, toldOn, state: 'waiting'} as const
   const concerned = people.length > 0 ? {after: {parties: namesOf(people)}} : {}
   // whoever may change the agenda may add to it, also a chair who keeps only one of its items
-  const item = await items.locked(work, await items.add(work, null, row, verb, concerned), null)
-  await setParties(work.db, item.id, people)
-  if (toldOn !== null) await tellChange(work, item, {kind: 'added', titleBefore: null, titleAfter: item.title})
+  const item = await items.locked(tx, await items.add(tx, null, row, verb, concerned), null)
+  await setParties(tx.db, item.id, people)
+  if (toldOn !== null) await tellChange(tx, item, {kind: 'added', titleBefore: null, titleAfter: item.title})
   return item
 }
 
 const namesOf = (people: readonly Concerned[]): string => people.map(({name}) => name).join(', ')
 
-const lastPlace = async (work: Work, {id}: MeetingTable, part: number): Promise<number> =>
-  Math.max(0, ...(await allItems(work.db, id)).filter((item) => item.part === part).map(({place}) => place)) + 1
+const lastPlace = async (tx: Tx, {id}: MeetingTable, part: number): Promise<number> =>
+  Math.max(0, ...(await allItems(tx.db, id)).filter((item) => item.part === part).map(({place}) => place)) + 1
 
-export async function changeItem(work: Work, meetingId: string, id: string, given: ItemInput): Promise<void> {
-  const meeting = await agendaOf(work, meetingId)
-  const row = await waitingItem(work, meetingId, id, given.version)
-  const committee = await committeeOf(work.db, meeting.committeeId)
+export async function changeItem(tx: Tx, meetingId: string, id: string, given: ItemInput): Promise<void> {
+  const meeting = await agendaOf(tx, meetingId)
+  const row = await waitingItem(tx, meetingId, id, given.version)
+  const committee = await committeeOf(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, given)
   const {parties, version: _version, part, ...words} = given
   if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(given)
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')
-  const people = await readParties(work, meeting.unitId, parties)
-  const [before, after] = [namesOf(await partiesOf(work.db, [id])), namesOf(people)]
-  const changes = {...words, ...(moved && {part: Number(part), place: await lastPlace(work, meeting, Number(part))})}
+  const people = await readParties(tx, meeting.unitId, parties)
+  const [before, after] = [namesOf(await partiesOf(tx.db, [id])), namesOf(people)]
+  const changes = {...words, ...(moved && {part: Number(part), place: await lastPlace(tx, meeting, Number(part))})}
   const concerned = before === after ? {} : {before: {parties: before}, after: {parties: after}}
-  await items.change(work, row, changes, 'changed', concerned)
-  await setParties(work.db, id, people)
+  await items.change(tx, row, changes, 'changed', concerned)
+  await setParties(tx.db, id, people)
   const kind = row.title === words.title ? 'reworded' : 'changed'
-  if (row.toldOn !== null) await tellChange(work, row, {kind, titleBefore: row.title, titleAfter: words.title})
-  await findRecusals(work, row, await seatsOn(work.db, meeting.committeeId, meeting.heldOn))
+  if (row.toldOn !== null) await tellChange(tx, row, {kind, titleBefore: row.title, titleAfter: words.title})
+  await findRecusals(tx, row, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
 }
 
 /** @throws Refusal conflict: members already know the items by their numbers */
-export async function moveItem(work: Work, meetingId: string, id: string, to: 'up' | 'down'): Promise<void> {
-  const meeting = await agendaOf(work, meetingId)
+export async function moveItem(tx: Tx, meetingId: string, id: string, to: 'up' | 'down'): Promise<void> {
+  const meeting = await agendaOf(tx, meetingId)
   if (meeting.state !== 'draft') throw conflict('agenda.problem.numbersTold')
-  const row = await waitingItem(work, meetingId, id, null)
-  const beside = (await allItems(work.db, meetingId)).filter(
+  const row = await waitingItem(tx, meetingId, id, null)
+  const beside = (await allItems(tx.db, meetingId)).filter(
     ({part, state}) => part === row.part && state !== 'withdrawn',
   )
   const other = beside[beside.findIndex((item) => item.id === id) + (to === 'up' ? -1 : 1)]
   if (!other) return
-  await items.change(work, row, {place: other.place}, 'moved')
-  await items.update(work, other, {place: row.place})
+  await items.change(tx, row, {place: other.place}, 'moved')
+  await items.update(tx, other, {place: row.place})
 }
 
 export async function withdrawItem(
-  work: Work,
+  tx: Tx,
   meetingId: string,
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  await agendaOf(work, meetingId)
-  const row = await waitingItem(work, meetingId, id, version)
-  await withdraw(work, row, reason)
+  await agendaOf(tx, meetingId)
+  const row = await waitingItem(tx, meetingId, id, version)
+  await withdraw(tx, row, reason)
 }
 
 /** Takes an item off the agenda. Members who have the agenda are told. */
-export async function withdraw(work: Work, item: AgendaItemTable, reason?: string): Promise<void> {
+export async function withdraw(tx: Tx, item: AgendaItemTable, reason?: string): Promise<void> {
   const {title, toldOn} = item
-  await items.change(work, item, {state: 'withdrawn'}, 'withdrawn', {before: {title}, ...(reason && {reason})})
-  if (toldOn !== null) await tellChange(work, item, {kind: 'withdrawn', titleBefore: title, titleAfter: null})
+  await items.change(tx, item, {state: 'withdrawn'}, 'withdrawn', {before: {title}, ...(reason && {reason})})
+  if (toldOn !== null) await tellChange(tx, item, {kind: 'withdrawn', titleBefore: title, titleAfter: null})
 }

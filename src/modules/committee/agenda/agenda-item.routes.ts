@@ -1,4 +1,4 @@
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {conflict, idPattern, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -42,16 +42,16 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: async (ctx) => {
-      const done = await changeOfItem(ctx, deps, 'agenda.said.changed', (work, id, item) =>
-        changeItem(work, id, item, readForm(itemForm, ctx.state.body)),
+      const done = await changeOfItem(ctx, deps, 'agenda.said.changed', (tx, id, item) =>
+        changeItem(tx, id, item, readForm(itemForm, ctx.state.body)),
       )
       return unlessConcerned(ctx, deps, done)
     },
   })
   actionRoute(router, `${one}/place`, async (ctx) => {
     const {id} = await meetingOf(ctx, deps)
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      await moveItem(work, id, String(ctx.params.item), readForm(moveForm, ctx.state.body).to)
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      await moveItem(tx, id, String(ctx.params.item), readForm(moveForm, ctx.state.body).to)
       return meetingAddress(id)
     })
     return {location}
@@ -63,8 +63,8 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', withdrawalFormPage(place, given, meetingReader(ctx, deps)), given.status)
     },
     submit: async (ctx) => {
-      const done = await changeOfItem(ctx, deps, 'agenda.said.withdrawn', (work, id, item) =>
-        withdrawItem(work, id, item, readForm(reasonForm, ctx.state.body)),
+      const done = await changeOfItem(ctx, deps, 'agenda.said.withdrawn', (tx, id, item) =>
+        withdrawItem(tx, id, item, readForm(reasonForm, ctx.state.body)),
       )
       return {...done, location: meetingAddress(String(ctx.params.id))}
     },
@@ -76,9 +76,9 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', papersFormPage(place, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, deps, 'agenda.said.papers', (work, id, item) =>
+      changeOfItem(ctx, deps, 'agenda.said.papers', (tx, id, item) =>
         addPapers(
-          work,
+          tx,
           deps.keys,
           id,
           item,
@@ -89,8 +89,8 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${one}/papers/:file/removal`, async (ctx) => {
     const {item} = await keptItemOf(ctx, deps, null)
     const files = await filesFor(deps, itemSubject, item.id, meetingReader(ctx, deps).t)
-    return changeOfItem(ctx, deps, 'agenda.said.paperRemoved', (work, meetingId, id) =>
-      removePaper(work, {meetingId, id, file: String(ctx.params.file)}, files),
+    return changeOfItem(ctx, deps, 'agenda.said.paperRemoved', (tx, meetingId, id) =>
+      removePaper(tx, {meetingId, id, file: String(ctx.params.file)}, files),
     )
   })
 }
@@ -100,12 +100,12 @@ export async function changeOfItem(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (work: Work, id: string, item: string) => Promise<unknown>,
+  act: (tx: Tx, id: string, item: string) => Promise<unknown>,
 ): Promise<Done> {
   const {id} = await meetingOf(ctx, deps)
   const item = String(ctx.params.item)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, id, item)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, id, item)
     return itemAddress({id: item, meetingId: id})
   })
   return {location, said: {key: said}}
@@ -148,8 +148,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await keptMeetingOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    itemAddress({id: await addItem(work, id, readForm(itemForm, ctx.state.body)), meetingId: id}),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    itemAddress({id: await addItem(tx, id, readForm(itemForm, ctx.state.body)), meetingId: id}),
   )
   const done = await unlessConcerned(ctx, deps, {location, said: {key: 'agenda.said.added'}, created: true})
   return ctx.state.body.from === 'room' ? {...done, location: roomAddress(id)} : done

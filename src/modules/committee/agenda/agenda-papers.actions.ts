@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalidField, type Keys, notFound} from '#lib'
 import {removeFile, type ShownFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -11,37 +11,37 @@ import {laterItems} from './papers.store.ts'
  * @throws Refusal invalid at `files`
  */
 export async function addPapers(
-  work: Work,
+  tx: Tx,
   keys: Pick<Keys, 'file'>,
   meetingId: string,
   id: string,
   uploads: readonly Upload[],
 ): Promise<void> {
-  await agendaOf(work, meetingId)
-  const row = await itemKept(work, meetingId, id, null)
+  await agendaOf(tx, meetingId)
+  const row = await itemKept(tx, meetingId, id, null)
   if (uploads.length === 0) throw invalidField('files', 'form.required')
-  const later = await laterItems(work.db, id)
+  const later = await laterItems(tx.db, id)
   const sealing = [row, ...later].every(({secrecy}) => secrecy === 'open') ? {} : {sealWith: keys}
   for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
     const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
-    for (const {name, bytes} of uploads) await storeFile(work, {name, bytes, ...owner, field: 'files', ...sealing})
+    for (const {name, bytes} of uploads) await storeFile(tx, {name, bytes, ...owner, field: 'files', ...sealing})
     if (item.toldOn !== null)
-      await tellChange(work, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
+      await tellChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
   }
 }
 
 /** Withdraws a paper and tells members who may have read it. `files`: all papers of the item. */
 export async function removePaper(
-  work: Work,
+  tx: Tx,
   {meetingId, id, file}: {meetingId: string; id: string; file: string},
   files: readonly Pick<ShownFile, 'id' | 'name' | 'sealed'>[],
 ): Promise<void> {
-  await agendaOf(work, meetingId)
-  const row = await itemKept(work, meetingId, id, null)
+  await agendaOf(tx, meetingId)
+  const row = await itemKept(tx, meetingId, id, null)
   const paper = files.find((each) => each.id === file)
   if (!paper) throw notFound()
-  await removeFile(work, file)
+  await removeFile(tx, file)
   // the name of an encrypted paper is stored nowhere in plain text
   const titleBefore = paper.sealed ? null : paper.name
-  if (row.toldOn !== null) await tellChange(work, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
+  if (row.toldOn !== null) await tellChange(tx, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
 }

@@ -1,5 +1,5 @@
 // Carries items that a meeting left undecided over to the next agenda.
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {insertItem} from './agenda-item.actions.ts'
@@ -8,11 +8,11 @@ import {moveCopies} from './item-copy.store.ts'
 import {copyRecusals} from './recusal-finding.ts'
 
 /** Adds these items to the agenda, along with the people they concern and the members recused from them. */
-export async function carryOver(work: Work, meeting: MeetingTable, left: readonly AgendaItemTable[]): Promise<void> {
+export async function carryOver(tx: Tx, meeting: MeetingTable, left: readonly AgendaItemTable[]): Promise<void> {
   if (left.length === 0) return
-  const seats = await seatsOn(work.db, meeting.committeeId, meeting.heldOn)
+  const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
   const parties = await partiesOf(
-    work.db,
+    tx.db,
     left.map(({id}) => id),
   )
   for (const item of left) {
@@ -21,9 +21,9 @@ export async function carryOver(work: Work, meeting: MeetingTable, left: readonl
     const part = meeting.recallOf === item.meetingId ? item.part : 3
     const matter = {title, kind, background, proposal, secrecy, sourceSubject, sourceId, part, carriedFrom: item.id}
     const own = parties.filter(({itemId}) => itemId === item.id)
-    const row = await insertItem(work, meeting, matter, own, 'carried-over')
-    await copyRecusals(work, item, row, seats)
-    await moveCopies(work.db, item.id, row)
+    const row = await insertItem(tx, meeting, matter, own, 'carried-over')
+    await copyRecusals(tx, item, row, seats)
+    await moveCopies(tx.db, item.id, row)
   }
-  if (meeting.state !== 'draft') await tellItems(work.db, meeting.id, work.today)
+  if (meeting.state !== 'draft') await tellItems(tx.db, meeting.id, tx.today)
 }

@@ -1,6 +1,6 @@
 // The agenda item by which a meeting confirms the minutes of an earlier one. It follows what other meetings do in the
 // meantime; members who already have the agenda are told.
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {comingMeetings} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {MeetingTable} from '../tables.ts'
@@ -8,20 +8,20 @@ import {putOnAgenda, withdraw} from './agenda-item.actions.ts'
 import {allItems} from './agenda-item.store.ts'
 
 /** Puts the minutes of a meeting that was held last in the second part of an agenda. */
-export async function addConfirmation(work: Work, meeting: MeetingTable, held: MeetingTable): Promise<void> {
+export async function addConfirmation(tx: Tx, meeting: MeetingTable, held: MeetingTable): Promise<void> {
   const title = `รับรองรายงานการประชุม ครั้งที่ ${held.number}/${held.year}`
-  await putOnAgenda(work, meeting, {part: 2, title, sourceSubject: meetingSubject, sourceId: held.id}, [])
+  await putOnAgenda(tx, meeting, {part: 2, title, sourceSubject: meetingSubject, sourceId: held.id}, [])
 }
 
 /** Puts the minutes of a meeting that has just ended on the agendas of those to come. */
-export async function confirmLater(work: Work, ended: MeetingTable): Promise<void> {
-  for (const meeting of await comingMeetings(work.db, ended)) await addConfirmation(work, meeting, ended)
+export async function confirmLater(tx: Tx, ended: MeetingTable): Promise<void> {
+  for (const meeting of await comingMeetings(tx.db, ended)) await addConfirmation(tx, meeting, ended)
 }
 
 /** Takes minutes that have been confirmed off the agendas of meetings to come. */
-export async function confirmNoMore(work: Work, held: MeetingTable): Promise<void> {
-  for (const meeting of await comingMeetings(work.db, held))
-    for (const item of await allItems(work.db, meeting.id))
+export async function confirmNoMore(tx: Tx, held: MeetingTable): Promise<void> {
+  for (const meeting of await comingMeetings(tx.db, held))
+    for (const item of await allItems(tx.db, meeting.id))
       if (item.sourceSubject === meetingSubject && item.sourceId === held.id && item.state === 'waiting')
-        await withdraw(work, item)
+        await withdraw(tx, item)
 }

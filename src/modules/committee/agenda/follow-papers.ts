@@ -1,6 +1,6 @@
 // Papers follow their item: onto the agenda, to the next meeting, and under encryption when it becomes secret.
 
-import type {Recorded, Work} from '#core'
+import type {Recorded, Tx} from '#core'
 import type {Keys} from '#lib'
 import {copyFiles, fileName, filesOfRecord, sealFiles} from '#services/files'
 import type {AgendaItemTable} from '../tables.ts'
@@ -16,20 +16,20 @@ const ownerOf = ({id, unitId, secrecy}: AgendaItemTable) => ({
 })
 
 /** The items from which this one was carried over, the latest first. */
-async function earlierItems({db}: Work, {carriedFrom}: AgendaItemTable): Promise<AgendaItemTable[]> {
+async function earlierItems({db}: Tx, {carriedFrom}: AgendaItemTable): Promise<AgendaItemTable[]> {
   const earlier: AgendaItemTable[] = []
   for (let id = carriedFrom; id !== null; id = earlier.at(-1)?.carriedFrom ?? null) earlier.push(await itemById(db, id))
   return earlier
 }
 
 /** Encrypts the papers of a secret item, also where they lie with the items that it was carried over from. */
-export async function sealPapers(work: Work, keys: Keys, item: AgendaItemTable): Promise<void> {
+export async function sealPapers(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   if (item.secrecy === 'open') return
-  for (const each of [item, ...(await earlierItems(work, item))]) {
-    await sealFiles(work, keys, ownerOf(each))
-    if (!(await hasWithdrawnNames(work.db, each.id))) continue
-    await forgetWithdrawnNames(work.db, each.id)
-    items.tell(work, each, 'paper-names-erased')
+  for (const each of [item, ...(await earlierItems(tx, item))]) {
+    await sealFiles(tx, keys, ownerOf(each))
+    if (!(await hasWithdrawnNames(tx.db, each.id))) continue
+    await forgetWithdrawnNames(tx.db, each.id)
+    items.tell(tx, each, 'paper-names-erased')
   }
 }
 
@@ -37,33 +37,33 @@ export async function sealPapers(work: Work, keys: Keys, item: AgendaItemTable):
  * Gives a carried item the papers of its matter, once. It looks further back where an earlier item never got them, and
  * leaves out what somebody has attached again by hand. @returns whether there were any to copy
  */
-export async function carryPapers(work: Work, keys: Keys, item: AgendaItemTable): Promise<boolean> {
-  if (await gotEarlierPapers(work.db, item.id)) return false
-  const own = await filesOfRecord(work.db, itemSubject, item.id)
+export async function carryPapers(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<boolean> {
+  if (await gotEarlierPapers(tx.db, item.id)) return false
+  const own = await filesOfRecord(tx.db, itemSubject, item.id)
   const signOf = (file: (typeof own)[number]) => `${file.size} ${fileName({keys}, file)}`
   const missing: typeof own = []
-  for (const {id} of await earlierItems(work, item)) {
-    const papers = await filesOfRecord(work.db, itemSubject, id)
+  for (const {id} of await earlierItems(tx, item)) {
+    const papers = await filesOfRecord(tx.db, itemSubject, id)
     const known = new Set([...own, ...missing].map(signOf))
     missing.unshift(...papers.filter((paper) => !known.has(signOf(paper))))
-    if (await gotEarlierPapers(work.db, id)) break
+    if (await gotEarlierPapers(tx.db, id)) break
   }
   if (missing.length === 0) return false
-  await copyFiles(work, keys, missing, ownerOf(item))
-  items.tell(work, item, 'papers-carried')
+  await copyFiles(tx, keys, missing, ownerOf(item))
+  items.tell(tx, item, 'papers-carried')
   return true
 }
 
 /** What was attached to the record after it was offered stays there, because nobody chose to send it. */
-async function bringOfferedFiles(work: Work, keys: Keys, item: AgendaItemTable): Promise<void> {
-  const offer = item.sourceId !== null && (await offerWithFiles(work.db, item))
+async function bringOfferedFiles(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
+  const offer = item.sourceId !== null && (await offerWithFiles(tx.db, item))
   if (!offer) return
-  const files = await filesOfRecord(work.db, offer.subject, offer.subjectId)
+  const files = await filesOfRecord(tx.db, offer.subject, offer.subjectId)
   const offered = files.filter(({storedAt}) => storedAt <= offer.recordedAt)
-  await copyFiles(work, keys, offered, ownerOf(item))
+  await copyFiles(tx, keys, offered, ownerOf(item))
 }
 
-const steps: Record<string, (work: Work, keys: Keys, item: AgendaItemTable) => Promise<unknown>> = {
+const steps: Record<string, (tx: Tx, keys: Keys, item: AgendaItemTable) => Promise<unknown>> = {
   'committee.agenda-item.added': bringOfferedFiles,
   'committee.agenda-item.carried-over': carryPapers,
   'committee.agenda-item.changed': sealPapers,
@@ -72,7 +72,7 @@ const steps: Record<string, (work: Work, keys: Keys, item: AgendaItemTable) => P
 /** A listener, so that it runs in the same transaction by whichever way an item was added, carried over or changed. */
 export const followPapers =
   ({keys}: {keys: Keys}) =>
-  async (work: Work, events: readonly Recorded[]): Promise<void> => {
-    for (const {type, subjectId} of events) await steps[type]?.(work, keys, await itemById(work.db, subjectId))
-    await work.flush()
+  async (tx: Tx, events: readonly Recorded[]): Promise<void> => {
+    for (const {type, subjectId} of events) await steps[type]?.(tx, keys, await itemById(tx.db, subjectId))
+    await tx.flush()
   }

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, newId, type Problem} from '#lib'
 import {meetings} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
@@ -12,18 +12,18 @@ import {recusalsOf} from './recusal.store.ts'
  * Gives each of these members a copy with the next number. The meeting is locked so that no number is given twice.
  * @throws Refusal conflict: the item is not secret, or the meeting is over; invalid at `memberIds`, `givenOn`
  */
-export async function giveCopies(work: Work, meetingId: string, itemId: string, given: GivingInput): Promise<void> {
-  const meeting = await agendaOf(work, meetingId)
-  const item = await itemKept(work, meetingId, itemId, null)
+export async function giveCopies(tx: Tx, meetingId: string, itemId: string, given: GivingInput): Promise<void> {
+  const meeting = await agendaOf(tx, meetingId)
+  const item = await itemKept(tx, meetingId, itemId, null)
   if (item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
-  const copies = await copiesOf(work.db, itemId)
-  const seats = await seatsOn(work.db, meeting.committeeId, meeting.heldOn)
-  const may = withoutCopy(seats, copies, await recusalsOf(work.db, [itemId]))
+  const copies = await copiesOf(tx.db, itemId)
+  const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
+  const may = withoutCopy(seats, copies, await recusalsOf(tx.db, [itemId]))
   const members = may.filter(({id}) => given.memberIds.includes(id))
   const problems: Problem[] = []
   if (members.length < given.memberIds.length)
     problems.push({field: 'memberIds', message: {key: 'agenda.copy.notToHim'}})
-  if (given.givenOn > work.today) problems.push({field: 'givenOn', message: {key: 'agenda.copy.ahead'}})
+  if (given.givenOn > tx.today) problems.push({field: 'givenOn', message: {key: 'agenda.copy.ahead'}})
   if (problems.length > 0) throw invalid(problems)
   const last = copies.at(-1)?.number ?? 0
   const rows = members.map(({id, name}, at) => ({
@@ -35,11 +35,11 @@ export async function giveCopies(work: Work, meetingId: string, itemId: string, 
     memberName: name,
     givenOn: given.givenOn,
     returnedOn: null,
-    recordedAt: work.now,
-    recordedByName: work.actor.name,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
   }))
-  await insertCopies(work.db, rows)
-  items.tell(work, item, 'copies-given', {
+  await insertCopies(tx.db, rows)
+  items.tell(tx, item, 'copies-given', {
     after: {day: given.givenOn, copies: rows.map(({number, memberName}) => `${number} ${memberName}`)},
   })
 }
@@ -47,24 +47,24 @@ export async function giveCopies(work: Work, meetingId: string, itemId: string, 
 /**
  * @throws Refusal invalid at `copyIds`: already returned; at `returnedOn`: in the future, or before the copy was given
  */
-export async function takeBackCopies(work: Work, meetingId: string, itemId: string, given: ReturnInput): Promise<void> {
-  await meetings.held(work, meetingId, 'keep', null)
-  const item = await itemKept(work, meetingId, itemId, null)
-  const back = (await copiesOf(work.db, itemId)).filter(
+export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, given: ReturnInput): Promise<void> {
+  await meetings.held(tx, meetingId, 'keep', null)
+  const item = await itemKept(tx, meetingId, itemId, null)
+  const back = (await copiesOf(tx.db, itemId)).filter(
     ({id, returnedOn}) => returnedOn === null && given.copyIds.includes(id),
   )
   const problems: Problem[] = []
   if (back.length < given.copyIds.length) problems.push({field: 'copyIds', message: {key: 'agenda.copy.notOut'}})
-  if (given.returnedOn > work.today) problems.push({field: 'returnedOn', message: {key: 'agenda.copy.ahead'}})
+  if (given.returnedOn > tx.today) problems.push({field: 'returnedOn', message: {key: 'agenda.copy.ahead'}})
   else if (back.some(({givenOn}) => givenOn > given.returnedOn))
     problems.push({field: 'returnedOn', message: {key: 'agenda.copy.beforeGiven'}})
   if (problems.length > 0) throw invalid(problems)
   await returnCopies(
-    work.db,
+    tx.db,
     back.map(({id}) => id),
     given.returnedOn,
   )
-  items.tell(work, item, 'copies-returned', {
+  items.tell(tx, item, 'copies-returned', {
     after: {day: given.returnedOn, copies: back.map(({number, memberName}) => `${number} ${memberName}`)},
   })
 }

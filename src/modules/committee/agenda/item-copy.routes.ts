@@ -30,8 +30,8 @@ export function copyRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', givingPage({row, item}, may, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, deps, 'agenda.copy.saidGiven', (work, id, item) =>
-        giveCopies(work, id, item, readForm(givingForm, ctx.state.body)),
+      changeOfItem(ctx, deps, 'agenda.copy.saidGiven', (tx, id, item) =>
+        giveCopies(tx, id, item, readForm(givingForm, ctx.state.body)),
       ),
   })
   router.get(`${path}/print`, async (ctx) => {
@@ -51,8 +51,8 @@ export function copyRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', returnPage({row, item}, out, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, deps, 'agenda.copy.saidReturned', (work, id, item) =>
-        takeBackCopies(work, id, item, readForm(returnForm, ctx.state.body)),
+      changeOfItem(ctx, deps, 'agenda.copy.saidReturned', (tx, id, item) =>
+        takeBackCopies(tx, id, item, readForm(returnForm, ctx.state.body)),
       ),
   })
 }

@@ -1,4 +1,4 @@
-import {unlessThere, type Work} from '#core'
+import {type Tx, unlessThere} from '#core'
 import {conflict, forbidden, type Keys, notFound} from '#lib'
 import {visibleItem} from './agenda-item.store.ts'
 import {lockedNote, notes} from './item-note.store.ts'
@@ -12,21 +12,21 @@ const there = () => conflict('agenda.note.changedMeanwhile')
  * @throws Refusal not-found; conflict: he changed the note in another window
  */
 export async function writeNote(
-  work: Work,
+  tx: Tx,
   keys: Pick<Keys, 'field'>,
   {meetingId, itemId}: {meetingId: string; itemId: string},
   {text, version}: NoteInput,
 ): Promise<void> {
-  const {accountId} = work.actor
-  if (!(await visibleItem(work.db, work.ability, meetingId, itemId))) throw notFound()
+  const {accountId} = tx.actor
+  if (!(await visibleItem(tx.db, tx.ability, meetingId, itemId))) throw notFound()
   if (accountId === null) throw forbidden()
-  const row = await lockedNote(work.db, itemId, accountId)
+  const row = await lockedNote(tx.db, itemId, accountId)
   if ((row?.version ?? 0) !== version) throw there()
   if (!row && text !== null)
     await unlessThere(
-      {execute: () => notes.add(work, {itemId, accountId, textSealed: sealNote(keys, text)}, 'written')},
+      {execute: () => notes.add(tx, {itemId, accountId, textSealed: sealNote(keys, text)}, 'written')},
       there,
     )
-  else if (row && text !== null) await notes.change(work, row, {textSealed: sealNote(keys, text)}, 'written')
-  else if (row) await notes.remove(work, row, 'written')
+  else if (row && text !== null) await notes.change(tx, row, {textSealed: sealNote(keys, text)}, 'written')
+  else if (row) await notes.remove(tx, row, 'written')
 }

@@ -14,8 +14,8 @@ export function noteRoutes(router: Routes, deps: Deps): void {
     path: `${meetingAddress(':id')}/items/:item/note`,
     show: (ctx, given) => showNote(ctx, deps, given),
     submit: (ctx) =>
-      changeOfItem(ctx, deps, 'agenda.note.said', (work, meetingId, itemId) =>
-        writeNote(work, deps.keys, {meetingId, itemId}, readForm(noteForm, ctx.state.body)),
+      changeOfItem(ctx, deps, 'agenda.note.said', (tx, meetingId, itemId) =>
+        writeNote(tx, deps.keys, {meetingId, itemId}, readForm(noteForm, ctx.state.body)),
       ),
   })
 }

@@ -1,6 +1,6 @@
 // Keeps recusals in step with the people whom an item concerns.
 
-import type {Reader, Work} from '#core'
+import type {Reader, Tx} from '#core'
 import {newId} from '#lib'
 import {relativesOf} from '#modules/personnel'
 import {renewAbilities} from '#services/accounts'
@@ -39,21 +39,21 @@ export async function conflictsAmong(
  * Recuses members whom the item now concerns, which also hides the item from them, and readmits those whom it no longer
  * concerns. Recusals that a person recorded are left alone.
  */
-export async function findRecusals(work: Work, item: AgendaItemTable, seats: readonly Seat[]): Promise<void> {
-  const parties = await partiesOf(work.db, [item.id])
-  const changed = [await findMembers(work, item, seats, parties), await findKeepers(work, item, seats, parties)]
-  if (changed.includes(true)) await renewAbilities(work)
+export async function findRecusals(tx: Tx, item: AgendaItemTable, seats: readonly Seat[]): Promise<void> {
+  const parties = await partiesOf(tx.db, [item.id])
+  const changed = [await findMembers(tx, item, seats, parties), await findKeepers(tx, item, seats, parties)]
+  if (changed.includes(true)) await renewAbilities(tx)
 }
 
 /** @returns whether anybody was recused or readmitted */
 async function findMembers(
-  work: Work,
+  tx: Tx,
   item: AgendaItemTable,
   seats: readonly Seat[],
   parties: readonly Concerned[],
 ): Promise<boolean> {
-  const conflicts = await conflictsFound(work, seats, parties)
-  const known = await recusalsOf(work.db, [item.id])
+  const conflicts = await conflictsFound(tx, seats, parties)
+  const known = await recusalsOf(tx.db, [item.id])
   const fresh = conflicts.filter(
     ({memberId, ground}) =>
       !known.some((row) => row.memberId === memberId && (row.liftedAt === null || row.ground === ground)),
@@ -65,50 +65,50 @@ async function findMembers(
   const {id: itemId, unitId} = item
   const named = (memberId: string) => ({unitId, after: {name: seats.find(({id}) => id === memberId)?.name ?? ''}})
   for (const conflict of fresh)
-    await recusals.add(work, {...conflict, itemId, way: 'found', kept: 0}, 'recusal-found', named(conflict.memberId))
-  for (const row of gone) await recusals.change(work, row, {liftedAt: work.now}, 'recusal-lifted', named(row.memberId))
+    await recusals.add(tx, {...conflict, itemId, way: 'found', kept: 0}, 'recusal-found', named(conflict.memberId))
+  for (const row of gone) await recusals.change(tx, row, {liftedAt: tx.now}, 'recusal-lifted', named(row.memberId))
   return fresh.length + gone.length > 0
 }
 
 /** Does the same for secretaries without a seat. Another secretary or the chair then keeps the item. */
 async function findKeepers(
-  work: Work,
+  tx: Tx,
   item: AgendaItemTable,
   seats: readonly Seat[],
   parties: readonly Concerned[],
 ): Promise<boolean> {
-  const known = (await keeperRecusalsOf(work.db, [item.id])).filter(({liftedAt}) => liftedAt === null)
+  const known = (await keeperRecusalsOf(tx.db, [item.id])).filter(({liftedAt}) => liftedAt === null)
   if (parties.length === 0 && known.length === 0) return false
   const seated = new Set(seats.flatMap(({accountId, officialId}) => [accountId, officialId]))
-  const keepers = (await secretariesOn(work.db, work.today)).filter(
+  const keepers = (await secretariesOn(tx.db, tx.today)).filter(
     ({accountId, officialId}) => !seated.has(accountId) && (officialId === null || !seated.has(officialId)),
   )
-  const conflicts = await conflictsFound(work, keepers, parties)
+  const conflicts = await conflictsFound(tx, keepers, parties)
   const fresh = conflicts.filter(({memberId}) => !known.some(({accountId}) => accountId === memberId))
   const gone = known.filter(({accountId}) => !conflicts.some(({memberId}) => memberId === accountId))
   const {id: itemId, unitId} = item
   for (const {memberId: accountId, ground} of fresh) {
     const name = keepers.find(({id}) => id === accountId)?.name ?? ''
-    await keeperRecusals.add(work, {itemId, accountId, name, ground}, 'recusal-found', {unitId})
+    await keeperRecusals.add(tx, {itemId, accountId, name, ground}, 'recusal-found', {unitId})
   }
   for (const row of gone) {
     const named = {unitId, after: {name: row.name}}
-    await keeperRecusals.change(work, row, {liftedAt: work.now}, 'recusal-lifted', named)
+    await keeperRecusals.change(tx, row, {liftedAt: tx.now}, 'recusal-lifted', named)
   }
   return fresh.length + gone.length > 0
 }
 
 /** Copies recusals to an item that was carried over, also for members who have a different seat by now. */
-export async function copyRecusals(work: Work, from: AgendaItemTable, to: AgendaItemTable, seats: readonly Seat[]) {
-  const out = (await recusalsOf(work.db, [from.id])).filter(isOut)
+export async function copyRecusals(tx: Tx, from: AgendaItemTable, to: AgendaItemTable, seats: readonly Seat[]) {
+  const out = (await recusalsOf(tx.db, [from.id])).filter(isOut)
   if (out.length > 0) {
     const seatOf = ({memberId, personId}: RecusalTable) =>
       seats.find((seat) => personOf(seat) === personId)?.id ?? memberId
     await insertRecusals(
-      work.db,
+      tx.db,
       out.map((row) => ({...row, id: newId(), itemId: to.id, memberId: seatOf(row)})),
     )
-    await renewAbilities(work)
+    await renewAbilities(tx)
   }
-  await findRecusals(work, to, seats)
+  await findRecusals(tx, to, seats)
 }

@@ -1,6 +1,6 @@
 // Earlier versions left papers plain when an item became secret, and behind when it was carried over.
 
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {followSecretOrders} from '../offer/secret-order.ts'
 import {tellChange} from './agenda-item.actions.ts'
@@ -9,17 +9,17 @@ import {carryPapers, sealPapers} from './follow-papers.ts'
 import {carriedAhead, secretItemIds} from './papers.store.ts'
 
 export const upgradePapers: JobRunner = async (deps, {caller, signal}) => {
-  await inWork(deps, caller, (work) => followSecretOrders(work, null))
+  await transact(deps, caller, (tx) => followSecretOrders(tx, null))
   for (const {id} of await secretItemIds(deps.db)) {
     if (signal.aborted) return null
-    await inWork(deps, caller, async (work) => sealPapers(work, deps.keys, await items.locked(work, id, null)))
+    await transact(deps, caller, async (tx) => sealPapers(tx, deps.keys, await items.locked(tx, id, null)))
   }
   for (const {id} of await carriedAhead(deps.db)) {
     if (signal.aborted) return null
-    await inWork(deps, caller, async (work) => {
-      const item = await items.locked(work, id, null)
-      if ((await carryPapers(work, deps.keys, item)) && item.toldOn !== null)
-        await tellChange(work, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
+    await transact(deps, caller, async (tx) => {
+      const item = await items.locked(tx, id, null)
+      if ((await carryPapers(tx, deps.keys, item)) && item.toldOn !== null)
+        await tellChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
     })
   }
   return {}

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {timelineFor} from '#services/history'
@@ -52,7 +52,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'changed', (work, id) => changeCommittee(work, id, readForm(committeeChange, ctx.state.body))),
+      change(ctx, deps, 'changed', (tx, id) => changeCommittee(tx, id, readForm(committeeChange, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/closure`,
@@ -61,7 +61,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'closed', (work, id) => closeCommittee(work, id, readForm(committeeClosure, ctx.state.body))),
+      change(ctx, deps, 'closed', (tx, id) => closeCommittee(tx, id, readForm(committeeClosure, ctx.state.body))),
   })
 }
 
@@ -135,8 +135,8 @@ async function showEstablishment(ctx: Ctx, deps: Deps, given: Given): Promise<vo
 
 async function submitEstablishment(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Committee')) throw forbidden()
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    committeeAddress(await establishCommittee(work, readForm(newCommittee, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    committeeAddress(await establishCommittee(tx, readForm(newCommittee, ctx.state.body))),
   )
   return {location, said: {key: 'committee.said.established'}, created: true}
 }

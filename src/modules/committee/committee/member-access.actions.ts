@@ -1,6 +1,6 @@
 // Gives the members of a committee access to it. The grant follows the seat, and an ex officio seat follows its post.
 
-import {inWork, type Work} from '#core'
+import {type Tx, transact} from '#core'
 import {endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import type {CommitteeTable} from '../tables.ts'
@@ -15,23 +15,23 @@ const role = 'committee-member'
  * Grants access to everybody who is a member today and ends it for those who no longer are.
  * @returns the names in the seats whose access changed
  */
-export async function settleAccess(work: Work, committee: CommitteeTable): Promise<string[]> {
+export async function settleAccess(tx: Tx, committee: CommitteeTable): Promise<string[]> {
   const {id, unitId, name} = committee
   const over = {role, scopeKind: 'committee', scopeId: id} as const
-  const wanted = await readersOf(work, committee)
-  const seats = await seatsOf(work.db, [id])
+  const wanted = await readersOf(tx, committee)
+  const seats = await seatsOf(tx.db, [id])
   const grants = new Map(seats.flatMap(({accountId, grantId}) => (accountId && grantId ? [[accountId, grantId]] : [])))
   const readers = new Set(wanted.values())
   const moved: string[] = []
   for (const accountId of grants.keys())
     if (!readers.has(accountId)) {
-      await endGrantsOverRecord(work, accountId, over, {unitId, reason: name})
+      await endGrantsOverRecord(tx, accountId, over, {unitId, reason: name})
       grants.delete(accountId)
     }
   for (const accountId of readers)
     if (!grants.has(accountId)) {
-      const grant = {...over, fromDay: work.today, toDay: null, reason: name}
-      grants.set(accountId, await grantOverRecord(work, accountId, grant, unitId))
+      const grant = {...over, fromDay: tx.today, toDay: null, reason: name}
+      grants.set(accountId, await grantOverRecord(tx, accountId, grant, unitId))
     }
   for (const seat of seats) {
     const accountId = wanted.get(seat.id) ?? null
@@ -39,23 +39,23 @@ export async function settleAccess(work: Work, committee: CommitteeTable): Promi
     // a member from outside keeps the account that was entered for him
     const isNamed = seat.positionId === null && seat.officialId === null && seat.office !== 'governor'
     if (grantId === seat.grantId) continue
-    await setAccess(work.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
+    await setAccess(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
     moved.push(seat.name)
   }
   return moved
 }
 
 /** The account of each member who should have access. Nobody can grant it to himself. */
-async function readersOf(work: Work, committee: CommitteeTable): Promise<Map<string, string>> {
-  if (!standsOn(committee, work.today)) return new Map()
-  const seated = (await membersOn(work.db, [committee.id], work.today)).filter(({counted}) => counted)
+async function readersOf(tx: Tx, committee: CommitteeTable): Promise<Map<string, string>> {
+  if (!standsOn(committee, tx.today)) return new Map()
+  const seated = (await membersOn(tx.db, [committee.id], tx.today)).filter(({counted}) => counted)
   const open = await openAmong(
-    work.db,
+    tx.db,
     seated.flatMap(({accountId}) => accountId ?? []),
   )
   return new Map(
     seated.flatMap(({id, accountId}) =>
-      accountId !== null && open.has(accountId) && accountId !== work.actor.accountId ? [[id, accountId]] : [],
+      accountId !== null && open.has(accountId) && accountId !== tx.actor.accountId ? [[id, accountId]] : [],
     ),
   )
 }
@@ -65,11 +65,11 @@ export const followSeats: JobRunner = async (deps, {caller, signal}) => {
   let changed = 0
   for (const committee of committees) {
     if (signal.aborted) return null
-    changed += await inWork(deps, caller, async (work) => {
-      const moved = await settleAccess(work, committee)
+    changed += await transact(deps, caller, async (tx) => {
+      const moved = await settleAccess(tx, committee)
       const {id: committeeId, unitId} = committee
       if (moved.length > 0)
-        members.tell(work, {committeeId, unitId}, 'access-settled', {after: {member: moved.join(', ')}})
+        members.tell(tx, {committeeId, unitId}, 'access-settled', {after: {member: moved.join(', ')}})
       return moved.length
     })
   }

@@ -1,6 +1,6 @@
 // Gives people a seat, renews their terms and ends their membership.
 
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {postAllowed} from '#modules/personnel'
 import {accountIdOf} from '#services/accounts'
@@ -31,22 +31,22 @@ const nobody: Who = {
 }
 
 /** @throws Refusal invalid at the field that names the person */
-async function whoIs(work: Work, {way}: Asked, given: NewMember): Promise<Who> {
+async function whoIs(tx: Tx, {way}: Asked, given: NewMember): Promise<Who> {
   if (way === 'official') {
-    const official = await officialToSeat(work.db, work.ability, given.officialId ?? '')
+    const official = await officialToSeat(tx.db, tx.ability, given.officialId ?? '')
     if (!official) throw invalidField('officialId', 'form.choiceUnknown')
     return {...nobody, officialId: official.id, name: fullName(official), ministry: official.ministry}
   }
-  if (way === 'person') return {...nobody, ...(await named(work, given))}
+  if (way === 'person') return {...nobody, ...(await named(tx, given))}
   if (given.positionId === governorPost) return {...nobody, office: 'governor', name: 'ผู้ว่าราชการจังหวัด'}
-  const post = await postAllowed(work.db, work.ability, 'seat', given.positionId ?? '')
+  const post = await postAllowed(tx.db, tx.ability, 'seat', given.positionId ?? '')
   if (!post) throw invalidField('positionId', 'form.choiceUnknown')
   return {...nobody, positionId: post.id, name: post.title}
 }
 
 /** A member from outside, with the account he signs in with, if any. @throws Refusal invalid at `accountName` */
-async function named(work: Work, {name = '', post = null, inspector, accountName}: Partial<NewMember>) {
-  const accountId = accountName ? await accountIdOf(work.db, accountName.toLowerCase()) : null
+async function named(tx: Tx, {name = '', post = null, inspector, accountName}: Partial<NewMember>) {
+  const accountId = accountName ? await accountIdOf(tx.db, accountName.toLowerCase()) : null
   if (accountName && accountId === null) throw invalidField('accountName', 'committee.problem.noAccount')
   return {name, post, accountId, office: inspector ? ('inspector' as const) : null}
 }
@@ -67,11 +67,11 @@ const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
  * and anybody else the full term set by law.
  * @throws Refusal invalid at the field: an unknown person, already a member, or a seat that is taken
  */
-export async function nameMember(work: Work, id: string, asked: Asked, given: NewMember): Promise<void> {
-  const committee = await committeeKept(work, id)
-  const who = await whoIs(work, asked, given)
+export async function nameMember(tx: Tx, id: string, asked: Asked, given: NewMember): Promise<void> {
+  const committee = await committeeKept(tx, id)
+  const who = await whoIs(tx, asked, given)
   const {fromDay} = given
-  const seats = await seatsOf(work.db, [id])
+  const seats = await seatsOf(tx.db, [id])
   const before = seats.find((seat) => seat.id === given.replacesId && seat.capacity === asked.capacity)
   if (given.replacesId !== null && !before) throw invalidField('replacesId', 'form.choiceUnknown')
   if (before && fromDay <= before.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
@@ -92,9 +92,9 @@ export async function nameMember(work: Work, id: string, asked: Asked, given: Ne
     fromDay,
     toDay: given.toDay ?? lastDayOf(committee, asked, before, fromDay),
   }
-  if (before) await followed(work, before, fromDay)
-  await members.add(work, row, 'named', {unitId: committee.unitId, ...(before && {after: {replaces: before.name}})})
-  await settleAccess(work, committee)
+  if (before) await followed(tx, before, fromDay)
+  await members.add(tx, row, 'named', {unitId: committee.unitId, ...(before && {after: {replaces: before.name}})})
+  await settleAccess(tx, committee)
 }
 
 /** Only people have terms. An ex officio seat lasts as long as the committee. */
@@ -110,34 +110,34 @@ function lastDayOf(
 }
 
 /** Ends the predecessor's membership if he was still holding over. */
-async function followed(work: Work, seat: CommitteeMemberTable, on: Day): Promise<void> {
-  if (seat.endedOn === null || seat.endedOn > on) await members.update(work, seat, {endedOn: on})
+async function followed(tx: Tx, seat: CommitteeMemberTable, on: Day): Promise<void> {
+  if (seat.endedOn === null || seat.endedOn > on) await members.update(tx, seat, {endedOn: on})
 }
 
 /** @throws Refusal not-found; conflict when somebody else has changed it */
-async function seatSeen(work: Work, committeeId: string, id: string, version: number): Promise<CommitteeMemberTable> {
-  const seat = await members.locked(work, id, null)
+async function seatSeen(tx: Tx, committeeId: string, id: string, version: number): Promise<CommitteeMemberTable> {
+  const seat = await members.locked(tx, id, null)
   if (seat.committeeId !== committeeId) throw notFound()
   assertUnchanged(seat, version)
   return seat
 }
 
 /** The same for a seat whose holder is still a member. @throws Refusal conflict when his membership has ended */
-async function standingSeat(work: Work, committeeId: string, id: string, version: number) {
-  const seat = await seatSeen(work, committeeId, id, version)
+async function standingSeat(tx: Tx, committeeId: string, id: string, version: number) {
+  const seat = await seatSeen(tx, committeeId, id, version)
   if (seat.endedOn !== null) throw conflict('committee.problem.endedAlready')
   return seat
 }
 
 type Changing = {asked: Asked; given: MemberChange}
 
-export async function changeMember(work: Work, id: string, seatId: string, {asked, given}: Changing): Promise<void> {
-  const committee = await committeeKept(work, id)
-  const seat = await standingSeat(work, id, seatId, given.version)
+export async function changeMember(tx: Tx, id: string, seatId: string, {asked, given}: Changing): Promise<void> {
+  const committee = await committeeKept(tx, id)
+  const seat = await standingSeat(tx, id, seatId, given.version)
   const {letter, fromDay, ministry} = given
   const toDay = given.toDay ?? lastDayOf(committee, asked, undefined, fromDay)
   const changes = {
-    ...(asked.way === 'person' ? await named(work, given) : {}),
+    ...(asked.way === 'person' ? await named(tx, given) : {}),
     ...detailsOf(given),
     ...(ministry ? {ministry} : {}),
     letter,
@@ -145,22 +145,22 @@ export async function changeMember(work: Work, id: string, seatId: string, {aske
     toDay,
   }
   const who = {before: {member: seat.name}, after: {member: given.name ?? seat.name}}
-  await members.change(work, seat, changes, 'changed', {unitId: committee.unitId, ...who})
-  await settleAccess(work, committee)
+  await members.change(tx, seat, changes, 'changed', {unitId: committee.unitId, ...who})
+  await settleAccess(tx, committee)
 }
 
 /** Gives the holder of a seat another term and keeps the old one on record. @throws Refusal invalid at `fromDay` */
-export async function renewMember(work: Work, id: string, seatId: string, given: TermRenewal): Promise<void> {
-  const committee = await committeeKept(work, id)
-  const seat = await standingSeat(work, id, seatId, given.version)
+export async function renewMember(tx: Tx, id: string, seatId: string, given: TermRenewal): Promise<void> {
+  const committee = await committeeKept(tx, id)
+  const seat = await standingSeat(tx, id, seatId, given.version)
   const {fromDay, letter} = given
   if (fromDay <= seat.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
   const {termYears} = kindOn(committee.kind, fromDay)
   const toDay = given.toDay ?? (termYears === null ? null : termEnd(fromDay, termYears))
-  await followed(work, seat, fromDay)
+  await followed(tx, seat, fromDay)
   const row = {...seat, grantId: null, replacesId: seat.id, letter, fromDay, toDay}
-  await members.add(work, row, 'renewed', {unitId: committee.unitId})
-  await settleAccess(work, committee)
+  await members.add(tx, row, 'renewed', {unitId: committee.unitId})
+  await settleAccess(tx, committee)
 }
 
 /**
@@ -169,17 +169,17 @@ export async function renewMember(work: Work, id: string, seatId: string, given:
  * @throws Refusal invalid at `lastDay`; conflict when he has a successor
  */
 export async function endMember(
-  work: Work,
+  tx: Tx,
   id: string,
   seatId: string,
   {lastDay, reason, version}: MemberEnd,
 ): Promise<void> {
-  const committee = await committeeKept(work, id)
-  const seat = await seatSeen(work, id, seatId, version)
-  const isFollowed = (await seatsOf(work.db, [id])).some(({replacesId}) => replacesId === seat.id)
+  const committee = await committeeKept(tx, id)
+  const seat = await seatSeen(tx, id, seatId, version)
+  const isFollowed = (await seatsOf(tx.db, [id])).some(({replacesId}) => replacesId === seat.id)
   if (isFollowed) throw conflict('committee.problem.endedAlready')
   if (lastDay < seat.fromDay) throw invalidField('lastDay', 'committee.problem.endsBeforeItBegins')
   const said = {unitId: committee.unitId, after: {member: seat.name, toDay: lastDay}, reason}
-  await members.change(work, seat, {endedOn: addDays(lastDay, 1), endedReason: reason}, 'ended', said)
-  await settleAccess(work, committee)
+  await members.change(tx, seat, {endedOn: addDays(lastDay, 1), endedReason: reason}, 'ended', said)
+  await settleAccess(tx, committee)
 }

@@ -38,8 +38,8 @@ export function memberRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', renewalForm(committee, seat, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'renewed', (work, id) =>
-        renewMember(work, id, String(ctx.params.member), readForm(termRenewal, ctx.state.body)),
+      change(ctx, deps, 'renewed', (tx, id) =>
+        renewMember(tx, id, String(ctx.params.member), readForm(termRenewal, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -49,8 +49,8 @@ export function memberRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', endForm(committee, seat, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'ended', (work, id) =>
-        endMember(work, id, String(ctx.params.member), readForm(memberEnd, ctx.state.body)),
+      change(ctx, deps, 'ended', (tx, id) =>
+        endMember(tx, id, String(ctx.params.member), readForm(memberEnd, ctx.state.body)),
       ),
   })
 }
@@ -112,8 +112,8 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const kind = kindOn(committee.kind, deps.clock.today())
   const asked = askedOf(ctx.state.body, kind)
   if (!asked) throw invalidField('capacity', 'form.required')
-  return change(ctx, deps, 'named', (work, id) =>
-    nameMember(work, id, asked, readForm(newMember(asked, kind), ctx.state.body)),
+  return change(ctx, deps, 'named', (tx, id) =>
+    nameMember(tx, id, asked, readForm(newMember(asked, kind), ctx.state.body)),
   )
 }
 
@@ -136,7 +136,7 @@ async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
   const {committee, seat} = await seatToKeep(ctx, deps)
   const asked = askedBefore(seat)
   const schema = memberChange(asked, kindOn(committee.kind, deps.clock.today()))
-  return change(ctx, deps, 'memberChanged', (work, id) =>
-    changeMember(work, id, seat.id, {asked, given: readForm(schema, ctx.state.body)}),
+  return change(ctx, deps, 'memberChanged', (tx, id) =>
+    changeMember(tx, id, seat.id, {asked, given: readForm(schema, ctx.state.body)}),
   )
 }

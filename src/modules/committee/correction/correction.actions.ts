@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound} from '#lib'
 import {itemKept} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
@@ -16,11 +16,11 @@ import {replaceBallots, replaceStays} from './correction.store.ts'
 import {instantOn, movedInto, type RecordInput, type VoteCorrection} from './correction.ts'
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
-async function endedMeeting(work: Work, id: string) {
-  const read = await roomOf(work, id)
+async function endedMeeting(tx: Tx, id: string) {
+  const read = await roomOf(tx, id)
   const {openedAt, endedAt, state} = read.row
   if (state !== 'ended' || openedAt === null || endedAt === null) throw conflict('minutes.problem.notEnded')
-  await assertUnconfirmed(work, id)
+  await assertUnconfirmed(tx, id)
   return {...read, was: {from: openedAt, to: endedAt}}
 }
 
@@ -28,14 +28,14 @@ async function endedMeeting(work: Work, id: string) {
  * Corrects when the meeting began and ended, and who came. @throws Refusal conflict; invalid at `ended`, or at `came`:
  * without them there was no quorum
  */
-export async function correctRecord(work: Work, id: string, given: RecordInput): Promise<void> {
+export async function correctRecord(tx: Tx, id: string, given: RecordInput): Promise<void> {
   const {opened, ended, came, reason, version} = given
-  await meetings.held(work, id, 'keep', version)
-  const {row, room, was} = await endedMeeting(work, id)
+  await meetings.held(tx, id, 'keep', version)
+  const {row, room, was} = await endedMeeting(tx, id)
   if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
   const is = {from: instantOn(row.heldOn, opened), to: instantOn(row.heldOn, ended)}
   const seats = await seatsOn(
-    work.db,
+    tx.db,
     row.committeeId,
     row.heldOn,
     room.stays.map(({memberId}) => memberId),
@@ -54,11 +54,11 @@ export async function correctRecord(work: Work, id: string, given: RecordInput):
   const {holds, present, needed, entitled: members} = quorumIn({...room, seats, stays: there})
   if (!holds) throw invalidField('came', 'room.problem.noQuorum', {present, needed})
 
-  await replaceStays(work.db, id, [...stays, ...added])
-  for (const item of await allItems(work.db, id)) {
+  await replaceStays(tx.db, id, [...stays, ...added])
+  for (const item of await allItems(tx.db, id)) {
     const {openedAt, closedAt} = item
     const moved = (at: string | null) => at && movedInto(at, was, is)
-    if (openedAt ?? closedAt) await items.update(work, item, {openedAt: moved(openedAt), closedAt: moved(closedAt)})
+    if (openedAt ?? closedAt) await items.update(tx, item, {openedAt: moved(openedAt), closedAt: moved(closedAt)})
   }
   const names = (ids: readonly string[]) =>
     seats
@@ -66,7 +66,7 @@ export async function correctRecord(work: Work, id: string, given: RecordInput):
       .map(({name}) => name)
       .join(', ')
   const corrected = {openedAt: is.from, endedAt: is.to, members, present}
-  await meetings.change(work, row, corrected, 'record-corrected', {
+  await meetings.change(tx, row, corrected, 'record-corrected', {
     before: {present: names(room.stays.map(({memberId}) => memberId))},
     after: {present: names(came)},
     reason,
@@ -84,14 +84,14 @@ const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; t
 })
 
 /** Corrects how an item was decided. @throws Refusal conflict; invalid: the votes do not add up */
-export async function correctVote(work: Work, id: string, itemId: string, given: VoteCorrection): Promise<void> {
-  const {room} = await roomOf(work, id)
-  await assertUnconfirmed(work, id)
-  const item = await itemKept(work, id, itemId, given.version)
-  const resolution = await resolutionOfItem(work.db, work.ability, itemId)
+export async function correctVote(tx: Tx, id: string, itemId: string, given: VoteCorrection): Promise<void> {
+  const {room} = await roomOf(tx, id)
+  await assertUnconfirmed(tx, id)
+  const item = await itemKept(tx, id, itemId, given.version)
+  const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
   if (!resolution) throw notFound()
-  work.require('keep', resolutionSubject, resolution)
-  const present = tookPart(room, item, await recusalsOf(work.db, [itemId])).map((seat) => seat.id)
+  tx.require('keep', resolutionSubject, resolution)
+  const present = tookPart(room, item, await recusalsOf(tx.db, [itemId])).map((seat) => seat.id)
   if (present.length === 0) throw refused('room.problem.noQuorum', {present: 0, needed: 1})
   const counted = tallyOf({...given, choices: choicesIn(given)}, present)
   if ('problems' in counted)
@@ -106,7 +106,7 @@ export async function correctVote(work: Work, id: string, itemId: string, given:
     carried: tally.carried ? 1 : 0,
     text: given.text,
   }
-  await resolutions.change(work, resolution, vote, 'corrected', {reason: given.reason})
-  if (given.way === 'by-name') await replaceBallots(work.db, resolution.id, choicesIn(given))
-  await items.update(work, item, {resolution: given.text})
+  await resolutions.change(tx, resolution, vote, 'corrected', {reason: given.reason})
+  if (given.way === 'by-name') await replaceBallots(tx.db, resolution.id, choicesIn(given))
+  await items.update(tx, item, {resolution: given.text})
 }

@@ -22,9 +22,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', recordPage(await readSitting(deps, row, reader), given, reader), given.status)
     },
     submit: (ctx) =>
-      changeOfMeeting(ctx, deps, 'corrected', (work, id) =>
-        correctRecord(work, id, readForm(recordForm, ctx.state.body)),
-      ),
+      changeOfMeeting(ctx, deps, 'corrected', (tx, id) => correctRecord(tx, id, readForm(recordForm, ctx.state.body))),
   })
   formRoute(router, {
     path: voteAddress({meetingId: ':id', id: ':item'}),
@@ -36,8 +34,8 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, deps, 'correction.vote.said', (work, id, item) =>
-        correctVote(work, id, item, readForm(voteCorrection, ctx.state.body)),
+      changeOfItem(ctx, deps, 'correction.vote.said', (tx, id, item) =>
+        correctVote(tx, id, item, readForm(voteCorrection, ctx.state.body)),
       ),
   })
 }

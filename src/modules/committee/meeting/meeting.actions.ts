@@ -1,4 +1,4 @@
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {leftUndecided} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
@@ -23,67 +23,67 @@ export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 
  * confirmed and the items left undecided.
  * @returns its id
  */
-export async function planMeeting(work: Work, given: MeetingInput): Promise<string> {
-  const committee = given.committeeId === null ? undefined : await lockedCommittee(work.db, given.committeeId)
-  if (!committee || !can(work.ability, 'keep', 'Committee', committee))
+export async function planMeeting(tx: Tx, given: MeetingInput): Promise<string> {
+  const committee = given.committeeId === null ? undefined : await lockedCommittee(tx.db, given.committeeId)
+  if (!committee || !can(tx.ability, 'keep', 'Committee', committee))
     throw invalidField('committeeId', 'form.choiceRequired')
   if (committee.closedOn !== null && committee.closedOn <= given.heldOn)
     throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
-  const failed = given.recallOf === null ? null : await failedMeeting(work, given.recallOf, committee.id)
+  const failed = given.recallOf === null ? null : await failedMeeting(tx, given.recallOf, committee.id)
   const problems = placeProblems(given)
-  if (given.heldOn < work.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
+  if (given.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
   else if (failed && given.heldOn <= failed.heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.beforeFailed', values: {day: failed.heldOn}}})
   const year = meetingYearOf(given.heldOn)
-  const number = given.number ?? (await lastNumber(work.db, committee.id, year)) + 1
-  if (await meetingNumbered(work.db, committee.id, year, number))
+  const number = given.number ?? (await lastNumber(tx.db, committee.id, year)) + 1
+  if (await meetingNumbered(tx.db, committee.id, year, number))
     problems.push({field: 'number', message: {key: 'meeting.problem.numberTaken', values: {number, year}}})
   if (problems.length > 0) throw invalid(problems)
   const {id: committeeId, unitId} = committee
   const planned = {committeeId, unitId, number, year, ...placed(given), state: 'draft', recallOf: failed?.id} as const
-  const id = await meetings.add(work, null, {...planned, announcedBefore: 0, recallStated: 0}, 'planned')
-  await firstItems(work, await meetings.locked(work, id, null))
+  const id = await meetings.add(tx, null, {...planned, announcedBefore: 0, recallStated: 0}, 'planned')
+  await firstItems(tx, await meetings.locked(tx, id, null))
   return id
 }
 
-async function failedMeeting(work: Work, id: string, committeeId: string): Promise<MeetingTable> {
-  const row = await meetings.one(work.db, work.ability, id)
+async function failedMeeting(tx: Tx, id: string, committeeId: string): Promise<MeetingTable> {
+  const row = await meetings.one(tx.db, tx.ability, id)
   if (row?.committeeId !== committeeId || row.state !== 'failed')
     throw invalidField('recallOf', 'meeting.problem.notFailed')
   return row
 }
 
 /** Puts the last minutes and the undecided items on a new agenda. */
-async function firstItems(work: Work, row: MeetingTable): Promise<void> {
-  const last = await meetingBefore(work.db, row.committeeId, row.heldOn)
-  if (last) await addConfirmation(work, row, last)
-  await carryOver(work, row, await leftUndecided(work.db, row.committeeId))
+async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
+  const last = await meetingBefore(tx.db, row.committeeId, row.heldOn)
+  if (last) await addConfirmation(tx, row, last)
+  await carryOver(tx, row, await leftUndecided(tx.db, row.committeeId))
 }
 
 /**
  * Possible until the members are called. Afterwards the meeting can only be postponed or called off, and they are told.
  */
-export async function changeMeeting(work: Work, id: string, given: MeetingInput): Promise<void> {
-  const row = await meetings.held(work, id, 'keep', given.version)
+export async function changeMeeting(tx: Tx, id: string, given: MeetingInput): Promise<void> {
+  const row = await meetings.held(tx, id, 'keep', given.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = placeProblems(given)
-  if (given.heldOn < work.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
+  if (given.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
   const year = meetingYearOf(given.heldOn)
   const number = given.number ?? row.number
-  const other = await meetingNumbered(work.db, row.committeeId, year, number)
+  const other = await meetingNumbered(tx.db, row.committeeId, year, number)
   if (other && other.id !== id)
     problems.push({field: 'number', message: {key: 'meeting.problem.numberTaken', values: {number, year}}})
   if (problems.length > 0) throw invalid(problems)
-  await meetings.change(work, row, {...placed(given), number, year})
+  await meetings.change(tx, row, {...placed(given), number, year})
 }
 
 type Given = {reason: string; version: number}
 
 /** Calls a meeting off before it begins. Its items wait for the next one. */
-export async function cancelMeeting(work: Work, id: string, {reason, version}: Given): Promise<MeetingTable> {
-  const row = await meetings.held(work, id, 'keep', version)
+export async function cancelMeeting(tx: Tx, id: string, {reason, version}: Given): Promise<MeetingTable> {
+  const row = await meetings.held(tx, id, 'keep', version)
   if (isOver(row)) throw conflict('meeting.problem.over')
   if (row.state === 'open') throw conflict('meeting.problem.goingOn')
-  await meetings.change(work, row, {state: 'cancelled', endedReason: reason}, 'cancelled', {reason})
+  await meetings.change(tx, row, {state: 'cancelled', endedReason: reason}, 'cancelled', {reason})
   return row
 }

@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -73,9 +73,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', editMeetingForm(row, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeOfMeeting(ctx, deps, 'changed', (work, id) =>
-        changeMeeting(work, id, readForm(meetingForm, ctx.state.body)),
-      ),
+      changeOfMeeting(ctx, deps, 'changed', (tx, id) => changeMeeting(tx, id, readForm(meetingForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/notice`,
@@ -86,16 +84,14 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfMeeting(ctx, deps, 'called', (work, id) =>
-        sendNotice(work, deps, id, readForm(noticeForm, ctx.state.body)),
-      ),
+      changeOfMeeting(ctx, deps, 'called', (tx, id) => sendNotice(tx, deps, id, readForm(noticeForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/members/:member/reply`,
     show: (ctx, given) => showReply(ctx, deps, given),
     submit: (ctx) =>
-      changeOfMeeting(ctx, deps, 'answered', (work, id) =>
-        replyToNotice(work, id, String(ctx.params.member), readForm(replyForm, ctx.state.body)),
+      changeOfMeeting(ctx, deps, 'answered', (tx, id) =>
+        replyToNotice(tx, id, String(ctx.params.member), readForm(replyForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -108,8 +104,8 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfMeeting(ctx, deps, 'postponed', (work, id) =>
-        postponeMeeting(work, deps, id, readForm(postponementForm, ctx.state.body)),
+      changeOfMeeting(ctx, deps, 'postponed', (tx, id) =>
+        postponeMeeting(tx, deps, id, readForm(postponementForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -120,8 +116,8 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', cancelFormPage(row, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeOfMeeting(ctx, deps, 'cancelled', async (work, id) => {
-        await putOffRest(work, await cancelMeeting(work, id, readForm(reasonForm, ctx.state.body)))
+      changeOfMeeting(ctx, deps, 'cancelled', async (tx, id) => {
+        await putOffRest(tx, await cancelMeeting(tx, id, readForm(reasonForm, ctx.state.body)))
       }),
   })
 }
@@ -170,9 +166,9 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    if (!canSome(work.ability, 'keep', meetingSubject)) throw forbidden()
-    return meetingAddress(await planMeeting(work, readForm(meetingForm, ctx.state.body)))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    if (!canSome(tx.ability, 'keep', meetingSubject)) throw forbidden()
+    return meetingAddress(await planMeeting(tx, readForm(meetingForm, ctx.state.body)))
   })
   return {location, said: {key: 'meeting.said.planned'}, created: true}
 }

@@ -1,5 +1,5 @@
 // Calling the members to a meeting, moving it to another day, and their answers.
-import {can, type Deps, type Work} from '#core'
+import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
 import {keepIssued} from '#services/documents'
 import {allItems, tellItems} from '../agenda/agenda-item.store.ts'
@@ -25,11 +25,11 @@ import {seatsOn} from './seat.store.ts'
  * Records that the written notice went to every member, which also shows them the agenda.
  * @throws Refusal invalid: dated in the future, or later than the law allows without a reason why it is urgent
  */
-export async function sendNotice(work: Work, deps: Deps, id: string, given: NoticeInput): Promise<void> {
-  const row = await meetings.held(work, id, 'keep', given.version)
+export async function sendNotice(tx: Tx, deps: Deps, id: string, given: NoticeInput): Promise<void> {
+  const row = await meetings.held(tx, id, 'keep', given.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-  const problems = await noticeProblems(work, row, given)
-  if (row.heldOn < work.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.past'}})
+  const problems = await noticeProblems(tx, row, given)
+  if (row.heldOn < tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.past'}})
   if (problems.length > 0) throw invalid(problems)
   const sent = {
     state: 'called',
@@ -39,23 +39,23 @@ export async function sendNotice(work: Work, deps: Deps, id: string, given: Noti
     announcedBefore: given.announcedBefore ? 1 : 0,
     recallStated: row.recallOf !== null && given.recallStated ? 1 : 0,
   } as const
-  await meetings.change(work, row, sent, 'called', {after: {day: row.heldOn}})
-  await tellItems(work.db, id, work.today)
-  await keepIssued(work, deps, invitation, id, {on: given.sentOn})
-  await keepIssued(work, deps, agenda, id, {on: given.sentOn})
+  await meetings.change(tx, row, sent, 'called', {after: {day: row.heldOn}})
+  await tellItems(tx.db, id, tx.today)
+  await keepIssued(tx, deps, invitation, id, {on: given.sentOn})
+  await keepIssued(tx, deps, agenda, id, {on: given.sentOn})
 }
 
 type Notice = Pick<NoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
 
 /** What is wrong with a notice for a meeting on this day. */
 async function noticeProblems(
-  work: Work,
+  tx: Tx,
   {committeeId, heldOn}: Pick<MeetingTable, 'committeeId' | 'heldOn'>,
   {sentOn, announcedBefore, urgentReason}: Notice,
 ): Promise<Problem[]> {
   const problems: Problem[] = []
-  if (sentOn > work.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAhead'}})
-  const {kind} = await committeeOf(work.db, committeeId)
+  if (sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAhead'}})
+  const {kind} = await committeeOf(tx.db, committeeId)
   const law = kindOn(kind, heldOn)
   const last = lastNoticeDay(heldOn, law)
   if (sentOn > last && !announcedBefore && urgentReason === null)
@@ -63,7 +63,7 @@ async function noticeProblems(
       field: 'urgentReason',
       message: {key: 'meeting.problem.noticeLate', values: {days: law.noticeDays, last}},
     })
-  const seats = await seatsOn(work.db, committeeId, heldOn)
+  const seats = await seatsOn(tx.db, committeeId, heldOn)
   if (!seats.some(({counts}) => counts)) problems.push({field: '', message: {key: 'meeting.problem.noMembers'}})
   return problems
 }
@@ -74,46 +74,46 @@ async function noticeProblems(
  * @throws Refusal conflict: not called yet, under way or over; invalid: the notice comes later than the law allows
  *   without a reason why it is urgent
  */
-export async function postponeMeeting(work: Work, deps: Deps, id: string, given: PostponementInput): Promise<void> {
-  const row = await meetings.held(work, id, 'keep', given.version)
+export async function postponeMeeting(tx: Tx, deps: Deps, id: string, given: PostponementInput): Promise<void> {
+  const row = await meetings.held(tx, id, 'keep', given.version)
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
   const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = given
-  if (heldOn < work.today) throw invalidField('heldOn', 'meeting.problem.past')
+  if (heldOn < tx.today) throw invalidField('heldOn', 'meeting.problem.past')
   const problems = [
     ...placeProblems({place, electronic: row.electronic === 1}),
-    ...(await noticeProblems(work, {...row, heldOn}, {sentOn, urgentReason, announcedBefore: false})),
+    ...(await noticeProblems(tx, {...row, heldOn}, {sentOn, urgentReason, announcedBefore: false})),
   ]
-  const {closedOn} = await committeeOf(work.db, row.committeeId)
+  const {closedOn} = await committeeOf(tx.db, row.committeeId)
   if (closedOn !== null && closedOn <= heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
   else if (heldOn === row.heldOn && startsAt === row.startsAt)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.sameTime'}})
   if (problems.length > 0) throw invalid(problems)
   const year = meetingYearOf(heldOn)
-  const number = year === row.year ? row.number : (await lastNumber(work.db, row.committeeId, year)) + 1
+  const number = year === row.year ? row.number : (await lastNumber(tx.db, row.committeeId, year)) + 1
   const notice = {noticeLetter: letter, noticeSentOn: sentOn, urgentReason, announcedBefore: 0}
   const before = {postponedFrom: row.heldOn, postponeReason: reason}
   const moved = {heldOn, startsAt, place, number, year, ...notice, ...before}
-  await meetings.change(work, row, moved, 'postponed', {reason})
-  await dropReplies(work.db, id)
+  await meetings.change(tx, row, moved, 'postponed', {reason})
+  await dropReplies(tx.db, id)
   // somebody else may be a member on the new day
-  const seats = await seatsOn(work.db, row.committeeId, heldOn)
-  for (const item of await allItems(work.db, id)) if (item.state === 'waiting') await findRecusals(work, item, seats)
-  await keepIssued(work, deps, invitation, id, {on: sentOn, reason})
-  await keepIssued(work, deps, agenda, id, {on: sentOn, reason})
+  const seats = await seatsOn(tx.db, row.committeeId, heldOn)
+  for (const item of await allItems(tx.db, id)) if (item.state === 'waiting') await findRecusals(tx, item, seats)
+  await keepIssued(tx, deps, invitation, id, {on: sentOn, reason})
+  await keepIssued(tx, deps, agenda, id, {on: sentOn, reason})
 }
 
 /** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */
-export async function replyToNotice(work: Work, id: string, memberId: string, given: ReplyInput): Promise<void> {
-  const seen = await visibleMeeting(work.db, work.ability, id)
+export async function replyToNotice(tx: Tx, id: string, memberId: string, given: ReplyInput): Promise<void> {
+  const seen = await visibleMeeting(tx.db, tx.ability, id)
   if (!seen) throw notFound()
-  const row = await meetings.locked(work, id, null)
-  const seat = (await seatsOn(work.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)
+  const row = await meetings.locked(tx, id, null)
+  const seat = (await seatsOn(tx.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)
   if (!seat) throw notFound()
-  const own = seat.accountId !== null && seat.accountId === work.actor.accountId
-  const keeps = can(work.ability, 'keep', meetingSubject, row)
-  if (!keeps && !(own && can(work.ability, 'answer', meetingSubject, row))) throw forbidden()
+  const own = seat.accountId !== null && seat.accountId === tx.actor.accountId
+  const keeps = can(tx.ability, 'keep', meetingSubject, row)
+  if (!keeps && !(own && can(tx.ability, 'answer', meetingSubject, row))) throw forbidden()
   // the reason for an absence is often known only afterwards
   if (row.state !== 'called' && !(keeps && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')
   const {substitutes} = kindOn(seen.committeeKind, row.heldOn)
@@ -131,10 +131,10 @@ export async function replyToNotice(work: Work, id: string, memberId: string, gi
     substitute: given.answer === 'substitute' ? given.substitute : null,
   }
   const said = {unitId: row.unitId, after: {name: seat.name}}
-  const before = (await repliesOf(work.db, id)).find((each) => each.memberId === memberId)
-  if (!before) await replies.add(work, {...reply, meetingId: id, memberId}, 'answered', said)
+  const before = (await repliesOf(tx.db, id)).find((each) => each.memberId === memberId)
+  if (!before) await replies.add(tx, {...reply, meetingId: id, memberId}, 'answered', said)
   else {
-    const recorded = {recordedAt: work.now, recordedByName: work.actor.name}
-    await replies.change(work, before, {...reply, ...recorded}, 'answered', said)
+    const recorded = {recordedAt: tx.now, recordedByName: tx.actor.name}
+    await replies.change(tx, before, {...reply, ...recorded}, 'answered', said)
   }
 }

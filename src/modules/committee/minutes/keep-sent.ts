@@ -1,6 +1,6 @@
 // Minutes that were sent before the program kept what was sent are kept as they are now.
 
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {wholeMinutes} from './minutes.actions.ts'
 import {allMinutes} from './minutes.store.ts'
@@ -13,8 +13,8 @@ export const keepSentMinutes: JobRunner = async (deps, {caller}) => {
     .where('document', 'is', null)
     .execute()
   for (const row of sent)
-    await inWork(deps, caller, async (work) => {
-      await allMinutes.change(work, row, {document: JSON.stringify(await wholeMinutes(work, deps, row))}, 'kept')
+    await transact(deps, caller, async (tx) => {
+      await allMinutes.change(tx, row, {document: JSON.stringify(await wholeMinutes(tx, deps, row))}, 'kept')
     })
   return {kept: sent.length}
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, system, translator, unlessThere, type Work} from '#core'
+import {assertUnchanged, type Deps, system, type Tx, translator, unlessThere} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
@@ -30,14 +30,12 @@ import {
 import {drawMinutes, hashOfMinutes, headOfMinutes} from './minutes-document.ts'
 
 /** @throws Refusal conflict: the meeting has not ended, or its minutes were begun already */
-export async function beginMinutes(work: Work, meetingId: string): Promise<void> {
-  const meeting = await meetings.held(work, meetingId, 'keep', null)
+export async function beginMinutes(tx: Tx, meetingId: string): Promise<void> {
+  const meeting = await meetings.held(tx, meetingId, 'keep', null)
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
   const {committeeId, unitId} = meeting
-  const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: work.actor.name} as const
-  await unlessThere({execute: () => allMinutes.add(work, null, begun, 'begun')}, () =>
-    conflict('minutes.problem.there'),
-  )
+  const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: tx.actor.name} as const
+  await unlessThere({execute: () => allMinutes.add(tx, null, begun, 'begun')}, () => conflict('minutes.problem.there'))
 }
 
 type Kept = {meeting: MeetingTable; row: MinutesTable}
@@ -46,35 +44,35 @@ type Kept = {meeting: MeetingTable; row: MinutesTable}
  * Locks minutes for a change by the secretary.
  * @throws Refusal not-found, forbidden; conflict: somebody has changed them since this `version`, or they are confirmed
  */
-async function minutesKept(work: Work, meetingId: string, version: number | null): Promise<Kept> {
-  const meeting = await meetings.held(work, meetingId, 'keep', null)
-  const seen = await visibleMinutes(work.db, work.ability, meetingId)
+async function minutesKept(tx: Tx, meetingId: string, version: number | null): Promise<Kept> {
+  const meeting = await meetings.held(tx, meetingId, 'keep', null)
+  const seen = await visibleMinutes(tx.db, tx.ability, meetingId)
   if (!seen) throw notFound()
-  const row = await allMinutes.held(work, seen.id, 'keep', null)
+  const row = await allMinutes.held(tx, seen.id, 'keep', null)
   if (row.state === 'confirmed') throw conflict('minutes.problem.confirmed')
   if (version !== null) assertUnchanged(row, version)
   return {meeting, row}
 }
 
-export async function editMinutes(work: Work, meetingId: string, {version, ...given}: MinutesInput): Promise<void> {
-  const {row} = await minutesKept(work, meetingId, version)
+export async function editMinutes(tx: Tx, meetingId: string, {version, ...given}: MinutesInput): Promise<void> {
+  const {row} = await minutesKept(tx, meetingId, version)
   const document = row.document && JSON.stringify({...JSON.parse(row.document), ...headOfMinutes(given)})
-  await allMinutes.change(work, row, {...given, document}, 'edited')
+  await allMinutes.change(tx, row, {...given, document}, 'edited')
 }
 
 /** Changes what the minutes say about one item. @throws Refusal conflict: somebody else has changed it */
 export async function editDiscussion(
-  work: Work,
+  tx: Tx,
   meetingId: string,
   itemId: string,
   {discussion, version}: DiscussionInput,
 ): Promise<void> {
-  await minutesKept(work, meetingId, null)
-  const item = await visibleItem(work.db, work.ability, meetingId, itemId)
+  await minutesKept(tx, meetingId, null)
+  const item = await visibleItem(tx.db, tx.ability, meetingId, itemId)
   if (!item) throw notFound()
   assertUnchanged(item, version)
-  await items.update(work, item, {discussion})
-  allMinutes.tell(work, item, 'edited', {
+  await items.update(tx, item, {discussion})
+  allMinutes.tell(tx, item, 'edited', {
     subject: itemSubject,
     before: {discussion: item.discussion},
     after: {discussion},
@@ -82,40 +80,40 @@ export async function editDiscussion(
 }
 
 /** Opens the minutes to the members for reading and remarks, and keeps their text as it is sent. */
-export async function sendMinutes(work: Work, deps: Deps, meetingId: string): Promise<void> {
-  const {row} = await minutesKept(work, meetingId, null)
+export async function sendMinutes(tx: Tx, deps: Deps, meetingId: string): Promise<void> {
+  const {row} = await minutesKept(tx, meetingId, null)
   if (row.state !== 'draft') throw conflict('minutes.problem.sent')
-  const document = JSON.stringify(await wholeMinutes(work, deps, row))
-  await allMinutes.change(work, row, {state: 'sent', sentOn: work.today, document}, 'sent')
+  const document = JSON.stringify(await wholeMinutes(tx, deps, row))
+  await allMinutes.change(tx, row, {state: 'sent', sentOn: tx.today, document}, 'sent')
 }
 
 /** @throws Refusal forbidden: not a member; conflict: not a member on that day, or the minutes take no remarks now */
-export async function commentOnMinutes(work: Work, meetingId: string, {itemId, text}: CommentInput): Promise<void> {
-  const seen = await visibleMinutes(work.db, work.ability, meetingId)
-  const meeting = await visibleMeeting(work.db, work.ability, meetingId)
+export async function commentOnMinutes(tx: Tx, meetingId: string, {itemId, text}: CommentInput): Promise<void> {
+  const seen = await visibleMinutes(tx.db, tx.ability, meetingId)
+  const meeting = await visibleMeeting(tx.db, tx.ability, meetingId)
   if (!seen || !meeting) throw notFound()
-  const row = await allMinutes.locked(work, seen.id, null)
+  const row = await allMinutes.locked(tx, seen.id, null)
   if (row.state !== 'sent') throw conflict('minutes.problem.notOpenForRemarks')
-  work.require('comment', minutesSubject, row)
-  const seats = await seatsOn(work.db, row.committeeId, meeting.heldOn)
-  const member = seats.find(({accountId}) => accountId !== null && accountId === work.actor.accountId)
+  tx.require('comment', minutesSubject, row)
+  const seats = await seatsOn(tx.db, row.committeeId, meeting.heldOn)
+  const member = seats.find(({accountId}) => accountId !== null && accountId === tx.actor.accountId)
   if (!member) throw conflict('minutes.problem.notThatDay')
-  if (itemId !== null && !(await visibleItem(work.db, work.ability, meetingId, itemId)))
+  if (itemId !== null && !(await visibleItem(tx.db, tx.ability, meetingId, itemId)))
     throw invalidField('itemId', 'form.choiceUnknown')
-  await remarks.add(work, {minutesId: row.id, memberId: member.id, itemId, text}, 'remarked', {unitId: row.unitId})
+  await remarks.add(tx, {minutesId: row.id, memberId: member.id, itemId, text}, 'remarked', {unitId: row.unitId})
 }
 
 export async function answerRemark(
-  work: Work,
+  tx: Tx,
   meetingId: string,
   commentId: string,
   {answer, version}: AnswerInput,
 ): Promise<void> {
-  const {row} = await minutesKept(work, meetingId, null)
-  const remark = await remarks.locked(work, commentId, null)
+  const {row} = await minutesKept(tx, meetingId, null)
+  const remark = await remarks.locked(tx, commentId, null)
   if (remark.minutesId !== row.id) throw notFound()
   assertUnchanged(remark, version)
-  await remarks.change(work, remark, {answer}, 'answered', {unitId: row.unitId})
+  await remarks.change(tx, remark, {answer}, 'answered', {unitId: row.unitId})
 }
 
 /**
@@ -124,23 +122,23 @@ export async function answerRemark(
  * @throws Refusal conflict: a remark has no answer yet; invalid at `meetingId`: not a later meeting of the committee
  */
 export async function confirmMinutes(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   meetingId: string,
   {version, corrections, ...given}: ConfirmationInput,
 ): Promise<void> {
-  const {meeting, row} = await minutesKept(work, meetingId, version)
+  const {meeting, row} = await minutesKept(tx, meetingId, version)
   if (row.state !== 'sent') throw conflict('minutes.problem.notSent')
-  if ((await unansweredRemarks(work.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
-  const at = (await laterMeetings(work.db, meeting)).find(({id}) => id === given.meetingId)
+  if ((await unansweredRemarks(tx.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
+  const at = (await laterMeetings(tx.db, meeting)).find(({id}) => id === given.meetingId)
   if (!at) throw invalidField('meetingId', 'form.choiceUnknown')
-  const document = row.document ?? JSON.stringify(await wholeMinutes(work, deps, row))
+  const document = row.document ?? JSON.stringify(await wholeMinutes(tx, deps, row))
   const documentHash = hashOfMinutes(document)
   const confirmed = {state: 'confirmed', confirmedOn: at.heldOn, corrections, document, documentHash} as const
-  await allMinutes.change(work, row, confirmed, 'confirmed')
-  await confirmNoMore(work, meeting)
+  await allMinutes.change(tx, row, confirmed, 'confirmed')
+  await confirmNoMore(tx, meeting)
   // a chair who kept items of this meeting in place of the secretary keeps them no longer
-  await renewAbilities(work)
+  await renewAbilities(tx)
 }
 
 /** `answers`: to members' remarks, by the remark's id. */
@@ -152,24 +150,24 @@ type Resolved = {meetingId: string; itemId: string; corrected: boolean; answers:
  * @returns the state of the minutes; null if the resolution confirms none
  */
 export async function confirmAsResolved(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   {meetingId, itemId, corrected, answers}: Resolved,
 ): Promise<'confirmed' | 'open' | null> {
-  const item = await visibleItem(work.db, work.ability, meetingId, itemId)
-  const [minutes] = item ? await minutesToConfirm(work.db, work.ability, [item]) : []
-  for (const {id, version} of minutes ? await unansweredRemarks(work.db, minutes.id) : []) {
+  const item = await visibleItem(tx.db, tx.ability, meetingId, itemId)
+  const [minutes] = item ? await minutesToConfirm(tx.db, tx.ability, [item]) : []
+  for (const {id, version} of minutes ? await unansweredRemarks(tx.db, minutes.id) : []) {
     const answer = answers.get(id)
-    if (minutes && answer) await answerRemark(work, minutes.meetingId, id, {answer, version})
+    if (minutes && answer) await answerRemark(tx, minutes.meetingId, id, {answer, version})
   }
-  if (!minutes || (await resolutionOfItem(work.db, work.ability, itemId))?.carried !== 1) return null
-  if (corrected || minutes.state !== 'sent' || (await unansweredRemarks(work.db, minutes.id)).length > 0) return 'open'
-  await confirmMinutes(work, deps, minutes.meetingId, {meetingId, corrections: null, version: minutes.version})
+  if (!minutes || (await resolutionOfItem(tx.db, tx.ability, itemId))?.carried !== 1) return null
+  if (corrected || minutes.state !== 'sent' || (await unansweredRemarks(tx.db, minutes.id)).length > 0) return 'open'
+  await confirmMinutes(tx, deps, minutes.meetingId, {meetingId, corrections: null, version: minutes.version})
   return 'confirmed'
 }
 
 /** Draws the minutes with all items, including those hidden from whoever records the confirmation. */
-export async function wholeMinutes({db, today}: Pick<Work, 'db' | 'today'>, deps: Deps, minutes: MinutesTable) {
+export async function wholeMinutes({db, today}: Pick<Tx, 'db' | 'today'>, deps: Deps, minutes: MinutesTable) {
   const ability = await deps.abilityOf(system, db)
   const meeting = await visibleMeeting(db, ability, minutes.meetingId)
   if (!meeting) throw notFound()

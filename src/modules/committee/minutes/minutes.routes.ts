@@ -42,7 +42,7 @@ export function minutesRoutes(router: Routes, deps: Deps): void {
   router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   router.get(`${base}/items/:item/extract`, (ctx) => showExtract(ctx as Ctx, deps))
   actionRoute(router, base, (ctx) => change(ctx, deps, 'begun', beginMinutes))
-  actionRoute(router, `${base}/sending`, (ctx) => change(ctx, deps, 'sent', (work, id) => sendMinutes(work, deps, id)))
+  actionRoute(router, `${base}/sending`, (ctx) => change(ctx, deps, 'sent', (tx, id) => sendMinutes(tx, deps, id)))
   formRoute(router, {
     path: `${base}/edit`,
     show: async (ctx, given) => {
@@ -50,36 +50,36 @@ export function minutesRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', minutesFormPage(meeting, minutes, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'edited', (work, id) => editMinutes(work, id, readForm(minutesForm, ctx.state.body))),
+      change(ctx, deps, 'edited', (tx, id) => editMinutes(tx, id, readForm(minutesForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/items/:item`,
     show: (ctx, given) => showDiscussion(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'edited', (work, id) =>
-        editDiscussion(work, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body)),
+      change(ctx, deps, 'edited', (tx, id) =>
+        editDiscussion(tx, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${base}/remarks`,
     show: (ctx, given) => showRemark(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'remarked', (work, id) => commentOnMinutes(work, id, readForm(commentForm, ctx.state.body))),
+      change(ctx, deps, 'remarked', (tx, id) => commentOnMinutes(tx, id, readForm(commentForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/remarks/:remark/answer`,
     show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'answered', (work, id) =>
-        answerRemark(work, id, String(ctx.params.remark), readForm(answerForm, ctx.state.body)),
+      change(ctx, deps, 'answered', (tx, id) =>
+        answerRemark(tx, id, String(ctx.params.remark), readForm(answerForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${base}/confirmation`,
     show: (ctx, given) => showConfirmation(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'confirmed', (work, id) =>
-        confirmMinutes(work, deps, id, readForm(confirmationForm, ctx.state.body)),
+      change(ctx, deps, 'confirmed', (tx, id) =>
+        confirmMinutes(tx, deps, id, readForm(confirmationForm, ctx.state.body)),
       ),
   })
 }

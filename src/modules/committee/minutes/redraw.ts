@@ -1,5 +1,5 @@
 // Minutes that were sent stay as they were sent, except for items whose own records change until they are confirmed.
-import type {Deps, Recorded, Work, Writer} from '#core'
+import type {Deps, Recorded, Tx, Writer} from '#core'
 import {itemSubject} from '../agenda/agenda-item.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {MinutesTable} from '../tables.ts'
@@ -8,13 +8,13 @@ import type {MinutesDocument} from './minutes-document.ts'
 
 export const redrawChanged =
   (deps: Deps) =>
-  async (work: Work, events: readonly Recorded[]): Promise<void> => {
-    const itemIds = await itemsIn(work.db, events)
+  async (tx: Tx, events: readonly Recorded[]): Promise<void> => {
+    const itemIds = await itemsIn(tx.db, events)
     const corrected = events.filter(({type}) => type === 'committee.meeting.record-corrected')
     const meetingIds = corrected.map(({subjectId}) => subjectId)
     if (itemIds.length + meetingIds.length === 0) return
-    for (const minutes of await sentMinutes(work.db, itemIds, meetingIds)) {
-      const now = await wholeMinutes(work, deps, minutes)
+    for (const minutes of await sentMinutes(tx.db, itemIds, meetingIds)) {
+      const now = await wholeMinutes(tx, deps, minutes)
       const drawn = new Map(now.parts.flatMap(({items}) => items.map((item) => [item.itemId, item])))
       const sent = JSON.parse(minutes.document ?? '') as MinutesDocument
       const changed = (itemId: string) => (itemIds.includes(itemId) ? drawn.get(itemId) : undefined)
@@ -24,7 +24,7 @@ export const redrawChanged =
         parts: sent.parts.map((part) => ({...part, items: part.items.map((item) => changed(item.itemId) ?? item)})),
       })
       if (document !== minutes.document)
-        await work.db.updateTable('minutes').set({document}).where('id', '=', minutes.id).execute()
+        await tx.db.updateTable('minutes').set({document}).where('id', '=', minutes.id).execute()
     }
   }
 

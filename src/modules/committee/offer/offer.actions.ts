@@ -1,4 +1,4 @@
-import {type Caller, can, type Deps, type Reader, type Work} from '#core'
+import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import type {OfferKind} from '#services/agenda-offers'
 import type {Day} from '#thai'
@@ -40,22 +40,22 @@ export function kindFor(
  * @throws Refusal not-found; invalid at `ids`: he may not offer the record, or the committee has it already; at
  * `committeeId`
  */
-export async function offerRecords(work: Work, deps: Deps, given: OfferInput): Promise<void> {
+export async function offerRecords(tx: Tx, deps: Deps, given: OfferInput): Promise<void> {
   const {subject, ids, note} = given
-  const kind = kindFor(deps, work, subject)
-  const offers = await kind.offers({db: work.db, clock: deps.clock}, work.ability, {ids})
+  const kind = kindFor(deps, tx, subject)
+  const offers = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, {ids})
   const [first] = offers
   if (!first || offers.length < ids.length) throw invalidField('ids', 'offer.problem.gone')
-  const committee = (await committeesOfProvince(work.db, first.unitId)).find(({id}) => id === given.committeeId)
+  const committee = (await committeesOfProvince(tx.db, first.unitId)).find(({id}) => id === given.committeeId)
   if (!committee) throw invalidField('committeeId', 'form.choiceRequired')
   // two people offering the same record at once take turns
-  await lockedCommittee(work.db, committee.id)
-  const before = (await offersOf(work.db, subject, ids)).filter(
+  await lockedCommittee(tx.db, committee.id)
+  const before = (await offersOf(tx.db, subject, ids)).filter(
     ({committeeId, state}) => committeeId === committee.id && state === 'waiting',
   )
   const there = new Set([
     ...before.map(({subjectId}) => subjectId),
-    ...(await undecidedFrom(work.db, committee.id, ids)).map(({sourceId}) => sourceId),
+    ...(await undecidedFrom(tx.db, committee.id, ids)).map(({sourceId}) => sourceId),
   ])
   const twice = offers.filter(({id}) => there.has(id))
   const problems: Problem[] = twice.map(({title}) => ({
@@ -63,7 +63,7 @@ export async function offerRecords(work: Work, deps: Deps, given: OfferInput): P
     message: {key: 'offer.problem.thereAlready', values: {title}},
   }))
   for (const id of ids) {
-    const key = note && (await kind.note?.problem({db: work.db, keys: deps.keys}, id, note))
+    const key = note && (await kind.note?.problem({db: tx.db, keys: deps.keys}, id, note))
     if (key && !problems.some(({field}) => field === 'note')) problems.push({field: 'note', message: {key}})
   }
   if (problems.length > 0) throw invalid(problems)
@@ -77,20 +77,20 @@ export async function offerRecords(work: Work, deps: Deps, given: OfferInput): P
       background,
       proposal,
       secrecy: secret ? 'secret' : 'open',
-      concerned: JSON.stringify(await kind.concerned(work.db, subjectId)),
+      concerned: JSON.stringify(await kind.concerned(tx.db, subjectId)),
       note,
       withFiles: kind.sharesFiles && given.withFiles ? 1 : null,
       state: 'waiting',
     } as const
-    await allOffers.add(work, row, 'made', {subject, unitId, after: {name: committee.name}})
+    await allOffers.add(tx, row, 'made', {subject, unitId, after: {name: committee.name}})
   }
 }
 
 /** @throws Refusal not-found: no such offer, or it concerns whoever asks; conflict: somebody has dealt with it */
-async function offerKept(work: Work, id: string, version: number): Promise<OfferRow> {
-  const seen = (await offersFor(work, work)).find((row) => row.id === id)
-  const row = await allOffers.locked(work, id, null)
-  if (!can(work.ability, 'place', 'AgendaOffer', row) || (row.state === 'waiting' && !seen)) throw notFound()
+async function offerKept(tx: Tx, id: string, version: number): Promise<OfferRow> {
+  const seen = (await offersFor(tx, tx)).find((row) => row.id === id)
+  const row = await allOffers.locked(tx, id, null)
+  if (!can(tx.ability, 'place', 'AgendaOffer', row) || (row.state === 'waiting' && !seen)) throw notFound()
   if (!seen || row.version !== version) throw conflict('offer.problem.dealtWith')
   return seen
 }
@@ -99,14 +99,14 @@ async function offerKept(work: Work, id: string, version: number): Promise<Offer
  * Puts the offered matter on a meeting's agenda.
  * @returns the id of the new item and of its meeting @throws Refusal invalid at `meetingId`
  */
-export async function placeOffer(work: Work, id: string, {meetingId, part, version}: PlacingInput) {
-  const offer = await offerKept(work, id, version)
-  const meeting = await agendaOf(work, meetingId)
+export async function placeOffer(tx: Tx, id: string, {meetingId, part, version}: PlacingInput) {
+  const offer = await offerKept(tx, id, version)
+  const meeting = await agendaOf(tx, meetingId)
   if (meeting.committeeId !== offer.committeeId) throw invalidField('meetingId', 'form.choiceRequired')
-  return {id: await putOffered(work, offer, meeting, Number(part)), meetingId}
+  return {id: await putOffered(tx, offer, meeting, Number(part)), meetingId}
 }
 
-export async function putOffered(work: Work, offer: OfferTable, meeting: MeetingTable, part: number): Promise<string> {
+export async function putOffered(tx: Tx, offer: OfferTable, meeting: MeetingTable, part: number): Promise<string> {
   const {kind, title, background, proposal, secrecy, subject, subjectId} = offer
   const matter = {
     part,
@@ -118,25 +118,25 @@ export async function putOffered(work: Work, offer: OfferTable, meeting: Meeting
     sourceSubject: subject,
     sourceId: subjectId,
   }
-  const itemId = await putOnAgenda(work, meeting, matter, concernedIn(offer))
-  await allOffers.update(work, offer, {state: 'placed', itemId})
+  const itemId = await putOnAgenda(tx, meeting, matter, concernedIn(offer))
+  await allOffers.update(tx, offer, {state: 'placed', itemId})
   return itemId
 }
 
-export async function refuseOffer(work: Work, id: string, {reason, version}: {reason: string; version: number}) {
-  const offer = await offerKept(work, id, version)
+export async function refuseOffer(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
+  const offer = await offerKept(tx, id, version)
   const said = {subject: offer.subject, after: {name: offer.committeeName}, reason}
-  await allOffers.change(work, offer, {state: 'refused', refusal: reason}, 'refused', said)
+  await allOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', said)
 }
 
 /** Takes an offer back before the secretary has dealt with it. @throws Refusal not-found, conflict */
-export async function withdrawOffer(work: Work, deps: Deps, id: string, version: number): Promise<OfferTable> {
-  const offer = await allOffers.locked(work, id, null)
-  const kind = kindFor(deps, work, offer.subject)
+export async function withdrawOffer(tx: Tx, deps: Deps, id: string, version: number): Promise<OfferTable> {
+  const offer = await allOffers.locked(tx, id, null)
+  const kind = kindFor(deps, tx, offer.subject)
   const which = {ids: [offer.subjectId]}
-  const [own] = await kind.offers({db: work.db, clock: deps.clock}, work.ability, which)
+  const [own] = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, which)
   if (!own) throw notFound()
   if (offer.state !== 'waiting' || offer.version !== version) throw conflict('offer.problem.dealtWith')
-  await allOffers.change(work, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject, unitId: own.unitId})
+  await allOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject, unitId: own.unitId})
   return offer
 }

@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -29,8 +29,8 @@ export function offerRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showPlacing(ctx, deps, given),
     submit: async (ctx) => {
       assertKeeper(ctx)
-      const location = await inWork(deps, callerOf(ctx), async (work) =>
-        itemAddress(await placeOffer(work, String(ctx.params.offer), readForm(placingForm, ctx.state.body))),
+      const location = await transact(deps, callerOf(ctx), async (tx) =>
+        itemAddress(await placeOffer(tx, String(ctx.params.offer), readForm(placingForm, ctx.state.body))),
       )
       return unlessConcerned(ctx, deps, {location, said: {key: 'offer.said.placed'}, created: true})
     },
@@ -47,17 +47,17 @@ export function offerRoutes(router: Routes, deps: Deps): void {
       ),
     submit: async (ctx) => {
       assertKeeper(ctx)
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await refuseOffer(work, String(ctx.params.offer), readForm(reasonForm, ctx.state.body))
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await refuseOffer(tx, String(ctx.params.offer), readForm(reasonForm, ctx.state.body))
         return offersAddress
       })
       return {location, said: {key: 'offer.said.refused'}}
     },
   })
   actionRoute(router, `${one}/withdrawal`, async (ctx) => {
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
       const {version} = readForm(withdrawalForm, ctx.state.body)
-      return recordAddress(deps, await withdrawOffer(work, deps, String(ctx.params.offer), version))
+      return recordAddress(deps, await withdrawOffer(tx, deps, String(ctx.params.offer), version))
     })
     return {location, said: {key: 'offer.said.withdrawn'}}
   })
@@ -128,8 +128,8 @@ async function submitOffering(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ability} = ctx.state.caller
   if (![...offerKinds(deps.slices).values()].some((kind) => kind.may(ability))) throw forbidden()
   const given = readForm(offerForm, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await offerRecords(work, deps, given)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await offerRecords(tx, deps, given)
     const [only] = given.ids.length === 1 ? given.ids : []
     return only
       ? recordAddress(deps, {subject: given.subject, subjectId: only})

@@ -1,5 +1,5 @@
 // What a department does with a secret matter of its own before a committee. Whether the caller may is asked there.
-import type {Reader, Work} from '#core'
+import type {Reader, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import type {Concerned} from '#services/agenda-offers'
 import type {Day} from '#thai'
@@ -19,9 +19,9 @@ import type {OfferTable} from './tables.ts'
 
 type Secret = Pick<OfferTable, 'subject' | 'subjectId' | 'kind' | 'title' | 'background' | 'proposal'>
 
-export async function offerSecret(work: Work, to: {id: string; unitId: string; name: string}, matter: Secret) {
+export async function offerSecret(tx: Tx, to: {id: string; unitId: string; name: string}, matter: Secret) {
   const row = {...matter, committeeId: to.id, unitId: to.unitId, secrecy: 'secret', concerned: '[]'}
-  await allOffers.add(work, {...row, state: 'waiting'}, 'made', {subject: matter.subject, after: {name: to.name}})
+  await allOffers.add(tx, {...row, state: 'waiting'}, 'made', {subject: matter.subject, after: {name: to.name}})
 }
 
 /** `out`: when he had to leave the room; `back`: the same of recusals that were lifted. */
@@ -53,44 +53,44 @@ function withMissing(known: readonly Concerned[], people: readonly Concerned[]):
 }
 
 /** Makes these people parties to the matter while it is undecided, so that they and their relatives leave the room. */
-export async function addParties(work: Work, matter: Matter, people: readonly Concerned[]): Promise<void> {
+export async function addParties(tx: Tx, matter: Matter, people: readonly Concerned[]): Promise<void> {
   const {offer} = matter
   const concerned = offer.state === 'waiting' && withMissing(concernedIn(offer), people)
-  if (concerned) await allOffers.update(work, offer, {concerned: JSON.stringify(concerned)})
+  if (concerned) await allOffers.update(tx, offer, {concerned: JSON.stringify(concerned)})
   for (const item of undecided(matter)) {
-    const parties = withMissing(await partiesOf(work.db, [item.id]), people)
+    const parties = withMissing(await partiesOf(tx.db, [item.id]), people)
     if (!parties) continue
-    await setParties(work.db, item.id, parties)
+    await setParties(tx.db, item.id, parties)
     const after = {parties: parties.map(({name}) => name).join(', ')}
-    await items.change(work, await items.locked(work, item.id, null), {}, 'changed', {after})
-    await findRecusals(work, item, await seatsOn(work.db, item.committeeId, item.heldOn))
+    await items.change(tx, await items.locked(tx, item.id, null), {}, 'changed', {after})
+    await findRecusals(tx, item, await seatsOn(tx.db, item.committeeId, item.heldOn))
   }
 }
 
 /** Makes an offer and its items secret, which encrypts their papers. */
-export async function makeSecret(work: Work, {offer, items: placed}: Matter): Promise<void> {
+export async function makeSecret(tx: Tx, {offer, items: placed}: Matter): Promise<void> {
   if (offer.secrecy === 'open')
-    await allOffers.change(work, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
+    await allOffers.change(tx, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
   for (const {id} of placed) {
-    const item = await items.locked(work, id, null)
-    if (item.secrecy === 'open') await items.change(work, item, {secrecy: 'secret'})
+    const item = await items.locked(tx, id, null)
+    if (item.secrecy === 'open') await items.change(tx, item, {secrecy: 'secret'})
   }
 }
 
 /** Takes a matter that needs no decision any more from the secretary, or off the agenda. */
-export async function takeBack(work: Work, matter: Matter): Promise<void> {
+export async function takeBack(tx: Tx, matter: Matter): Promise<void> {
   const {offer} = matter
   if (offer.state === 'waiting')
-    await allOffers.change(work, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject})
+    await allOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject})
   for (const {id, state} of undecided(matter))
-    if (state === 'waiting') await withdraw(work, await items.locked(work, id, null))
+    if (state === 'waiting') await withdraw(tx, await items.locked(tx, id, null))
 }
 
 /** Puts a matter that concerns every secretary on an agenda; the chair then keeps it. @throws Refusal conflict, invalid */
-export async function placePastSecretary(work: Work, offerId: string, meetingId: string): Promise<void> {
-  const offer = await allOffers.locked(work, offerId, null)
+export async function placePastSecretary(tx: Tx, offerId: string, meetingId: string): Promise<void> {
+  const offer = await allOffers.locked(tx, offerId, null)
   if (offer.state !== 'waiting') throw conflict('offer.problem.dealtWith')
-  const ahead = await meetingsAhead(work.db, offer.committeeId, work.today)
+  const ahead = await meetingsAhead(tx.db, offer.committeeId, tx.today)
   if (!ahead.some(({id}) => id === meetingId)) throw invalidField('meetingId', 'form.choiceRequired')
-  await putOffered(work, offer, await meetings.locked(work, meetingId, null), 4)
+  await putOffered(tx, offer, await meetings.locked(tx, meetingId, null), 4)
 }

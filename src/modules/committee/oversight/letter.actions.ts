@@ -1,4 +1,4 @@
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {letters, lettersOf} from './letter.store.ts'
 import type {AnswerInput, LetterInput} from './letter.ts'
@@ -7,24 +7,24 @@ import {visitsOf} from './oversight.store.ts'
 
 /** Records a letter that was sent: advice, or with `visitId` a notice of what that visit found. */
 export async function recordLetter(
-  work: Work,
+  tx: Tx,
   projectId: string,
   visitId: string | null,
   {version: _, ...given}: LetterInput,
 ): Promise<void> {
-  const {unitId} = await projectKept(work, projectId)
+  const {unitId} = await projectKept(tx, projectId)
   if (visitId !== null) {
-    const seen = await visitsOf(work.db, work.ability, [projectId])
+    const seen = await visitsOf(tx.db, tx.ability, [projectId])
     if (!seen.some(({id, found}) => id === visitId && found !== 'nothing')) throw notFound()
-    const sent = await lettersOf(work.db, [projectId])
+    const sent = await lettersOf(tx.db, [projectId])
     if (sent.some((letter) => letter.visitId === visitId)) throw conflict('oversight.problem.toldAlready')
   }
-  await letters.add(work, {...given, projectId, visitId}, visitId === null ? 'advised' : 'notified', {unitId})
+  await letters.add(tx, {...given, projectId, visitId}, visitId === null ? 'advised' : 'notified', {unitId})
 }
 
-async function letterKept(work: Work, projectId: string, id: string, version: number) {
-  const {unitId} = await projectKept(work, projectId)
-  const row = (await lettersOf(work.db, [projectId])).find((letter) => letter.id === id)
+async function letterKept(tx: Tx, projectId: string, id: string, version: number) {
+  const {unitId} = await projectKept(tx, projectId)
+  const row = (await lettersOf(tx.db, [projectId])).find((letter) => letter.id === id)
   if (!row) throw notFound()
   assertUnchanged(row, version)
   return {unitId, row}
@@ -32,13 +32,13 @@ async function letterKept(work: Work, projectId: string, id: string, version: nu
 
 type Which = {projectId: string; id: string}
 
-export async function changeLetter(work: Work, which: Which, {version, ...changes}: LetterInput): Promise<void> {
-  const {unitId, row} = await letterKept(work, which.projectId, which.id, version)
-  await letters.change(work, row, changes, 'letter-changed', {unitId})
+export async function changeLetter(tx: Tx, which: Which, {version, ...changes}: LetterInput): Promise<void> {
+  const {unitId, row} = await letterKept(tx, which.projectId, which.id, version)
+  await letters.change(tx, row, changes, 'letter-changed', {unitId})
 }
 
 /** Records the answer to a letter, or corrects it. */
-export async function recordAnswer(work: Work, which: Which, {version, ...answer}: AnswerInput): Promise<void> {
-  const {unitId, row} = await letterKept(work, which.projectId, which.id, version)
-  await letters.change(work, row, answer, 'answered', {unitId})
+export async function recordAnswer(tx: Tx, which: Which, {version, ...answer}: AnswerInput): Promise<void> {
+  const {unitId, row} = await letterKept(tx, which.projectId, which.id, version)
+  await letters.change(tx, row, answer, 'answered', {unitId})
 }

@@ -21,8 +21,8 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       submit: async (ctx) => {
         const {visit} = await placeOfLetter(ctx, deps)
         const given = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
-        return changeOfProject(ctx, deps, visit ? 'notified' : 'advised', (work, id) =>
-          recordLetter(work, id, visit?.id ?? null, given),
+        return changeOfProject(ctx, deps, visit ? 'notified' : 'advised', (tx, id) =>
+          recordLetter(tx, id, visit?.id ?? null, given),
         )
       },
     })
@@ -32,8 +32,8 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const {letter, visit} = await writtenLetter(ctx, deps)
       const given = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
-      return changeOfProject(ctx, deps, 'letterChanged', (work, projectId) =>
-        changeLetter(work, {projectId, id: letter.id}, given),
+      return changeOfProject(ctx, deps, 'letterChanged', (tx, projectId) =>
+        changeLetter(tx, {projectId, id: letter.id}, given),
       )
     },
   })
@@ -47,8 +47,8 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       const {letter} = await writtenLetter(ctx, deps)
       const days = {today: deps.clock.today(), notBefore: letter.sentOn}
       const given = readForm(answerForm(days), ctx.state.body)
-      return changeOfProject(ctx, deps, 'answered', (work, projectId) =>
-        recordAnswer(work, {projectId, id: letter.id}, given),
+      return changeOfProject(ctx, deps, 'answered', (tx, projectId) =>
+        recordAnswer(tx, {projectId, id: letter.id}, given),
       )
     },
   })

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesForMany} from '#services/files'
@@ -54,9 +54,7 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfProject(ctx, deps, 'changed', (work, id) =>
-        changeProject(work, id, readForm(projectForm, ctx.state.body)),
-      ),
+      changeOfProject(ctx, deps, 'changed', (tx, id) => changeProject(tx, id, readForm(projectForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/visits/new`,
@@ -64,7 +62,7 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showVisit(ctx, deps, given),
     submit: async (ctx) => {
       const given = await visitGiven(ctx, deps)
-      return changeOfProject(ctx, deps, 'visited', (work, id) => recordVisit(work, id, given, picturesOf(ctx)))
+      return changeOfProject(ctx, deps, 'visited', (tx, id) => recordVisit(tx, id, given, picturesOf(ctx)))
     },
   })
   formRoute(router, {
@@ -73,8 +71,8 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const given = await visitGiven(ctx, deps)
       const {visit} = ctx.params
-      return changeOfProject(ctx, deps, 'visitChanged', (work, id) =>
-        changeVisit(work, id, String(visit), given, picturesOf(ctx)),
+      return changeOfProject(ctx, deps, 'visitChanged', (tx, id) =>
+        changeVisit(tx, id, String(visit), given, picturesOf(ctx)),
       )
     },
   })
@@ -130,8 +128,8 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function submitChoice(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await overseerOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    projectAddress(await chooseProject(work, id, readForm(projectForm, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    projectAddress(await chooseProject(tx, id, readForm(projectForm, ctx.state.body))),
   )
   return {location, said: {key: 'oversight.said.chosen'}, created: true}
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
 import {lettersOf} from './letter.store.ts'
@@ -11,27 +11,27 @@ import {visitSubject} from './oversight.ts'
  * @throws Refusal not-found; conflict: changed by somebody else, or it has visits or letters
  */
 export async function removeProject(
-  work: Work,
+  tx: Tx,
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = await projectKept(work, id)
+  const row = await projectKept(tx, id)
   assertUnchanged(row, version)
-  const done = [...(await visitsOf(work.db, work.ability, [id])), ...(await lettersOf(work.db, [id]))]
+  const done = [...(await visitsOf(tx.db, tx.ability, [id])), ...(await lettersOf(tx.db, [id]))]
   if (done.length > 0) throw conflict('oversight.problem.workedOn')
   const {name, agency, fiscalYear} = row
-  await projects.change(work, row, {removedOn: work.today}, 'project-removed', {
+  await projects.change(tx, row, {removedOn: tx.today}, 'project-removed', {
     before: {name, agency, fiscalYear},
     reason,
   })
 }
 
 /** Removes a picture or paper of a visit. The trail keeps its name. @throws Refusal not-found */
-export async function removePicture(work: Work, projectId: string, visitId: string, fileId: string): Promise<void> {
-  await projectKept(work, projectId)
-  const visits = await visitsOf(work.db, work.ability, [projectId])
+export async function removePicture(tx: Tx, projectId: string, visitId: string, fileId: string): Promise<void> {
+  await projectKept(tx, projectId)
+  const visits = await visitsOf(tx.db, tx.ability, [projectId])
   if (!visits.some(({id}) => id === visitId)) throw notFound()
-  const files = await filesOfRecord(work.db, visitSubject, visitId)
+  const files = await filesOfRecord(tx.db, visitSubject, visitId)
   if (!files.some(({id}) => id === fileId)) throw notFound()
-  await removeFile(work, fileId)
+  await removeFile(tx, fileId)
 }

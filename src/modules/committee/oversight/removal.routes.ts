@@ -23,15 +23,15 @@ export function removalRoutes(router: Routes, deps: Deps): void {
     },
     submit: async (ctx) => {
       const {committee} = await keptProjectOf(ctx, deps)
-      const done = await changeOfProject(ctx, deps, 'removed', (work, id) =>
-        removeProject(work, id, readForm(reasonForm, ctx.state.body)),
+      const done = await changeOfProject(ctx, deps, 'removed', (tx, id) =>
+        removeProject(tx, id, readForm(reasonForm, ctx.state.body)),
       )
       return {...done, location: planAddress(committee.id)}
     },
   })
   actionRoute(router, `${one}/visits/:visit/pictures/:file/removal`, (ctx) =>
-    changeOfProject(ctx, deps, 'pictureRemoved', (work, id) =>
-      removePicture(work, id, String(ctx.params.visit), String(ctx.params.file)),
+    changeOfProject(ctx, deps, 'pictureRemoved', (tx, id) =>
+      removePicture(tx, id, String(ctx.params.visit), String(ctx.params.file)),
     ),
   )
 }

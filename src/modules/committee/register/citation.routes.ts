@@ -1,6 +1,6 @@
 // Lets the draft of an order cite the resolution that decided it. The citation is printed in the order.
 
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {idPattern, invalidField, notFound} from '#lib'
 import {citeResolution, draftToCite} from '#modules/personnel'
 import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
@@ -40,11 +40,11 @@ async function showCitation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitCitation(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await draftAsked(ctx, deps)
   const {resolutionId, version} = readForm(citationForm, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const wanted = {orderId: id, id: resolutionId ?? '', most: 1}
-    const [row] = resolutionId === null ? [] : await citableResolutions(work.db, work.ability, wanted)
+    const [row] = resolutionId === null ? [] : await citableResolutions(tx.db, tx.ability, wanted)
     if (resolutionId !== null && !row) throw invalidField('resolutionId', 'form.choiceUnknown')
-    await citeResolution(work, id, {version, cited: row ? {id: row.id, words: citedWords(row)} : null})
+    await citeResolution(tx, id, {version, cited: row ? {id: row.id, words: citedWords(row)} : null})
     return `/personnel/orders/${id}`
   })
   return {location, said: {key: 'resolutions.cite.said'}}

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, callerOf, formRoute, type Given, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -21,7 +21,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showDone(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await taskOf(ctx, deps)
-      await inWork(deps, callerOf(ctx), (work) => recordDone(work, id, readForm(doneForm, ctx.state.body)))
+      await transact(deps, callerOf(ctx), (tx) => recordDone(tx, id, readForm(doneForm, ctx.state.body)))
       return {location: tasksAddress, said: {key: 'resolutions.said.done'}}
     },
   })

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Work} from '#core'
+import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
@@ -22,13 +22,13 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     path: `${base}/new`,
     action: base,
     show: (ctx, given) => showForm(ctx, deps, given),
-    submit: (ctx) => submit(ctx, deps, 'written', (work, id, given) => writeLetter(work, deps, id, given)),
+    submit: (ctx) => submit(ctx, deps, 'written', (tx, id, given) => writeLetter(tx, deps, id, given)),
   })
   formRoute(router, {
     path: one,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      submit(ctx, deps, 'changed', (work, id, given) => changeLetter(work, deps, id, String(ctx.params.letter), given)),
+      submit(ctx, deps, 'changed', (tx, id, given) => changeLetter(tx, deps, id, String(ctx.params.letter), given)),
   })
   router.get(`${one}/print`, async (ctx) => {
     const {letter} = await letterOf(ctx as Ctx, deps)
@@ -65,13 +65,13 @@ async function submit(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (work: Work, id: string, given: LetterInput) => Promise<void>,
+  act: (tx: Tx, id: string, given: LetterInput) => Promise<void>,
 ): Promise<Done> {
   const {resolution} = await letterOf(ctx, deps)
   const {id, itemId, meetingId, resolvedOn} = resolution
   const given = readForm(letterForm({today: deps.clock.today(), resolvedOn}), ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, id, given)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, id, given)
     return itemAddress({id: itemId, meetingId})
   })
   return {location, said: {key: `resolutionLetter.said.${said}`}}

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {itemKept} from '../agenda/agenda-item.actions.ts'
 import {items, partiesOf} from '../agenda/agenda-item.store.ts'
@@ -19,8 +19,8 @@ import {tallyOf} from './vote.ts'
  * Records how the meeting decided the open item, and closes it.
  * @throws Refusal conflict: no quorum, nobody presides, or the item is not open; invalid: the votes do not add up
  */
-export async function resolve(work: Work, meetingId: string, itemId: string, given: VoteInput): Promise<string> {
-  const {row, room, item, recusals} = await openItemOf(work, meetingId, itemId)
+export async function resolve(tx: Tx, meetingId: string, itemId: string, given: VoteInput): Promise<string> {
+  const {row, room, item, recusals} = await openItemOf(tx, meetingId, itemId)
   assertQuorum(room, recusals)
   const quorum = quorumIn(room, recusals)
   const there = takingPart(room, recusals)
@@ -34,8 +34,8 @@ export async function resolve(work: Work, meetingId: string, itemId: string, giv
   const text = decidesPenalty(item) ? withPenalty(given.text, given.penalty) : given.text
   if (!presiderOf(there, row)) throw conflict('room.problem.noPresider')
   const {tally} = counted
-  const parties = await partiesOf(work.db, [itemId])
-  const conflicts = await conflictsFound(work, there, parties)
+  const parties = await partiesOf(tx.db, [itemId])
+  const conflicts = await conflictsFound(tx, there, parties)
   const resolution = {
     text,
     itemId,
@@ -53,18 +53,18 @@ export async function resolve(work: Work, meetingId: string, itemId: string, giv
     carried: tally.carried ? 1 : 0,
     conflicted: conflicts.filter(({memberId}) => !recusals.some((each) => each.memberId === memberId)).length,
     ...letStay(recusals, present),
-    resolvedOn: work.today,
+    resolvedOn: tx.today,
   }
-  const id = await resolutions.add(work, 'keep', resolution, 'taken')
-  await shelveResolution(work.db, work.today, [text, item.title, ...parties.map(({name}) => name)])
+  const id = await resolutions.add(tx, 'keep', resolution, 'taken')
+  await shelveResolution(tx.db, tx.today, [text, item.title, ...parties.map(({name}) => name)])
   if (given.way === 'by-name')
     await insertBallots(
-      work.db,
+      tx.db,
       [...choicesIn(given)].flatMap(([memberId, choice]) =>
         choice && present.includes(memberId) ? [{id: newId(), resolutionId: id, memberId, choice, reason: null}] : [],
       ),
     )
-  await items.update(work, item, {state: 'decided', closedAt: work.now, resolution: text})
+  await items.update(tx, item, {state: 'decided', closedAt: tx.now, resolution: text})
   return id
 }
 
@@ -83,12 +83,12 @@ function letStay(recusals: readonly RecusalTable[], present: readonly string[]) 
   }
 }
 
-async function resolutionKept(work: Work, meetingId: string, itemId: string) {
-  const {room} = await roomOf(work, meetingId)
-  const item = await itemKept(work, meetingId, itemId, null)
-  const resolution = await resolutionOfItem(work.db, work.ability, itemId)
+async function resolutionKept(tx: Tx, meetingId: string, itemId: string) {
+  const {room} = await roomOf(tx, meetingId)
+  const item = await itemKept(tx, meetingId, itemId, null)
+  const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
   if (!resolution) throw notFound()
-  work.require('keep', resolutionSubject, resolution)
+  tx.require('keep', resolutionSubject, resolution)
   return {room, item, resolution}
 }
 
@@ -96,30 +96,25 @@ async function resolutionKept(work: Work, meetingId: string, itemId: string) {
  * Records why a member voted against; the minutes name him with his reason (s.83).
  * @throws Refusal invalid at `memberId`: he took no part or did not vote against, or all who did are already named
  */
-export async function recordDissent(
-  work: Work,
-  meetingId: string,
-  itemId: string,
-  given: z.output<typeof dissentForm>,
-) {
-  const {room, item, resolution} = await resolutionKept(work, meetingId, itemId)
-  await assertUnconfirmed(work, meetingId)
+export async function recordDissent(tx: Tx, meetingId: string, itemId: string, given: z.output<typeof dissentForm>) {
+  const {room, item, resolution} = await resolutionKept(tx, meetingId, itemId)
+  await assertUnconfirmed(tx, meetingId)
   const seat = room.seats.find(({id, counts}) => counts && id === given.memberId)
   if (!seat) throw invalidField('memberId', 'form.choiceRequired')
-  if (!tookPart(room, item, await recusalsOf(work.db, [itemId])).some(({id}) => id === seat.id))
+  if (!tookPart(room, item, await recusalsOf(tx.db, [itemId])).some(({id}) => id === seat.id))
     throw invalidField('memberId', 'resolution.problem.tookNoPart', {name: seat.name})
-  const cast = await ballotsOf(work.db, resolution.id)
+  const cast = await ballotsOf(tx.db, resolution.id)
   const own = cast.find(({memberId}) => memberId === seat.id)
   if (own ? own.choice !== 'against' : resolution.way === 'by-name')
     throw invalidField('memberId', 'resolution.problem.notAgainst', {name: seat.name})
   const {reason} = given
   const said = {after: {name: seat.name}, reason, unitId: resolution.unitId}
-  if (own) await ballots.change(work, own, {reason}, 'dissented', said)
+  if (own) await ballots.change(tx, own, {reason}, 'dissented', said)
   else {
     if (cast.length >= resolution.votesAgainst)
       throw invalidField('memberId', 'resolution.problem.allNamed', {count: resolution.votesAgainst})
     const ballot = {resolutionId: resolution.id, memberId: seat.id, choice: 'against', reason} as const
-    await ballots.add(work, ballot, 'dissented', said)
+    await ballots.add(tx, ballot, 'dissented', said)
   }
 }
 
@@ -127,22 +122,22 @@ export async function recordDissent(
  * Takes back a dissent that was recorded by mistake. A vote by name stays as it was cast.
  * @throws Refusal conflict: the minutes that name him are confirmed
  */
-export async function removeDissent(work: Work, meetingId: string, itemId: string, ballotId: string): Promise<void> {
-  const {room, resolution} = await resolutionKept(work, meetingId, itemId)
-  await assertUnconfirmed(work, meetingId)
-  const ballot = (await ballotsOf(work.db, resolution.id)).find(({id, reason}) => id === ballotId && reason !== null)
+export async function removeDissent(tx: Tx, meetingId: string, itemId: string, ballotId: string): Promise<void> {
+  const {room, resolution} = await resolutionKept(tx, meetingId, itemId)
+  await assertUnconfirmed(tx, meetingId)
+  const ballot = (await ballotsOf(tx.db, resolution.id)).find(({id, reason}) => id === ballotId && reason !== null)
   if (!ballot) throw notFound()
   const name = room.seats.find(({id}) => id === ballot.memberId)?.name ?? ''
   const said = {before: {name, reason: ballot.reason}, unitId: resolution.unitId}
-  if (resolution.way === 'by-name') await ballots.change(work, ballot, {reason: null}, 'dissent-removed', said)
-  else await ballots.remove(work, ballot, 'dissent-removed', said)
+  if (resolution.way === 'by-name') await ballots.change(tx, ballot, {reason: null}, 'dissent-removed', said)
+  else await ballots.remove(tx, ballot, 'dissent-removed', said)
 }
 
 /** Records who is to do what by when. */
-export async function addTask(work: Work, meetingId: string, itemId: string, given: z.output<typeof taskForm>) {
-  const {resolution} = await resolutionKept(work, meetingId, itemId)
+export async function addTask(tx: Tx, meetingId: string, itemId: string, given: z.output<typeof taskForm>) {
+  const {resolution} = await resolutionKept(tx, meetingId, itemId)
   if (given.dueOn !== null && given.dueOn < resolution.resolvedOn)
     throw invalidField('dueOn', 'resolution.problem.dueBefore', {day: resolution.resolvedOn})
   const {id: resolutionId, committeeId, unitId} = resolution
-  await tasks.add(work, {...given, resolutionId, committeeId, unitId, itemId}, 'task-given')
+  await tasks.add(tx, {...given, resolutionId, committeeId, unitId, itemId}, 'task-given')
 }

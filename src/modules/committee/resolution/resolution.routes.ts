@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {conflict, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -36,11 +36,11 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
       const itemId = String(ctx.params.item)
       const {remarks} = await confirmedBy(deps, ctx, await itemInRoom(ctx, deps))
       let said = 'resolution.said.taken'
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await resolve(work, id, itemId, readForm(voteForm, ctx.state.body))
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await resolve(tx, id, itemId, readForm(voteForm, ctx.state.body))
         const {corrected} = readForm(correctedForm, ctx.state.body)
         const answers = answersIn(readForm(answersForm(remarks), ctx.state.body))
-        const minutes = await confirmAsResolved(work, deps, {meetingId: id, itemId, corrected, answers})
+        const minutes = await confirmAsResolved(tx, deps, {meetingId: id, itemId, corrected, answers})
         if (minutes) said = `resolution.said.minutes.${minutes}`
         return roomAddress(id)
       })
@@ -56,13 +56,13 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, deps, 'resolution.said.dissented', (work, id, itemId) =>
-        recordDissent(work, id, itemId, readForm(dissentForm, ctx.state.body)),
+      changeOfItem(ctx, deps, 'resolution.said.dissented', (tx, id, itemId) =>
+        recordDissent(tx, id, itemId, readForm(dissentForm, ctx.state.body)),
       ),
   })
   actionRoute(router, `${item}/dissents/:ballot/removal`, (ctx) =>
-    changeOfItem(ctx, deps, 'resolution.said.dissentRemoved', (work, id, itemId) =>
-      removeDissent(work, id, itemId, String(ctx.params.ballot)),
+    changeOfItem(ctx, deps, 'resolution.said.dissentRemoved', (tx, id, itemId) =>
+      removeDissent(tx, id, itemId, String(ctx.params.ballot)),
     ),
   )
   formRoute(router, {
@@ -72,8 +72,8 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, deps, 'resolution.said.tasked', (work, id, itemId) =>
-        addTask(work, id, itemId, readForm(taskForm, ctx.state.body)),
+      changeOfItem(ctx, deps, 'resolution.said.tasked', (tx, id, itemId) =>
+        addTask(tx, id, itemId, readForm(taskForm, ctx.state.body)),
       ),
   })
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {sameText} from '#thai'
@@ -18,13 +18,13 @@ import {refused, roomOf} from './room.actions.ts'
 import {quorumIn, type Room, takingPart} from './sitting.ts'
 
 /** The item being dealt with. @throws Refusal conflict: the meeting is not open, or the item is not the open one */
-export async function openItemOf(work: Work, meetingId: string, id: string, version: number | null = null) {
-  const {row, room} = await roomOf(work, meetingId)
-  const item = await itemKept(work, meetingId, id, version)
+export async function openItemOf(tx: Tx, meetingId: string, id: string, version: number | null = null) {
+  const {row, room} = await roomOf(tx, meetingId)
+  const item = await itemKept(tx, meetingId, id, version)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'open')
     throw conflict(item.state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
-  return {row, room, item, recusals: await recusalsOf(work.db, [id])}
+  return {row, room, item, recusals: await recusalsOf(tx.db, [id])}
 }
 
 /** @throws Refusal conflict: too few members remain who may deal with the item */
@@ -34,20 +34,19 @@ export function assertQuorum(room: Room, recusals: readonly RecusalTable[]): voi
 }
 
 /** Opens an item. @throws Refusal conflict: another item is open, or this one was dealt with */
-export async function openItem(work: Work, meetingId: string, id: string): Promise<void> {
-  const {row, room} = await roomOf(work, meetingId)
-  const item = await itemKept(work, meetingId, id, null)
+export async function openItem(tx: Tx, meetingId: string, id: string): Promise<void> {
+  const {row, room} = await roomOf(tx, meetingId)
+  const item = await itemKept(tx, meetingId, id, null)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
-  if ((await allItems(work.db, meetingId)).some(({state}) => state === 'open'))
-    throw conflict('room.problem.anotherOpen')
+  if ((await allItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
   // the members, or their relatives, may have changed since the agenda was made
-  await findRecusals(work, item, room.seats)
-  await items.change(work, item, {state: 'open', openedAt: work.now}, 'opened')
+  await findRecusals(tx, item, room.seats)
+  await items.change(tx, item, {state: 'open', openedAt: tx.now}, 'opened')
 }
 
 /** Protects confirmed minutes from changes to what they say. @throws Refusal conflict */
-export async function assertUnconfirmed({db, ability}: Work, meetingId: string): Promise<void> {
+export async function assertUnconfirmed({db, ability}: Tx, meetingId: string): Promise<void> {
   if ((await visibleMinutes(db, ability, meetingId))?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
 }
 
@@ -63,18 +62,18 @@ export const discussionForm = z.object({
  * @throws Refusal conflict: the item was never opened, somebody else changed it, or the minutes are confirmed
  */
 export async function noteDiscussion(
-  work: Work,
+  tx: Tx,
   meetingId: string,
   id: string,
   {discussion, version, was}: z.output<typeof discussionForm>,
 ): Promise<void> {
-  await meetings.held(work, meetingId, 'keep', null)
-  await assertUnconfirmed(work, meetingId)
-  const item = await itemKept(work, meetingId, id, was === undefined ? version : null)
+  await meetings.held(tx, meetingId, 'keep', null)
+  await assertUnconfirmed(tx, meetingId)
+  const item = await itemKept(tx, meetingId, id, was === undefined ? version : null)
   if (item.discussion === discussion) return
   if (was !== undefined && !sameText(item.discussion, was)) throw conflict('room.problem.notesChanged')
   if (item.openedAt === null) throw conflict('room.problem.itemNotOpen')
-  await items.change(work, item, {discussion}, 'noted')
+  await items.change(tx, item, {discussion}, 'noted')
 }
 
 export const closingForm = z.object({as: choice(['noted', 'deferred'])})
@@ -83,13 +82,13 @@ export const closingForm = z.object({as: choice(['noted', 'deferred'])})
  * Closes an item without a vote: the meeting took note of it, or deferred it. Deferring needs no quorum.
  * @throws Refusal conflict: too few members are left to take note of it
  */
-export async function closeItem(work: Work, meetingId: string, id: string, as: 'noted' | 'deferred'): Promise<void> {
-  const {row, room, item, recusals} = await openItemOf(work, meetingId, id)
+export async function closeItem(tx: Tx, meetingId: string, id: string, as: 'noted' | 'deferred'): Promise<void> {
+  const {row, room, item, recusals} = await openItemOf(tx, meetingId, id)
   if (as === 'noted') assertQuorum(room, recusals)
   const verb = as === 'noted' ? 'taken-note-of' : 'deferred'
-  await items.change(work, item, {state: as, closedAt: work.now}, verb, {after: {title: item.title}})
-  const next = as === 'deferred' ? await meetingAfter(work.db, row) : undefined
-  if (next) await carryOver(work, next, [item])
+  await items.change(tx, item, {state: as, closedAt: tx.now}, verb, {after: {title: item.title}})
+  const next = as === 'deferred' ? await meetingAfter(tx.db, row) : undefined
+  if (next) await carryOver(tx, next, [item])
 }
 
 /**
@@ -97,12 +96,12 @@ export async function closeItem(work: Work, meetingId: string, id: string, as: '
  * two thirds of the unchallenged members agree by secret ballot (s.15); the count is kept.
  * @returns whether he may stay
  */
-export async function recuse(work: Work, meetingId: string, id: string, given: RecusalInput): Promise<boolean> {
-  const {row, room} = await roomOf(work, meetingId)
-  const item = await itemKept(work, meetingId, id, null)
+export async function recuse(tx: Tx, meetingId: string, id: string, given: RecusalInput): Promise<boolean> {
+  const {row, room} = await roomOf(tx, meetingId)
+  const item = await itemKept(tx, meetingId, id, null)
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
   const seat = room.seats.find((each) => each.id === given.memberId)
-  const known = await recusalsOf(work.db, [id])
+  const known = await recusalsOf(tx.db, [id])
   const problems: Problem[] = []
   const problem = (field: string, key: string, values = {}) => problems.push({field, message: {key, values}})
   if (!seat) problem('memberId', 'form.choiceRequired')
@@ -133,21 +132,21 @@ export async function recuse(work: Work, meetingId: string, id: string, given: R
     kept: kept ? 1 : 0,
   }
   const said = {unitId: item.unitId, after: {name: seat.name}}
-  await recusals.add(work, recusal, kept ? 'kept-after-challenge' : 'recused', said)
-  await renewAbilities(work)
+  await recusals.add(tx, recusal, kept ? 'kept-after-challenge' : 'recused', said)
+  await renewAbilities(tx)
   return kept
 }
 
 /** Readmits a member whose recusal was a mistake. Nobody is readmitted to an item that concerns him personally. */
-export async function liftRecusal(work: Work, meetingId: string, id: string, recusalId: string): Promise<void> {
-  const {room} = await roomOf(work, meetingId)
-  const item = await itemKept(work, meetingId, id, null)
-  const recusal = (await recusalsOf(work.db, [id])).find((each) => each.id === recusalId)
+export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusalId: string): Promise<void> {
+  const {room} = await roomOf(tx, meetingId)
+  const item = await itemKept(tx, meetingId, id, null)
+  const recusal = (await recusalsOf(tx.db, [id])).find((each) => each.id === recusalId)
   if (!recusal) throw notFound()
   const name = room.seats.find((seat) => seat.id === recusal.memberId)?.name ?? ''
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
   if (recusal.liftedAt !== null) throw refused('room.problem.backAlready', {name})
   if (recusal.way === 'found' && recusal.ground === 'party') throw refused('room.problem.concernsHim', {name})
-  await recusals.change(work, recusal, {liftedAt: work.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
-  await renewAbilities(work)
+  await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
+  await renewAbilities(tx)
 }

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
@@ -13,12 +13,12 @@ import {isThere, isUndecided, quorumIn, type Room, recalledOf, takingPart} from 
 export const refused = (key: string, values: Record<string, string | number>) => new Refusal('conflict', {key, values})
 
 /** Locks the meeting and reads who is in the room, so that two secretaries acting at once take turns. */
-export async function roomOf(work: Work, id: string): Promise<{row: MeetingRow; room: Room}> {
-  await meetings.held(work, id, 'keep', null)
-  const row = await visibleMeeting(work.db, work.ability, id)
+export async function roomOf(tx: Tx, id: string): Promise<{row: MeetingRow; room: Room}> {
+  await meetings.held(tx, id, 'keep', null)
+  const row = await visibleMeeting(tx.db, tx.ability, id)
   if (!row) throw notFound()
-  const seats = await seatsOn(work.db, row.committeeId, row.heldOn)
-  return {row, room: {seats, stays: await staysOf(work.db, id), recalled: recalledOf(row)}}
+  const seats = await seatsOn(tx.db, row.committeeId, row.heldOn)
+  return {row, room: {seats, stays: await staysOf(tx.db, id), recalled: recalledOf(row)}}
 }
 
 /** @throws Refusal conflict: the members were not called, the day has not come, or the meeting is over */
@@ -32,9 +32,9 @@ function assertHeld({state, heldOn}: MeetingRow, today: string): void {
  * Records that a member or his substitute came.
  * @throws Refusal conflict: he is there already, a substitute sits for him, or the committee allows no substitutes
  */
-export async function arrive(work: Work, id: string, memberId: string, substitute: string | null): Promise<void> {
-  const {row, room} = await roomOf(work, id)
-  assertHeld(row, work.today)
+export async function arrive(tx: Tx, id: string, memberId: string, substitute: string | null): Promise<void> {
+  const {row, room} = await roomOf(tx, id)
+  assertHeld(row, tx.today)
   const seat = room.seats.find((each) => each.id === memberId)
   if (!seat) throw notFound()
   const there = room.stays.find((stay) => stay.memberId === memberId && isThere(stay))
@@ -44,77 +44,77 @@ export async function arrive(work: Work, id: string, memberId: string, substitut
   if (substitute !== null && !kindOn(row.committeeKind, row.heldOn).substitutes)
     throw conflict('meeting.problem.noSubstitutes')
   const said = {unitId: row.unitId, after: {name: substitute ?? seat.name}}
-  await stays.add(work, {meetingId: id, memberId, arrivedAt: work.now, substitute}, 'arrived', said)
+  await stays.add(tx, {meetingId: id, memberId, arrivedAt: tx.now, substitute}, 'arrived', said)
 }
 
 /** @throws Refusal conflict: not in the room */
-export async function depart(work: Work, id: string, memberId: string): Promise<void> {
-  const {row, room} = await roomOf(work, id)
-  assertHeld(row, work.today)
+export async function depart(tx: Tx, id: string, memberId: string): Promise<void> {
+  const {row, room} = await roomOf(tx, id)
+  assertHeld(row, tx.today)
   const seat = room.seats.find((each) => each.id === memberId)
   if (!seat) throw notFound()
   const stay = room.stays.find((each) => each.memberId === memberId && isThere(each))
   if (!stay) throw refused('room.problem.notThere', {name: seat.name})
   const said = {unitId: row.unitId, after: {name: stay.substitute ?? seat.name}}
-  await stays.change(work, stay, {leftAt: work.now}, 'left', said)
+  await stays.change(tx, stay, {leftAt: tx.now}, 'left', said)
 }
 
 /** @throws Refusal conflict: no quorum, already open, or not possible today */
-export async function openMeeting(work: Work, id: string): Promise<void> {
-  const {row, room} = await roomOf(work, id)
+export async function openMeeting(tx: Tx, id: string): Promise<void> {
+  const {row, room} = await roomOf(tx, id)
   if (row.state === 'open') throw conflict('room.problem.openAlready')
-  assertHeld(row, work.today)
+  assertHeld(row, tx.today)
   const {holds, present, needed, entitled: members} = quorumIn(room)
   if (!holds) throw refused('room.problem.noQuorum', {present, needed})
-  await meetings.change(work, row, {state: 'open', openedAt: work.now, members, present}, 'opened')
+  await meetings.change(tx, row, {state: 'open', openedAt: tx.now, members, present}, 'opened')
 }
 
 /** Records whom the members chose to preside because neither the chair nor the vice-chair is there. */
-export async function choosePresider(work: Work, id: string, memberId: string): Promise<void> {
-  const {row, room} = await roomOf(work, id)
-  assertHeld(row, work.today)
+export async function choosePresider(tx: Tx, id: string, memberId: string): Promise<void> {
+  const {row, room} = await roomOf(tx, id)
+  assertHeld(row, tx.today)
   const there = takingPart(room, [])
   if (there.some(({capacity}) => capacity === 'chair' || capacity === 'vice-chair'))
     throw conflict('room.problem.chairThere')
   const seat = there.find((each) => each.id === memberId)
   if (!seat) throw invalidField('memberId', 'room.problem.chooseThere')
-  await meetings.change(work, row, {presiderId: memberId}, 'presider-chosen', {after: {name: seat.name}})
+  await meetings.change(tx, row, {presiderId: memberId}, 'presider-chosen', {after: {name: seat.name}})
 }
 
 /** Defers the items left undecided. They go on the next agenda as soon as there is one. @returns how many there are */
-export async function putOffRest(work: Work, row: MeetingTable): Promise<number> {
-  const left = (await allItems(work.db, row.id)).filter(isUndecided)
+export async function putOffRest(tx: Tx, row: MeetingTable): Promise<number> {
+  const left = (await allItems(tx.db, row.id)).filter(isUndecided)
   for (const item of left)
-    await items.change(work, item, {state: 'deferred', closedAt: work.now}, 'deferred', {before: {title: item.title}})
-  const next = await meetingAfter(work.db, row)
-  if (next) await carryOver(work, next, left)
+    await items.change(tx, item, {state: 'deferred', closedAt: tx.now}, 'deferred', {before: {title: item.title}})
+  const next = await meetingAfter(tx.db, row)
+  if (next) await carryOver(tx, next, left)
   return left.length
 }
 
 /** Closes the meeting and records that everybody left. @returns the number of items deferred to the next one */
-export async function endMeeting(work: Work, id: string): Promise<number> {
-  const {row, room} = await roomOf(work, id)
+export async function endMeeting(tx: Tx, id: string): Promise<number> {
+  const {row, room} = await roomOf(tx, id)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
-  const left = await putOffRest(work, row)
-  await leaveAll(work, room)
-  await meetings.change(work, row, {state: 'ended', endedAt: work.now}, 'ended')
-  await confirmLater(work, row)
+  const left = await putOffRest(tx, row)
+  await leaveAll(tx, room)
+  await meetings.change(tx, row, {state: 'ended', endedAt: tx.now}, 'ended')
+  await confirmLater(tx, row)
   return left
 }
 
-async function leaveAll(work: Work, room: Room): Promise<void> {
+async function leaveAll(tx: Tx, room: Room): Promise<void> {
   const there = room.stays.filter(isThere).map(({id}) => id)
-  if (there.length > 0) await endStays(work.db, there, work.now)
+  if (there.length > 0) await endStays(tx.db, there, tx.now)
 }
 
 /** Gives a meeting up for want of a quorum; it can then be called again. @throws Refusal conflict: there is a quorum */
-export async function failMeeting(work: Work, id: string): Promise<void> {
-  const {row, room} = await roomOf(work, id)
-  assertHeld(row, work.today)
+export async function failMeeting(tx: Tx, id: string): Promise<void> {
+  const {row, room} = await roomOf(tx, id)
+  assertHeld(row, tx.today)
   if (row.state === 'open') throw conflict('room.problem.endInstead')
   const {holds, present, needed} = quorumIn(room)
   if (holds) throw refused('room.problem.quorumThere', {present, needed})
-  await putOffRest(work, row)
-  await leaveAll(work, room)
-  await meetings.change(work, row, {state: 'failed', endedAt: work.now}, 'failed')
+  await putOffRest(tx, row)
+  await leaveAll(tx, room)
+  await meetings.change(tx, row, {state: 'failed', endedAt: tx.now}, 'failed')
 }

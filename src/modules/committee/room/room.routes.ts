@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import type {Message} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, type FormRoute, formRoute, type Routes, show} from '#web'
 import {readForm, requiredText} from '#web/fields'
@@ -33,46 +33,46 @@ const member = z.object({memberId: requiredText(26)})
 
 export function roomRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/room`, (ctx) => showRoom(ctx as Ctx, deps))
-  const pressed = (path: string, act: (ctx: Ctx, work: Work, id: string) => Promise<Message | undefined>) =>
+  const pressed = (path: string, act: (ctx: Ctx, tx: Tx, id: string) => Promise<Message | undefined>) =>
     actionRoute(router, path, (ctx) => inRoom(ctx, deps, act))
-  pressed(`${one}/arrivals`, async (ctx, work, id) => {
-    await arrive(work, id, readForm(member, ctx.state.body).memberId, null)
+  pressed(`${one}/arrivals`, async (ctx, tx, id) => {
+    await arrive(tx, id, readForm(member, ctx.state.body).memberId, null)
     return undefined
   })
   formRoute(router, substituteRoute(deps))
-  pressed(`${one}/departures`, async (ctx, work, id) => {
-    await depart(work, id, readForm(member, ctx.state.body).memberId)
+  pressed(`${one}/departures`, async (ctx, tx, id) => {
+    await depart(tx, id, readForm(member, ctx.state.body).memberId)
     return undefined
   })
-  pressed(`${one}/presider`, async (ctx, work, id) => {
-    await choosePresider(work, id, readForm(member, ctx.state.body).memberId)
+  pressed(`${one}/presider`, async (ctx, tx, id) => {
+    await choosePresider(tx, id, readForm(member, ctx.state.body).memberId)
     return undefined
   })
-  pressed(`${one}/opening`, async (_ctx, work, id) => {
-    await openMeeting(work, id)
+  pressed(`${one}/opening`, async (_ctx, tx, id) => {
+    await openMeeting(tx, id)
     return {key: 'room.said.opened'}
   })
-  pressed(`${one}/failure`, async (_ctx, work, id) => {
-    await failMeeting(work, id)
+  pressed(`${one}/failure`, async (_ctx, tx, id) => {
+    await failMeeting(tx, id)
     return {key: 'room.said.failed'}
   })
-  pressed(`${one}/ending`, async (_ctx, work, id) => {
-    const count = await endMeeting(work, id)
+  pressed(`${one}/ending`, async (_ctx, tx, id) => {
+    const count = await endMeeting(tx, id)
     return count > 0 ? {key: 'room.said.endedLeaving', values: {count}} : {key: 'room.said.ended'}
   })
-  pressed(`${item}/opening`, async (ctx, work, id) => {
-    await openItem(work, id, String(ctx.params.item))
+  pressed(`${item}/opening`, async (ctx, tx, id) => {
+    await openItem(tx, id, String(ctx.params.item))
     return undefined
   })
-  pressed(`${item}/closing`, async (ctx, work, id) => {
+  pressed(`${item}/closing`, async (ctx, tx, id) => {
     const {as} = readForm(closingForm, ctx.state.body)
-    await closeItem(work, id, String(ctx.params.item), as)
+    await closeItem(tx, id, String(ctx.params.item), as)
     return {key: `room.said.${as}`}
   })
   formRoute(router, notesRoute(deps))
   formRoute(router, recusalRoute(deps))
-  pressed(`${item}/recusals/:recusal/lifting`, async (ctx, work, id) => {
-    await liftRecusal(work, id, String(ctx.params.item), String(ctx.params.recusal))
+  pressed(`${item}/recusals/:recusal/lifting`, async (ctx, tx, id) => {
+    await liftRecusal(tx, id, String(ctx.params.item), String(ctx.params.recusal))
     return {key: 'room.said.lifted'}
   })
 }
@@ -81,12 +81,12 @@ export function roomRoutes(router: Routes, deps: Deps): void {
 async function inRoom(
   ctx: Ctx,
   deps: Deps,
-  act: (ctx: Ctx, work: Work, id: string) => Promise<Message | undefined>,
+  act: (ctx: Ctx, tx: Tx, id: string) => Promise<Message | undefined>,
 ): Promise<Done> {
   const {id} = await keptMeetingOf(ctx, deps)
   let said: Message | undefined
-  await inWork(deps, callerOf(ctx), async (work) => {
-    said = await act(ctx, work, id)
+  await transact(deps, callerOf(ctx), async (tx) => {
+    said = await act(ctx, tx, id)
     return roomAddress(id)
   })
   const over = isOver(await keptMeetingOf(ctx, deps))
@@ -122,9 +122,9 @@ const substituteRoute = (deps: Deps): FormRoute => ({
     show(ctx, deps, 'form', page, given.status)
   },
   submit: (ctx) =>
-    inRoom(ctx, deps, async (_ctx, work, id) => {
+    inRoom(ctx, deps, async (_ctx, tx, id) => {
       const {memberId, substitute} = readForm(substitution, ctx.state.body)
-      await arrive(work, id, memberId, substitute)
+      await arrive(tx, id, memberId, substitute)
       return undefined
     }),
 })
@@ -134,8 +134,8 @@ const notesRoute = (deps: Deps): FormRoute => ({
   show: async (ctx, given) =>
     show(ctx, deps, 'form', notesFormPage(await itemInRoom(ctx, deps), given, meetingReader(ctx, deps)), given.status),
   submit: (ctx) =>
-    inRoom(ctx, deps, async (_ctx, work, id) => {
-      await noteDiscussion(work, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body))
+    inRoom(ctx, deps, async (_ctx, tx, id) => {
+      await noteDiscussion(tx, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body))
       return undefined
     }),
 })
@@ -155,8 +155,8 @@ const recusalRoute = (deps: Deps): FormRoute => ({
     const itemId = String(ctx.params.item)
     let kept = false
     let open = false
-    await inWork(deps, callerOf(ctx), async (work) => {
-      kept = await recuse(work, id, itemId, readForm(recusalForm, ctx.state.body))
+    await transact(deps, callerOf(ctx), async (tx) => {
+      kept = await recuse(tx, id, itemId, readForm(recusalForm, ctx.state.body))
       return itemAddress({id: itemId, meetingId: id})
     })
     open = (await itemOf(ctx, deps)).item.state === 'open'

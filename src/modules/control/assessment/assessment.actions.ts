@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, type Deps, differs, type Work} from '#core'
+import {type Action, assertUnchanged, type Deps, differs, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {officeNames, signatureLines} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -13,91 +13,86 @@ import {assessments, controlRows, findingsOffered, rowsOf, wholeOf} from './asse
 import {gapsOf, type RowInput, uncopied} from './assessment.ts'
 
 /** The report is locked first, as in all that is done to it. @throws Refusal conflict: it has gone to the governor */
-async function held(work: Work, id: string, action: Action<'ControlAssessment'>) {
-  const seen = await assessments.one(work.db, work.ability, id)
+async function held(tx: Tx, id: string, action: Action<'ControlAssessment'>) {
+  const seen = await assessments.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
-  const report = await reports.locked(work, seen.reportId, null)
-  const assessment = await assessments.held(work, id, action, null)
+  const report = await reports.locked(tx, seen.reportId, null)
+  const assessment = await assessments.held(tx, id, action, null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
   return {report, assessment}
 }
 
-async function draftOf(work: Work, id: string): Promise<AssessmentTable> {
-  const {assessment} = await held(work, id, 'write')
+async function draftOf(tx: Tx, id: string): Promise<AssessmentTable> {
+  const {assessment} = await held(tx, id, 'write')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   return assessment
 }
 
 /** A change of its rows is a new version too, so that a head sends only what he saw. */
-async function forRows(work: Work, id: string): Promise<AssessmentTable> {
-  const assessment = await draftOf(work, id)
-  await assessments.update(work, assessment, {})
+async function forRows(tx: Tx, id: string): Promise<AssessmentTable> {
+  const assessment = await draftOf(tx, id)
+  await assessments.update(tx, assessment, {})
   return assessment
 }
 
-export async function writeComponents(work: Work, id: string, given: Components, version: number): Promise<void> {
-  const assessment = await draftOf(work, id)
+export async function writeComponents(tx: Tx, id: string, given: Components, version: number): Promise<void> {
+  const assessment = await draftOf(tx, id)
   assertUnchanged(assessment, version)
-  await assessments.change(work, assessment, given, 'written')
+  await assessments.change(tx, assessment, given, 'written')
 }
 
-export async function addRow(work: Work, id: string, given: RowInput, findingId: string | null = null) {
-  const assessment = await forRows(work, id)
-  if ((await rowsOf(work.db, id)).length >= mostRows) throw conflict('control.problem.tooMany')
-  if (findingId && !(await findingsOffered(work.db, work.ability, assessment)).some((it) => it.id === findingId))
+export async function addRow(tx: Tx, id: string, given: RowInput, findingId: string | null = null) {
+  const assessment = await forRows(tx, id)
+  if ((await rowsOf(tx.db, id)).length >= mostRows) throw conflict('control.problem.tooMany')
+  if (findingId && !(await findingsOffered(tx.db, tx.ability, assessment)).some((it) => it.id === findingId))
     throw conflict('control.problem.findingGone')
-  return controlRows.add(work, {...given, assessmentId: id, unitId: assessment.unitId, findingId}, 'row-added')
+  return controlRows.add(tx, {...given, assessmentId: id, unitId: assessment.unitId, findingId}, 'row-added')
 }
 
-export async function changeRow(work: Work, id: string, rowId: string, given: RowInput, version: number) {
-  await forRows(work, id)
-  await controlRows.change(
-    work,
-    await controlRows.locked(work, rowId, version, {assessmentId: id}),
-    given,
-    'row-changed',
-  )
+export async function changeRow(tx: Tx, id: string, rowId: string, given: RowInput, version: number) {
+  await forRows(tx, id)
+  await controlRows.change(tx, await controlRows.locked(tx, rowId, version, {assessmentId: id}), given, 'row-changed')
 }
 
-export async function removeRow(work: Work, id: string, rowId: string, version: number): Promise<void> {
-  await forRows(work, id)
-  const row = await controlRows.locked(work, rowId, version, {assessmentId: id})
+export async function removeRow(tx: Tx, id: string, rowId: string, version: number): Promise<void> {
+  await forRows(tx, id)
+  const row = await controlRows.locked(tx, rowId, version, {assessmentId: id})
   if (row.earlierImprovement !== null) throw conflict('control.problem.followUp')
-  await controlRows.remove(work, row, 'row-removed')
+  await controlRows.remove(tx, row, 'row-removed')
 }
 
 /** Fills only what is empty. Every row has to be evaluated anew, and its improvement followed up. */
-export async function copyEarlier(work: Work, id: string): Promise<void> {
-  const assessment = await draftOf(work, id)
-  const whole = await wholeOf(work.db, assessment)
+export async function copyEarlier(tx: Tx, id: string): Promise<void> {
+  const assessment = await draftOf(tx, id)
+  const whole = await wholeOf(tx.db, assessment)
   const texts = eachComponent((name) => assessment[name] ?? whole.earlier?.[name] ?? null)
   const rows = uncopied(whole).map(({id: earlierId, unitId, process, risk, control, owner, findingId, ...was}) => ({
     ...{assessmentId: id, unitId, process, risk, control, owner, findingId, earlierId},
     earlierImprovement: was.improvement,
   }))
   if (rows.length === 0 && !differs(assessment, texts)) throw conflict('control.problem.nothingToCopy')
-  await assessments.change(work, assessment, texts, 'copied')
-  if (rows.length > 0) await controlRows.addAll(work, rows, 'row-added')
+  await assessments.change(tx, assessment, texts, 'copied')
+  if (rows.length > 0) await controlRows.addAll(tx, rows, 'row-added')
 }
 
-export async function submitAssessment(work: Work, deps: Deps, id: string, version: number): Promise<void> {
-  const {report, assessment} = await held(work, id, 'submit')
+export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: number): Promise<void> {
+  const {report, assessment} = await held(tx, id, 'submit')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   assertUnchanged(assessment, version)
-  if (gapsOf(await wholeOf(work.db, assessment)).length > 0) throw conflict('control.problem.incomplete')
-  const names = await officeNames(deps, work.db, assessment.unitId)
-  const mandate = work.actor.mandates.find((each) => standsForHead(each) && each.agencyIds.includes(assessment.unitId))
-  const signature = JSON.stringify(signatureLines(work.actor.name, 'unit-head', mandate ?? null, names))
-  await assessments.change(work, assessment, {state: 'submitted', submittedOn: work.today, signature}, 'submitted')
-  await keepIssued(work, deps, assessmentSheet, id, {on: work.today, reason: assessment.returnedWords})
-  await collectAnew(work, report)
+  if (gapsOf(await wholeOf(tx.db, assessment)).length > 0) throw conflict('control.problem.incomplete')
+  const names = await officeNames(deps, tx.db, assessment.unitId)
+  const mandate = tx.actor.mandates.find((each) => standsForHead(each) && each.agencyIds.includes(assessment.unitId))
+  const signature = JSON.stringify(signatureLines(tx.actor.name, 'unit-head', mandate ?? null, names))
+  await assessments.change(tx, assessment, {state: 'submitted', submittedOn: tx.today, signature}, 'submitted')
+  await keepIssued(tx, deps, assessmentSheet, id, {on: tx.today, reason: assessment.returnedWords})
+  await collectAnew(tx, report)
 }
 
-export async function returnAssessment(work: Work, id: string, returnedWords: string, version: number) {
-  const {report, assessment} = await held(work, id, 'return')
+export async function returnAssessment(tx: Tx, id: string, returnedWords: string, version: number) {
+  const {report, assessment} = await held(tx, id, 'return')
   if (assessment.state !== 'submitted') throw conflict('control.problem.notSubmitted')
   assertUnchanged(assessment, version)
   const undone = {state: 'returned', submittedOn: null, signature: null, returnedWords} as const
-  await assessments.change(work, assessment, undone, 'returned')
-  await collectAnew(work, report)
+  await assessments.change(tx, assessment, undone, 'returned')
+  await collectAnew(tx, report)
 }

@@ -58,8 +58,8 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
       values: valuesOf(it),
       version: it.version,
     }),
-    async act(work, {id}, body, version) {
-      await act.writeComponents(work, id, readForm(componentsInput, body), version)
+    async act(tx, {id}, body, version) {
+      await act.writeComponents(tx, id, readForm(componentsInput, body), version)
       return assessmentAddress(id)
     },
   })
@@ -68,8 +68,8 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     name: 'copy',
     find: found('write'),
     form: (it, t) => ({record: recordOf(it, t)}),
-    async act(work, {id}) {
-      await act.copyEarlier(work, id)
+    async act(tx, {id}) {
+      await act.copyEarlier(tx, id)
       return assessmentAddress(id)
     },
   })
@@ -81,8 +81,8 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     name: 'submit',
     find: found('submit'),
     form: async (it, t) => ({record: recordOf(it, t), version: it.version, words: await warning(it, t)}),
-    async act(work, {id}, _body, version) {
-      await act.submitAssessment(work, deps, id, version)
+    async act(tx, {id}, _body, version) {
+      await act.submitAssessment(tx, deps, id, version)
       return assessmentAddress(id)
     },
   })
@@ -96,9 +96,9 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
       version: it.version,
       words: await warning(it, t),
     }),
-    async act(work, {id}, body, version) {
+    async act(tx, {id}, body, version) {
       const {returnedWords} = readForm(z.object({returnedWords: requiredText(2000)}), body)
-      await act.returnAssessment(work, id, returnedWords, version)
+      await act.returnAssessment(tx, id, returnedWords, version)
       return assessmentAddress(id)
     },
   })
@@ -119,8 +119,8 @@ const rowRoutes: DefinePages = (router, deps) => {
     name: 'addRow',
     find: written,
     form: (it, t) => ({record: recordOf(it, t), fields: rowFields}),
-    async act(work, {id}, body) {
-      await act.addRow(work, id, readForm(rowInput(false), body))
+    async act(tx, {id}, body) {
+      await act.addRow(tx, id, readForm(rowInput(false), body))
       return rows(id)
     },
   })
@@ -147,8 +147,8 @@ const rowRoutes: DefinePages = (router, deps) => {
       }
       return {record: recordOf(it, t), fields: rowFields, values: finding ? valuesOf(row) : {}}
     },
-    async act(work, {it, findingId}, body) {
-      await act.addRow(work, it.id, readForm(rowInput(false), body), findingId)
+    async act(tx, {it, findingId}, body) {
+      await act.addRow(tx, it.id, readForm(rowInput(false), body), findingId)
       return rows(it.id)
     },
   })
@@ -166,8 +166,8 @@ const rowRoutes: DefinePages = (router, deps) => {
         : []
       return {record: recordOf(it, t), fields: [...followUp, ...rowFields], values: valuesOf(row), version: row.version}
     },
-    async act(work, {it, row}, body, version) {
-      await act.changeRow(work, it.id, row.id, readForm(rowInput(row.earlierImprovement !== null), body), version)
+    async act(tx, {it, row}, body, version) {
+      await act.changeRow(tx, it.id, row.id, readForm(rowInput(row.earlierImprovement !== null), body), version)
       return rows(it.id)
     },
   })
@@ -176,8 +176,8 @@ const rowRoutes: DefinePages = (router, deps) => {
     name: 'removeRow',
     find: withRow,
     form: ({it, row}, t) => ({record: recordOf(it, t), version: row.version, words: {risk: row.risk}}),
-    async act(work, {it, row}, _body, version) {
-      await act.removeRow(work, it.id, row.id, version)
+    async act(tx, {it, row}, _body, version) {
+      await act.removeRow(tx, it.id, row.id, version)
       return rows(it.id)
     },
   })

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {assertUnchanged, type Deps, unlessThere, type Work} from '#core'
+import {assertUnchanged, type Deps, type Tx, unlessThere} from '#core'
 import {conflict, invalidField} from '#lib'
 import {propose} from '#services/approvals'
 import {addMonths} from '#thai'
@@ -13,11 +13,11 @@ type RiskInput = z.output<typeof riskInput>
 type Proposal = {route: string | null; note: string | null}
 
 /** `copy`: it begins with last year's risks, as grave as they were found at last, and their days a year later. */
-export async function beginPlan(work: Work, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
-  const execute = () => plans.add(work, 'keep', {unitId, fiscalYear, state: 'draft'}, 'begun')
+export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
+  const execute = () => plans.add(tx, 'keep', {unitId, fiscalYear, state: 'draft'}, 'begun')
   const planId = await unlessThere({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
-  const earlier = copy && (await ofYear(work.db, 'riskPlan', unitId, fiscalYear - 1))
-  const copies = (earlier ? await risksOf(work.db, earlier.id) : []).map(
+  const earlier = copy && (await ofYear(tx.db, 'riskPlan', unitId, fiscalYear - 1))
+  const copies = (earlier ? await risksOf(tx.db, earlier.id) : []).map(
     ({kind, process, risk, response, measure, owner, dueOn, ...was}) => ({
       ...{planId, unitId, kind, process, risk, response, measure, owner},
       likelihood: was.likelihoodAfter ?? was.likelihood,
@@ -25,71 +25,71 @@ export async function beginPlan(work: Work, unitId: string, fiscalYear: number, 
       dueOn: dueOn && addMonths(dueOn, 12),
     }),
   )
-  if (copies.length > 0) await risks.addAll(work, copies, 'risk-added')
+  if (copies.length > 0) await risks.addAll(tx, copies, 'risk-added')
   return planId
 }
 
-async function planIn(work: Work, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
-  const plan = await plans.held(work, id, 'keep', null)
+async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
+  const plan = await plans.held(tx, id, 'keep', null)
   if (plan.state !== state) throw conflict(`control.problem.plan.${plan.state}`)
   return plan
 }
 
 /** A change of its risks is a new version too, so that only what was seen goes up. */
-async function forRisks(work: Work, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
-  const plan = await planIn(work, id, state)
-  await plans.update(work, plan, {})
+async function forRisks(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
+  const plan = await planIn(tx, id, state)
+  await plans.update(tx, plan, {})
   return plan
 }
 
-export async function addRisk(work: Work, planId: string, given: RiskInput): Promise<string> {
-  const {unitId} = await forRisks(work, planId, 'draft')
-  if ((await risksOf(work.db, planId)).length >= mostRows) throw conflict('control.problem.tooMany')
-  return risks.add(work, {...given, planId, unitId}, 'risk-added')
+export async function addRisk(tx: Tx, planId: string, given: RiskInput): Promise<string> {
+  const {unitId} = await forRisks(tx, planId, 'draft')
+  if ((await risksOf(tx.db, planId)).length >= mostRows) throw conflict('control.problem.tooMany')
+  return risks.add(tx, {...given, planId, unitId}, 'risk-added')
 }
 
-export async function changeRisk(work: Work, planId: string, id: string, given: RiskInput, version: number) {
-  await forRisks(work, planId, 'draft')
-  await risks.change(work, await risks.locked(work, id, version, {planId}), given, 'risk-changed')
+export async function changeRisk(tx: Tx, planId: string, id: string, given: RiskInput, version: number) {
+  await forRisks(tx, planId, 'draft')
+  await risks.change(tx, await risks.locked(tx, id, version, {planId}), given, 'risk-changed')
 }
 
-export async function removeRisk(work: Work, planId: string, id: string, version: number): Promise<void> {
-  await forRisks(work, planId, 'draft')
-  await risks.remove(work, await risks.locked(work, id, version, {planId}), 'risk-removed')
+export async function removeRisk(tx: Tx, planId: string, id: string, version: number): Promise<void> {
+  await forRisks(tx, planId, 'draft')
+  await risks.remove(tx, await risks.locked(tx, id, version, {planId}), 'risk-removed')
 }
 
 export async function writeResult(
-  work: Work,
+  tx: Tx,
   planId: string,
   id: string,
   given: z.output<typeof resultInput>,
   version: number,
 ): Promise<void> {
-  if (!hasBegun(await forRisks(work, planId, 'approved'), work.today)) throw conflict('control.problem.yearNotBegun')
-  await risks.change(work, await risks.locked(work, id, version, {planId}), given, 'result-written')
+  if (!hasBegun(await forRisks(tx, planId, 'approved'), tx.today)) throw conflict('control.problem.yearNotBegun')
+  await risks.change(tx, await risks.locked(tx, id, version, {planId}), given, 'result-written')
 }
 
 /** What was approved stays published until the changed plan is. */
-export async function revisePlan(work: Work, id: string, reason: string, version: number): Promise<void> {
-  const plan = await planIn(work, id, 'approved')
+export async function revisePlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)
-  await plans.change(work, plan, {state: 'draft'}, 'revised', {reason})
+  await plans.change(tx, plan, {state: 'draft'}, 'revised', {reason})
 }
 
 /** @returns the id of the paper */
-export async function proposePlan(work: Work, deps: Deps, id: string, given: Proposal, version: number) {
-  const plan = await planIn(work, id, 'draft')
+export async function proposePlan(tx: Tx, deps: Deps, id: string, given: Proposal, version: number) {
+  const plan = await planIn(tx, id, 'draft')
   assertUnchanged(plan, version)
-  if ((await risksOf(work.db, id)).length === 0) throw conflict('control.problem.noRisks')
-  await plans.change(work, plan, {state: 'proposed'}, 'proposed')
-  return propose(work, deps, {matter: matters.plan, subjectId: id, ...given})
+  if ((await risksOf(tx.db, id)).length === 0) throw conflict('control.problem.noRisks')
+  await plans.change(tx, plan, {state: 'proposed'}, 'proposed')
+  return propose(tx, deps, {matter: matters.plan, subjectId: id, ...given})
 }
 
 /** As often as the office likes. @returns the id of the paper */
-export async function proposeResults(work: Work, deps: Deps, id: string, given: Proposal, version: number) {
-  const plan = await planIn(work, id, 'approved')
+export async function proposeResults(tx: Tx, deps: Deps, id: string, given: Proposal, version: number) {
+  const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)
-  if ((await risksOf(work.db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
-  await plans.change(work, plan, {state: 'reporting'}, 'results-proposed')
-  return propose(work, deps, {matter: matters.results, subjectId: id, ...given})
+  if ((await risksOf(tx.db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
+  await plans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
+  return propose(tx, deps, {matter: matters.results, subjectId: id, ...given})
 }

@@ -115,14 +115,14 @@ const paper = (which: Which): PaperKind => ({
     const asks = which === 'results' && {asks: 'information' as const}
     return {unitId: plan.unitId, unitName, title, amount: null, document, names: said, ...asks}
   },
-  async ended(work, id, {state, on, signature = []}) {
-    const plan = await plans.locked(work, id, null)
+  async ended(tx, id, {state, on, signature = []}) {
+    const plan = await plans.locked(tx, id, null)
     if (state !== 'approved' && state !== 'noted')
-      return plans.change(work, plan, {state: which === 'plan' ? 'draft' : 'approved'}, 'came-back')
-    const kept = JSON.stringify(await risksOf(work.db, id))
+      return plans.change(tx, plan, {state: which === 'plan' ? 'draft' : 'approved'}, 'came-back')
+    const kept = JSON.stringify(await risksOf(tx.db, id))
     const own = which === 'plan' ? {approvedOn: plan.approvedOn ?? on, content: kept} : {reportedOn: on, figures: kept}
     const signed = {signedOn: on, signature: JSON.stringify(signature)}
-    await plans.change(work, plan, {state: 'approved', ...signed, ...own}, state)
+    await plans.change(tx, plan, {state: 'approved', ...signed, ...own}, state)
   },
 })
 

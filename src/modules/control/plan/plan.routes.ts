@@ -48,10 +48,10 @@ export const planRoutes: DefinePages = (router, deps) => {
       fields: [field('fiscalYear', 'number', {width: 'short'}), field('copy', 'checkbox')],
       values: {fiscalYear: queryOf(ctx).year ?? String(fiscalYearOf(addMonths(deps.clock.today(), 3))), copy: 'yes'},
     }),
-    async act(work, unitId, body) {
-      const now = fiscalYearOf(work.today)
+    async act(tx, unitId, body) {
+      const now = fiscalYearOf(tx.today)
       const {fiscalYear, copy} = readForm(z.object({fiscalYear: wholeNumber(now - 1, now + 1), copy: flag()}), body)
-      return planAddress(await act.beginPlan(work, unitId, fiscalYear, copy))
+      return planAddress(await act.beginPlan(tx, unitId, fiscalYear, copy))
     },
   })
   router.get(one, async (given) => {
@@ -73,8 +73,8 @@ export const planRoutes: DefinePages = (router, deps) => {
       name,
       find: kept,
       form: (plan, t) => ({record: recordOf(plan, t), version: plan.version, ...proposalFields(t)}),
-      act: async (work, {id}, body, version) =>
-        decisionAddress(await propose(work, deps, id, readForm(proposal, body), version)),
+      act: async (tx, {id}, body, version) =>
+        decisionAddress(await propose(tx, deps, id, readForm(proposal, body), version)),
     })
   }
   stepRoute(router, deps, {
@@ -82,8 +82,8 @@ export const planRoutes: DefinePages = (router, deps) => {
     name: 'revise',
     find: kept,
     form: (plan, t) => ({record: recordOf(plan, t), fields: [passage('reason')], version: plan.version}),
-    async act(work, {id}, body, version) {
-      await act.revisePlan(work, id, readForm(z.object({reason: requiredText(2000)}), body).reason, version)
+    async act(tx, {id}, body, version) {
+      await act.revisePlan(tx, id, readForm(z.object({reason: requiredText(2000)}), body).reason, version)
       return planAddress(id)
     },
   })
@@ -109,8 +109,8 @@ const riskRoutes: DefinePages = (router, deps) => {
     name: 'addRisk',
     find: kept,
     form: (plan, t) => ({record: recordOf(plan, t), fields: riskFields(t)}),
-    async act(work, {id}, body) {
-      await act.addRisk(work, id, readForm(riskInput, body))
+    async act(tx, {id}, body) {
+      await act.addRisk(tx, id, readForm(riskInput, body))
       return planAddress(id)
     },
   })
@@ -119,8 +119,8 @@ const riskRoutes: DefinePages = (router, deps) => {
     name: 'changeRisk',
     find: withRisk,
     form: (it, t) => ({...formOf(it, t), fields: riskFields(t)}),
-    async act(work, {plan, risk}, body, version) {
-      await act.changeRisk(work, plan.id, risk.id, readForm(riskInput, body), version)
+    async act(tx, {plan, risk}, body, version) {
+      await act.changeRisk(tx, plan.id, risk.id, readForm(riskInput, body), version)
       return planAddress(plan.id)
     },
   })
@@ -129,8 +129,8 @@ const riskRoutes: DefinePages = (router, deps) => {
     name: 'removeRisk',
     find: withRisk,
     form: formOf,
-    async act(work, {plan, risk}, _body, version) {
-      await act.removeRisk(work, plan.id, risk.id, version)
+    async act(tx, {plan, risk}, _body, version) {
+      await act.removeRisk(tx, plan.id, risk.id, version)
       return planAddress(plan.id)
     },
   })
@@ -147,8 +147,8 @@ const riskRoutes: DefinePages = (router, deps) => {
         radios('impactAfter', scores, t, 'matrix.impact'),
       ],
     }),
-    async act(work, {plan, risk}, body, version) {
-      await act.writeResult(work, plan.id, risk.id, readForm(resultInput, body), version)
+    async act(tx, {plan, risk}, body, version) {
+      await act.writeResult(tx, plan.id, risk.id, readForm(resultInput, body), version)
       return planAddress(plan.id)
     },
   })

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {assertUnchanged, type Deps, differs, type Reader, unlessThere, type Work} from '#core'
+import {assertUnchanged, type Deps, differs, type Reader, type Tx, unlessThere} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
 import {propose} from '#services/approvals'
@@ -18,19 +18,19 @@ export const agenciesOf = async (db: Reader, provinceId: string): Promise<Direct
     (unit) => unit.provinceId === provinceId && unit.id !== provinceId && !isGroup(unit) && unit.closedOn === null,
   )
 
-async function call(work: Work, report: Pick<ReportTable, 'id' | 'unitId' | 'fiscalYear'>, ids: string[]) {
+async function call(tx: Tx, report: Pick<ReportTable, 'id' | 'unitId' | 'fiscalYear'>, ids: string[]) {
   const {id: reportId, unitId: provinceId, fiscalYear} = report
-  const called = (await agenciesOf(work.db, provinceId)).filter(({id}) => ids.includes(id))
+  const called = (await agenciesOf(tx.db, provinceId)).filter(({id}) => ids.includes(id))
   if (called.length < ids.length) throw invalidField('agencies', 'form.choiceUnknown')
   const drafts = called.map(({id: unitId}) => ({unitId, provinceId, reportId, fiscalYear, state: 'draft' as const}))
-  if (drafts.length > 0) await assessments.addAll(work, drafts, 'called')
+  if (drafts.length > 0) await assessments.addAll(tx, drafts, 'called')
 }
 
-export async function callAgencies(work: Work, unitId: string, given: Call & {fiscalYear: number}): Promise<string> {
+export async function callAgencies(tx: Tx, unitId: string, given: Call & {fiscalYear: number}): Promise<string> {
   const {fiscalYear, dueOn} = given
-  const execute = () => reports.add(work, 'keep', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
+  const execute = () => reports.add(tx, 'keep', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
   const id = await unlessThere({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
-  await call(work, {id, unitId, fiscalYear}, given.agencies)
+  await call(tx, {id, unitId, fiscalYear}, given.agencies)
   return id
 }
 
@@ -39,47 +39,47 @@ export const isBegun = ({version}: AssessmentTable): boolean => version > 1
 export const isUntouched = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
   mergedOf(report) === null && !called.some(isBegun)
 
-async function openReport(work: Work, id: string, version: number): Promise<ReportTable> {
-  const report = await reports.held(work, id, 'keep', null)
+async function openReport(tx: Tx, id: string, version: number): Promise<ReportTable> {
+  const report = await reports.held(tx, id, 'keep', null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
   assertUnchanged(report, version)
   return report
 }
 
 /** An agency that has begun stays called. */
-export async function changeCall(work: Work, id: string, {dueOn, agencies}: Call, version: number): Promise<void> {
-  const report = await openReport(work, id, version)
-  const called = await assessmentsOf(work.db, id)
+export async function changeCall(tx: Tx, id: string, {dueOn, agencies}: Call, version: number): Promise<void> {
+  const report = await openReport(tx, id, version)
+  const called = await assessmentsOf(tx.db, id)
   const spared = called.filter((it) => !isBegun(it) && !agencies.includes(it.unitId))
   const added = agencies.filter((unitId) => !called.some((it) => it.unitId === unitId))
   if (called.length + added.length === spared.length) throw invalidField('agencies', 'form.choiceRequired')
-  for (const {agency: _, ...assessment} of spared) await assessments.remove(work, assessment, 'spared')
-  await call(work, report, added)
-  await reports.change(work, report, {dueOn}, 'call-changed')
-  if (spared.length + added.length > 0) await collectAnew(work, {...report, dueOn, version: version + 1})
+  for (const {agency: _, ...assessment} of spared) await assessments.remove(tx, assessment, 'spared')
+  await call(tx, report, added)
+  await reports.change(tx, report, {dueOn}, 'call-changed')
+  if (spared.length + added.length > 0) await collectAnew(tx, {...report, dueOn, version: version + 1})
 }
 
 /** For a year that was called by mistake. @throws Refusal conflict: an agency has begun, or it is merged */
-export async function withdrawCall(work: Work, id: string, version: number): Promise<void> {
-  const report = await openReport(work, id, version)
-  const called = await assessmentsOf(work.db, id)
+export async function withdrawCall(tx: Tx, id: string, version: number): Promise<void> {
+  const report = await openReport(tx, id, version)
+  const called = await assessmentsOf(tx.db, id)
   if (!isUntouched(report, called)) throw conflict('control.problem.begun')
-  for (const {agency: _, ...assessment} of called) await assessments.remove(work, assessment, 'spared')
-  await reports.remove(work, report, 'withdrawn')
+  for (const {agency: _, ...assessment} of called) await assessments.remove(tx, assessment, 'spared')
+  await reports.remove(tx, report, 'withdrawn')
 }
 
-async function voidReview(work: Work, report: ReportTable): Promise<void> {
-  const review = await reviewOf(work.db, report.id)
+async function voidReview(tx: Tx, report: ReportTable): Promise<void> {
+  const review = await reviewOf(tx.db, report.id)
   if (review?.state !== 'signed') return
-  await reviews.change(work, review, {state: 'void'}, 'voided')
-  reports.tell(work, report, 'review-voided')
+  await reviews.change(tx, review, {state: 'void'}, 'voided')
+  reports.tell(tx, report, 'review-voided')
 }
 
 /** What the locked report rests on has changed: it has to be merged again, and its review no longer holds. */
-export async function collectAnew(work: Work, report: ReportTable): Promise<void> {
-  if (report.state === 'collecting') await reports.update(work, report, {})
-  else await reports.change(work, report, {state: 'collecting'}, 'reopened')
-  await voidReview(work, report)
+export async function collectAnew(tx: Tx, report: ReportTable): Promise<void> {
+  if (report.state === 'collecting') await reports.update(tx, report, {})
+  else await reports.change(tx, report, {state: 'collecting'}, 'reopened')
+  await voidReview(tx, report)
 }
 
 /** What the agencies have sent. */
@@ -94,38 +94,38 @@ export async function toMerge(db: Reader, reportId: string) {
   return {sent, lines, missing: called.filter(({state}) => state !== 'submitted').map(({agency}) => agency)}
 }
 
-export async function mergeReport(work: Work, id: string, given: z.output<typeof mergeInput>, version: number) {
-  const report = await openReport(work, id, version)
+export async function mergeReport(tx: Tx, id: string, given: z.output<typeof mergeInput>, version: number) {
+  const report = await openReport(tx, id, version)
   const {rows: chosen, verdict: said, ...texts} = given
   const verdict = said ?? verdictOf(mergedOf(report))
-  const {sent, lines, missing} = await toMerge(work.db, id)
+  const {sent, lines, missing} = await toMerge(tx.db, id)
   const rows = lines.filter((row) => chosen.includes(row.id))
   if (rows.length < chosen.length) throw invalidField('rows', 'form.choiceUnknown')
   const leftOut = lines.filter((row) => !chosen.includes(row.id))
-  const province = (await directoryOn(work.db)).get(report.unitId)?.name ?? ''
+  const province = (await directoryOn(tx.db)).get(report.unitId)?.name ?? ''
   const merged: Merged = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
   if (verdict === 'inadequate') merged.inadequate = true
   const changes = {...texts, content: JSON.stringify(merged)}
   if (report.state !== 'collecting' && !differs(report, changes)) return
   const after = {verdict, rowsMerged: rows.length, ...(leftOut.length > 0 && {leftOut: leftOut.map(({risk}) => risk)})}
-  await reports.change(work, report, {...changes, state: 'merged'}, 'merged', {after})
-  await voidReview(work, report)
+  await reports.change(tx, report, {...changes, state: 'merged'}, 'merged', {after})
+  await voidReview(tx, report)
 }
 
 type Proposal = {route: string | null; note: string | null}
 
 /** @returns the id of the paper. @throws Refusal conflict: no review holds for it, or its year is not over */
-export async function proposeReport(work: Work, deps: Deps, id: string, given: Proposal, version: number) {
-  const report = await openReport(work, id, version)
+export async function proposeReport(tx: Tx, deps: Deps, id: string, given: Proposal, version: number) {
+  const report = await openReport(tx, id, version)
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
-  if (work.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')
-  await reports.change(work, report, {state: 'proposed'}, 'proposed')
-  return propose(work, deps, {matter: matters.certificate, subjectId: id, ...given})
+  if (tx.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')
+  await reports.change(tx, report, {state: 'proposed'}, 'proposed')
+  return propose(tx, deps, {matter: matters.certificate, subjectId: id, ...given})
 }
 
 /** Also puts right a letter or a day that was mistyped. */
-export async function sendReport(work: Work, id: string, given: {letter: string; sentOn: Day}, version: number) {
-  const report = await reports.held(work, id, 'keep', version)
+export async function sendReport(tx: Tx, id: string, given: {letter: string; sentOn: Day}, version: number) {
+  const report = await reports.held(tx, id, 'keep', version)
   if (report.signedOn === null) throw conflict('control.problem.notSigned')
-  await reports.change(work, report, {...given, state: 'sent'}, 'sent')
+  await reports.change(tx, report, {...given, state: 'sent'}, 'sent')
 }

@@ -151,10 +151,10 @@ export const certificatePaper: PaperKind = {
       },
     }
   },
-  async ended(work, id, {state, on, signature = []}, deps) {
-    const report = await reports.locked(work, id, null)
-    if (state !== 'approved') return reports.change(work, report, {state: 'reviewed'}, 'came-back')
-    await reports.change(work, report, {state: 'signed', signedOn: on, signature: JSON.stringify(signature)}, 'signed')
-    for (const form of [1, 4, 5] as const) await keepIssued(work, deps, reportSheets[form], id, {on})
+  async ended(tx, id, {state, on, signature = []}, deps) {
+    const report = await reports.locked(tx, id, null)
+    if (state !== 'approved') return reports.change(tx, report, {state: 'reviewed'}, 'came-back')
+    await reports.change(tx, report, {state: 'signed', signedOn: on, signature: JSON.stringify(signature)}, 'signed')
+    for (const form of [1, 4, 5] as const) await keepIssued(tx, deps, reportSheets[form], id, {on})
   },
 }

@@ -95,8 +95,8 @@ export const reportRoutes: DefinePages = (router, deps) => {
         values: {...valuesOf({fiscalYear, dueOn: addMonths(fiscalYearEnd(fiscalYear), 2)}), agencies},
       }
     },
-    act: async (work, unitId, body) =>
-      reportAddress(await act.callAgencies(work, unitId, readForm(callInput(work.today), body))),
+    act: async (tx, unitId, body) =>
+      reportAddress(await act.callAgencies(tx, unitId, readForm(callInput(tx.today), body))),
   })
   router.get(one, async (given) => {
     const ctx = given as Ctx
@@ -128,8 +128,8 @@ export const reportRoutes: DefinePages = (router, deps) => {
         version: report.version,
       }
     },
-    async act(work, {id}, body, version) {
-      await act.changeCall(work, id, readForm(callChange, body), version)
+    async act(tx, {id}, body, version) {
+      await act.changeCall(tx, id, readForm(callChange, body), version)
       return reportAddress(id)
     },
   })
@@ -138,8 +138,8 @@ export const reportRoutes: DefinePages = (router, deps) => {
     name: 'withdraw',
     find: kept,
     form: (report, t) => ({record: recordOf(report, t), version: report.version}),
-    async act(work, {id}, _body, version) {
-      await act.withdrawCall(work, id, version)
+    async act(tx, {id}, _body, version) {
+      await act.withdrawCall(tx, id, version)
       return controlAddress
     },
   })
@@ -152,8 +152,8 @@ export const reportRoutes: DefinePages = (router, deps) => {
       version: report.version,
       ...(await mergeForm(db, report, t)),
     }),
-    async act(work, {id}, body, version) {
-      await act.mergeReport(work, id, readForm(mergeInput, body), version)
+    async act(tx, {id}, body, version) {
+      await act.mergeReport(tx, id, readForm(mergeInput, body), version)
       return reportAddress(id)
     },
   })
@@ -162,8 +162,8 @@ export const reportRoutes: DefinePages = (router, deps) => {
     name: 'propose',
     find: kept,
     form: (report, t) => ({record: recordOf(report, t), version: report.version, ...proposalFields(t)}),
-    act: async (work, {id}, body, version) =>
-      decisionAddress(await act.proposeReport(work, deps, id, readForm(proposal, body), version)),
+    act: async (tx, {id}, body, version) =>
+      decisionAddress(await act.proposeReport(tx, deps, id, readForm(proposal, body), version)),
   })
   stepRoute(router, deps, {
     path: `${one}/sending`,
@@ -175,8 +175,8 @@ export const reportRoutes: DefinePages = (router, deps) => {
       values: valuesOf({letter: report.letter, sentOn: report.sentOn ?? clock.today()}),
       version: report.version,
     }),
-    async act(work, report, body, version) {
-      await act.sendReport(work, report.id, readForm(sendingInput(report, work.today), body), version)
+    async act(tx, report, body, version) {
+      await act.sendReport(tx, report.id, readForm(sendingInput(report, tx.today), body), version)
       return reportAddress(report.id)
     },
   })

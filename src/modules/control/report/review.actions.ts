@@ -1,6 +1,6 @@
 // ปค.6: the auditors write it and their chief signs it, for the report as it stands then.
 import type {z} from 'zod'
-import {type Action, type Deps, differs, type Work} from '#core'
+import {type Action, type Deps, differs, type Tx} from '#core'
 import {conflict} from '#lib'
 import {keepIssued} from '#services/documents'
 import {reviewSubject} from '../control.ts'
@@ -13,29 +13,29 @@ import {isOpen, type reviewInput} from './report.ts'
 export const versionOfBoth = (report: ReportTable, review: ReviewTable | undefined): number =>
   report.version + (review?.version ?? 0)
 
-async function held(work: Work, id: string, action: Action<'ControlReview'>) {
-  const report = await reports.held(work, id, 'read', null)
-  work.require(action, reviewSubject, report)
+async function held(tx: Tx, id: string, action: Action<'ControlReview'>) {
+  const report = await reports.held(tx, id, 'read', null)
+  tx.require(action, reviewSubject, report)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
-  return {report, review: await reviewOf(work.db, id)}
+  return {report, review: await reviewOf(tx.db, id)}
 }
 
 /** One that was signed has to be signed again. */
-export async function writeReview(work: Work, id: string, given: z.output<typeof reviewInput>, version: number) {
-  const {report, review} = await held(work, id, 'write')
+export async function writeReview(tx: Tx, id: string, given: z.output<typeof reviewInput>, version: number) {
+  const {report, review} = await held(tx, id, 'write')
   if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (review && !differs(review, given)) return
   const draft = {...given, state: 'draft', signedOn: null, signature: null} as const
-  await reviews.put(work, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
-  if (report.state === 'reviewed') await reports.change(work, report, {state: 'merged'}, 'review-withdrawn')
+  await reviews.put(tx, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
+  if (report.state === 'reviewed') await reports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
 }
 
-export async function signReview(work: Work, deps: Deps, id: string, version: number): Promise<void> {
-  const {report, review} = await held(work, id, 'sign')
+export async function signReview(tx: Tx, deps: Deps, id: string, version: number): Promise<void> {
+  const {report, review} = await held(tx, id, 'sign')
   if (versionOfBoth(report, review) !== version) throw conflict('control.problem.changedUnseen')
   if (report.state !== 'merged' || !review) throw conflict('control.problem.nothingToSign')
-  const signature = JSON.stringify([`(${work.actor.name})`, chiefAuditor])
-  await reviews.change(work, review, {state: 'signed', signedOn: work.today, signature}, 'signed')
-  await reports.change(work, report, {state: 'reviewed'}, 'reviewed')
-  await keepIssued(work, deps, reportSheets[6], id, {on: work.today})
+  const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditor])
+  await reviews.change(tx, review, {state: 'signed', signedOn: tx.today, signature}, 'signed')
+  await reports.change(tx, report, {state: 'reviewed'}, 'reviewed')
+  await keepIssued(tx, deps, reportSheets[6], id, {on: tx.today})
 }

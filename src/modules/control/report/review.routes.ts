@@ -24,8 +24,8 @@ export const reviewRoutes: DefinePages = (router, deps) => {
         version: review?.version ?? 0,
       }
     },
-    async act(work, {id}, body, version) {
-      await writeReview(work, id, readForm(reviewInput, body), version)
+    async act(tx, {id}, body, version) {
+      await writeReview(tx, id, readForm(reviewInput, body), version)
       return reportAddress(id)
     },
   })
@@ -38,8 +38,8 @@ export const reviewRoutes: DefinePages = (router, deps) => {
       const opinion = t(review ? `control.opinion.${review.opinion}` : 'layout.none')
       return {record: recordOf(report, t), version: versionOfBoth(report, review), words: {opinion}}
     },
-    async act(work, {id}, _body, version) {
-      await signReview(work, deps, id, version)
+    async act(tx, {id}, _body, version) {
+      await signReview(tx, deps, id, version)
       return reportAddress(id)
     },
   })

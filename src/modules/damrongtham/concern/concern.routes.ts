@@ -15,7 +15,7 @@ export function concernRoutes(router: Routes, deps: Deps): void {
     path: concernAddress(':id'),
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const done = await changeMatter(ctx, deps, 'concern.said', (work, id) => correctConcern(work, id, ctx.state.body))
+      const done = await changeMatter(ctx, deps, 'concern.said', (tx, id) => correctConcern(tx, id, ctx.state.body))
       return unlessShutOut(ctx, deps, done)
     },
   })

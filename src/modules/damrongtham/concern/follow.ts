@@ -1,5 +1,5 @@
 // Keeps bars in force while matters are joined, parted and put before committees, and finds them for stored matters.
-import {inWork, letOthersIn, type Recorded, type Work} from '#core'
+import {letOthersIn, type Recorded, type Tx, transact} from '#core'
 import {renewAbilities} from '#services/accounts'
 import {hashOf, withdrawPaper} from '#services/approvals'
 import type {JobRunner} from '#services/jobs'
@@ -16,37 +16,37 @@ import {mentionedIn} from './mention.ts'
 
 const atOnce = 500
 
-export async function followBars(work: Work, events: readonly Recorded[]): Promise<void> {
+export async function followBars(tx: Tx, events: readonly Recorded[]): Promise<void> {
   let isRenewed = events.some(({type}) => type === 'damrongtham.matter.parted')
   for (let from = 0; from < events.length; from += atOnce) {
     const some = events.slice(from, from + atOnce)
     const idsOf = (wanted: string) => some.flatMap(({subject, subjectId}) => (subject === wanted ? subjectId : []))
-    const found = await barredAmong(work.db, idsOf(matterSubject), idsOf('AgendaItem'))
+    const found = await barredAmong(tx.db, idsOf(matterSubject), idsOf('AgendaItem'))
     for (const leadId of new Set(found.map(({id, joinedToId}) => joinedToId ?? id))) {
       // what was written in the leading matter stays there when the other is parted from it
-      await addBars(work, await matters.locked(work, leadId, null), await barsOf(work.db, leadId))
-      await returnOutdated(work, leadId)
-      await closeAtCommittees(work, leadId, await concernedBy(work.db, leadId))
+      await addBars(tx, await matters.locked(tx, leadId, null), await barsOf(tx.db, leadId))
+      await returnOutdated(tx, leadId)
+      await closeAtCommittees(tx, leadId, await concernedBy(tx.db, leadId))
       isRenewed = true
     }
   }
   for (const {type, subjectId} of events)
-    if (type === 'damrongtham.matter.bar-lifted') await returnOutdated(work, subjectId)
-  if (isRenewed) await renewAbilities(work)
-  await work.flush()
+    if (type === 'damrongtham.matter.bar-lifted') await returnOutdated(tx, subjectId)
+  if (isRenewed) await renewAbilities(tx)
+  await tx.flush()
 }
 
 /** A letter that awaits its signature comes back to the centre when its signer, addressee or wording no longer fits. */
-async function returnOutdated(work: Work, matterId: string): Promise<void> {
-  for (const link of await linksOf(work.db, matterId)) {
-    const paper = link.state === 'proposed' && (await awaitedPaper(work.db, link.id))
+async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
+  for (const link of await linksOf(tx.db, matterId)) {
+    const paper = link.state === 'proposed' && (await awaitedPaper(tx.db, link.id))
     if (!paper) continue
-    const {office, concernsHeadOf} = await signingOf(work.db, matterId, work.today)
-    const drawn = await proposedLetter.draw(work.db, link.id)
+    const {office, concernsHeadOf} = await signingOf(tx.db, matterId, tx.today)
+    const drawn = await proposedLetter.draw(tx.db, link.id)
     if (office === paper.office && !concernsHeadOf(link.agencyId) && drawn && hashOf(drawn) === paper.contentHash)
       continue
-    await withdrawPaper(work, linkSubject, link.id)
-    await links.change(work, link, {state: 'returned'}, 'returned')
+    await withdrawPaper(tx, linkSubject, link.id)
+    await links.change(tx, link, {state: 'returned'}, 'returned')
   }
 }
 
@@ -60,7 +60,7 @@ export const barStored: JobRunner = async (deps, {caller, signal}) => {
       if (signal.aborted) return null
       const text = [title, what, ...(added.get(id) ?? []).map(({words}) => words)].join('\n')
       if (mentionedIn(text, holders).length > 0)
-        await inWork(deps, caller, async (work) => barMentioned(work, await matters.locked(work, id, null), text))
+        await transact(deps, caller, async (tx) => barMentioned(tx, await matters.locked(tx, id, null), text))
     }
     await letOthersIn()
     rows = await unaskedAfter(deps.db, ids.at(-1) ?? '')

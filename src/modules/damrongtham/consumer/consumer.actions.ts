@@ -1,4 +1,4 @@
-import type {Deps, Reader, Work} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {lawOf} from '../counter/law.ts'
 import {type Body, named, type Steps, takeStep} from '../counter/step.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -31,7 +31,7 @@ export async function caseOf(deps: Deps, db: Reader, matter: MatterTable): Promi
 }
 
 /** The matter's lock guards its dispute. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function takeDisputeStep(work: Work, deps: Deps, matterId: string, name: string, body: Body) {
-  const it = await caseOf(deps, work.db, await matters.held(work, matterId, 'keep', null))
-  await takeStep(work, deps, named(disputeSteps, name), {...it, today: work.today}, it.dispute?.version ?? 0, body)
+export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: Body) {
+  const it = await caseOf(deps, tx.db, await matters.held(tx, matterId, 'keep', null))
+  await takeStep(tx, deps, named(disputeSteps, name), {...it, today: tx.today}, it.dispute?.version ?? 0, body)
 }

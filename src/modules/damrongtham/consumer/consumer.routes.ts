@@ -32,8 +32,8 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     },
     submit(ctx) {
       const name = String(ctx.params.step)
-      return changeMatter(ctx, deps, `consumer.step.${name}.said`, (work, id) =>
-        takeDisputeStep(work, deps, id, name, ctx.state.body),
+      return changeMatter(ctx, deps, `consumer.step.${name}.said`, (tx, id) =>
+        takeDisputeStep(tx, deps, id, name, ctx.state.body),
       )
     },
   })
@@ -55,5 +55,5 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const fill = {buyer: name ?? blank}
   if (form) await showIssued(ctx, deps, form, subjectId, {fill})
   else await showDocument(ctx, deps, paperView, filledIn((await noticesPaper(deps, dispute)).model, fill))
-  if (name) await recordSeen(deps, ctx.state.caller, async (work) => disputes.tell(work, dispute, 'printed'))
+  if (name) await recordSeen(deps, ctx.state.caller, async (tx) => disputes.tell(tx, dispute, 'printed'))
 }

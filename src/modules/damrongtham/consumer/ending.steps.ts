@@ -1,7 +1,7 @@
 // How a dispute ends: by an agreement, or before the provincial sub-committee.
 
 import {z} from 'zod'
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {keepIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {optionsOf} from '#web'
@@ -17,10 +17,10 @@ import {lastDay, mayMeet} from './mediation.steps.ts'
 import {field, inHand, long, sheetOf} from './sheet.steps.ts'
 
 /** The matter now waits to be told and closed. */
-async function finish(work: Work, deps: Deps, {matter}: Case, words: string, onDay: Day): Promise<void> {
+async function finish(tx: Tx, deps: Deps, {matter}: Case, words: string, onDay: Day): Promise<void> {
   if (matter.state !== 'ours') return
-  await addNote(work, deps, matter, {kind: 'note', words, onDay})
-  await matters.change(work, matter, {state: 'checked'})
+  await addNote(tx, deps, matter, {kind: 'note', words, onDay})
+  await matters.change(tx, matter, {state: 'checked'})
 }
 
 const isAgreed = ({matter, dispute}: Case) =>
@@ -42,11 +42,11 @@ export const agreement: Step<Case> = {
     settledOn: typedDay(dispute?.settledOn ?? meetings.findLast(({result}) => result === 'agreed')?.heldOn ?? today),
     terms: dispute?.terms,
   }),
-  async take(work, deps, it, body) {
-    const given = readForm(z.object({settledOn: dayWithin(lastDay(it), work.today), terms: requiredText(8000)}), body)
-    await disputes.change(work, sheetOf(it), given, 'settled')
-    await keepIssued(work, deps, disputePapers.agreement, it.matter.id, {on: given.settledOn})
-    await finish(work, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', given.settledOn)
+  async take(tx, deps, it, body) {
+    const given = readForm(z.object({settledOn: dayWithin(lastDay(it), tx.today), terms: requiredText(8000)}), body)
+    await disputes.change(tx, sheetOf(it), given, 'settled')
+    await keepIssued(tx, deps, disputePapers.agreement, it.matter.id, {on: given.settledOn})
+    await finish(tx, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', given.settledOn)
   },
 }
 
@@ -63,12 +63,12 @@ export const unsettled: Step<Case> = {
     field('unsettledKnownOn', 'date'),
   ],
   values: ({today}) => ({unsettledKnownOn: typedDay(today)}),
-  async take(work, _parts, it, body) {
+  async take(tx, _parts, it, body) {
     const dispute = sheetOf(it)
-    const unsettledKnownOn = dayWithin(dispute.settledOn ?? lastDay(it), work.today)
+    const unsettledKnownOn = dayWithin(dispute.settledOn ?? lastDay(it), tx.today)
     const given = readForm(z.object({unsettledWhy: choice(reasonsOf(it)), unsettledKnownOn}), body)
-    await disputes.change(work, dispute, given, 'unsettled')
-    if (it.matter.state === 'checked') await matters.change(work, it.matter, {state: 'ours'})
+    await disputes.change(tx, dispute, given, 'unsettled')
+    if (it.matter.state === 'checked') await matters.change(tx, it.matter, {state: 'ours'})
   },
 }
 
@@ -86,12 +86,12 @@ export const referral: Step<Case> = {
     referredOn: typedDay(dispute?.referredOn ?? today),
     letter: dispute?.letter,
   }),
-  async take(work, deps, it, body) {
+  async take(tx, deps, it, body) {
     const dispute = sheetOf(it)
-    const referredOn = dayWithin(dispute.unsettledKnownOn, work.today)
+    const referredOn = dayWithin(dispute.unsettledKnownOn, tx.today)
     const given = readForm(z.object({opinion: requiredText(long.max), referredOn, letter: optionalText(120)}), body)
-    await disputes.change(work, dispute, given, 'referred')
-    await keepIssued(work, deps, disputePapers.referral, dispute.id, {on: given.referredOn})
+    await disputes.change(tx, dispute, given, 'referred')
+    await keepIssued(tx, deps, disputePapers.referral, dispute.id, {on: given.referredOn})
   },
 }
 
@@ -99,12 +99,12 @@ export const outcome: Step<Case> = {
   offered: (it) => stillOwed(it) === 'outcome' && (it.matter.state === 'ours' ? 'next' : 'also'),
   fields: () => [field('decidedOn', 'date'), field('decision', 'textarea', long)],
   values: ({today}) => ({decidedOn: typedDay(today)}),
-  async take(work, deps, it, body) {
+  async take(tx, deps, it, body) {
     const dispute = sheetOf(it)
-    const decidedOn = dayWithin(dispute.referredOn, work.today)
+    const decidedOn = dayWithin(dispute.referredOn, tx.today)
     const given = readForm(z.object({decidedOn, decision: requiredText(long.max)}), body)
-    await disputes.change(work, dispute, given, 'decided')
-    await takeFromCommittees(work, dispute.id, [disputeSubject])
-    await finish(work, deps, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', given.decidedOn)
+    await disputes.change(tx, dispute, given, 'decided')
+    await takeFromCommittees(tx, dispute.id, [disputeSubject])
+    await finish(tx, deps, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', given.decidedOn)
   },
 }

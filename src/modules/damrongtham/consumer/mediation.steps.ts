@@ -42,7 +42,7 @@ export const invitation: Step<Case> = {
     const {beginsAt, venue} = it.meetings.at(-1) ?? {}
     return {plannedOn: typedDay(planned(it)?.plannedOn), beginsAt, venue, letter: planned(it)?.letter}
   },
-  async take(work, deps, it, body) {
+  async take(tx, deps, it, body) {
     const form = z.object({
       plannedOn: dayWithin(lastDay(it), mediationEndsOn(it)),
       beginsAt: clockTime,
@@ -52,11 +52,11 @@ export const invitation: Step<Case> = {
     const given = readForm(form, body)
     const [dispute, there] = [sheetOf(it), planned(it)]
     // one that is written down afterwards was not invited to later than it met
-    const invitedOn = given.plannedOn < work.today ? given.plannedOn : work.today
+    const invitedOn = given.plannedOn < tx.today ? given.plannedOn : tx.today
     const row = {...given, invitedOn, disputeId: dispute.id, round: held(it).length + 1}
-    const id = await mediations.put(work, there, row, 'invited', {unitId: dispute.unitId})
-    await disputes.update(work, dispute, {})
-    await keepIssued(work, deps, disputePapers.invitation, id, {on: invitedOn})
+    const id = await mediations.put(tx, there, row, 'invited', {unitId: dispute.unitId})
+    await disputes.update(tx, dispute, {})
+    await keepIssued(tx, deps, disputePapers.invitation, id, {on: invitedOn})
   },
 }
 
@@ -73,9 +73,9 @@ export const record: Step<Case> = {
     field('result', 'radios', {options: optionsOf(resultsOf(it), 'consumer.result', t)}),
   ],
   values: (it) => ({heldOn: typedDay(planned(it)?.plannedOn)}),
-  async take(work, deps, it, body) {
+  async take(tx, deps, it, body) {
     const form = z.object({
-      heldOn: dayWithin(lastDay(it), work.today),
+      heldOn: dayWithin(lastDay(it), tx.today),
       present: requiredText(long.max),
       offer: optionalText(long.max),
       result: choice(resultsOf(it)),
@@ -84,10 +84,10 @@ export const record: Step<Case> = {
     const given = readForm(form, body, unagreed ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : [])
     const [dispute, meeting] = [sheetOf(it), planned(it)]
     if (!meeting) throw notFound()
-    await mediations.change(work, meeting, given, 'mediated', {unitId: dispute.unitId})
+    await mediations.change(tx, meeting, given, 'mediated', {unitId: dispute.unitId})
     if (given.result === 'failed')
-      await disputes.change(work, dispute, {unsettledKnownOn: given.heldOn, unsettledWhy: 'failed'}, 'unsettled')
-    else await disputes.update(work, dispute, {})
-    await keepIssued(work, deps, disputePapers.record, meeting.id, {on: given.heldOn})
+      await disputes.change(tx, dispute, {unsettledKnownOn: given.heldOn, unsettledWhy: 'failed'}, 'unsettled')
+    else await disputes.update(tx, dispute, {})
+    await keepIssued(tx, deps, disputePapers.record, meeting.id, {on: given.heldOn})
   },
 }

@@ -79,17 +79,17 @@ export const sheet: Step<Case> = {
       mayName: dispute.mayName ? 'yes' : '',
     }
   },
-  async take(work, deps, it, body) {
+  async take(tx, deps, it, body) {
     // the firm and the sub-committee read these
     const texts = Object.fromEntries(['goods', 'damage', 'wish'].map((name) => [name, String(body[name] ?? '')]))
-    const unknown = (await petitionersWith(work.db, deps.keys, it.matter)).filter(isUnknown)
+    const unknown = (await petitionersWith(tx.db, deps.keys, it.matter)).filter(isUnknown)
     const given = readForm(
       z.object({
         firmName: requiredText(240),
         firmTaxNumber: taxNumber,
         firmAddress: optionalText(500),
         goods: requiredText(240),
-        boughtOn: optionalDayWithin(null, work.today),
+        boughtOn: optionalDayWithin(null, tx.today),
         price: optionalBaht({zero: true}),
         paidBy: optionalText(60),
         damage: requiredText(long.max),
@@ -104,8 +104,8 @@ export const sheet: Step<Case> = {
       body,
       namingProblems(texts, unknown),
     )
-    if (it.dispute) await disputes.change(work, it.dispute, given)
-    else await disputes.add(work, {...given, unitId: it.matter.unitId}, 'added', {}, it.matter.id)
+    if (it.dispute) await disputes.change(tx, it.dispute, given)
+    else await disputes.add(tx, {...given, unitId: it.matter.unitId}, 'added', {}, it.matter.id)
   },
 }
 
@@ -120,17 +120,17 @@ export const evidence: Step<Case> = {
     letterField,
   ],
   values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: typedDay(today)}),
-  async take(work, deps, it, body) {
+  async take(tx, deps, it, body) {
     const {letter, ...given} = readForm(
       z.object({
         evidenceWanted: requiredText(long.max),
-        evidenceAskedOn: dayWithin(it.matter.receivedOn, work.today),
+        evidenceAskedOn: dayWithin(it.matter.receivedOn, tx.today),
         letter: optionalText(120),
       }),
       body,
     )
-    await disputes.change(work, sheetOf(it), {...given, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
-    await keepIssued(work, deps, disputePapers.evidence, it.matter.id, {on: given.evidenceAskedOn})
+    await disputes.change(tx, sheetOf(it), {...given, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
+    await keepIssued(tx, deps, disputePapers.evidence, it.matter.id, {on: given.evidenceAskedOn})
   },
 }
 
@@ -138,8 +138,8 @@ export const evidenceCame: Step<Case> = {
   offered: (it) => inHand(it) === 'evidence-came' && 'next',
   fields: () => [field('evidence', 'textarea', {...long, help: true})],
   values: ({dispute}) => ({evidence: [dispute?.evidence, dispute?.evidenceWanted].filter(Boolean).join('\n')}),
-  async take(work, _parts, it, body) {
+  async take(tx, _parts, it, body) {
     const given = readForm(z.object({evidence: requiredText(long.max)}), body)
-    await disputes.change(work, sheetOf(it), {...given, evidenceComplete: 1}, 'evidence-came')
+    await disputes.change(tx, sheetOf(it), {...given, evidenceComplete: 1}, 'evidence-came')
   },
 }

@@ -1,6 +1,6 @@
 // Disputes and requests go on step by step. A step is one form: when it is offered, what it asks, and what it does.
 import type {z} from 'zod'
-import type {Deps, Translate, Work} from '#core'
+import type {Deps, Translate, Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {type Day, formatDay} from '#thai'
 import {type Crumb, type Ctx, type FieldDefinition, type FormValues, formPage, type Given} from '#web'
@@ -14,7 +14,7 @@ export type Step<Case> = {
   fields(it: Case, t: Translate): FieldDefinition[]
   values(it: Case): FormValues
   /** @throws Refusal invalid */
-  take(work: Work, deps: Deps, it: Case, body: Body): Promise<void>
+  take(tx: Tx, deps: Deps, it: Case, body: Body): Promise<void>
 }
 
 export type Steps<Case> = Readonly<Record<string, Step<Case>>>
@@ -27,10 +27,10 @@ export function named<T>(all: Readonly<Record<string, T>>, name: unknown): T {
 }
 
 /** @param version of the locked record, 0 while there is none @throws Refusal conflict, invalid */
-export async function takeStep<Case>(work: Work, deps: Deps, step: Step<Case>, it: Case, version: number, body: Body) {
+export async function takeStep<Case>(tx: Tx, deps: Deps, step: Step<Case>, it: Case, version: number, body: Body) {
   if (!step.offered(it)) throw conflict('counter.notNow')
   if (body.version !== undefined && Number(body.version) !== version) throw conflict('refusal.changed')
-  await step.take(work, deps, it, body)
+  await step.take(tx, deps, it, body)
 }
 
 /** The steps that can be taken now. Their words are `<words>.step.<name>`. */

@@ -2,7 +2,7 @@
 // figures of its year do.
 
 import {randomBytes} from 'node:crypto'
-import {type Reader, visible, type Work} from '#core'
+import {type Reader, type Tx, visible} from '#core'
 import {idsOf} from '#lib'
 import {type Disposable, wipe} from '#services/disposal'
 import {barsOf} from '../concern/concern.store.ts'
@@ -67,13 +67,13 @@ async function rowsOf(db: Reader, ids: string[]) {
 const wordsIn = (row: object): string[] =>
   Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
-async function destroy(work: Work, id: string): Promise<void> {
-  const {db} = work
+async function destroy(tx: Tx, id: string): Promise<void> {
+  const {db} = tx
   const {ids} = (await groups(db))(id)
   const rows = await rowsOf(db, ids)
   // bars name people and are destroyed too, so what remains is kept from all who are above the centre
   const readers = (await barsOf(db, id)).length > 0 ? {centreOnly: 1} : {}
-  await wipe(work, {
+  await wipe(tx, {
     [matterSubject]: ids,
     [petitionerSubject]: ids,
     [noteSubject]: idsOf(rows.notes),
@@ -99,15 +99,15 @@ async function destroy(work: Work, id: string): Promise<void> {
       .set({identitySealed: null, nameIndex: null, phoneIndex: null, receiptHash: randomBytes(32).toString('hex')})
       .where('id', '=', petitioner.id)
       .execute()
-  const emptied = {title: thai('disposal.placeholder'), what: '', searchText: '', spot: null, destroyedOn: work.today}
-  for (const matter of rows.matters) await matters.update(work, matter, {...emptied, ...readers})
+  const emptied = {title: thai('disposal.placeholder'), what: '', searchText: '', spot: null, destroyedOn: tx.today}
+  for (const matter of rows.matters) await matters.update(tx, matter, {...emptied, ...readers})
 }
 
 /** What the centre has left of a matter that it handed over goes with the docket, which has waited for it (`takes`). */
-export async function destroyHandedOver(work: Work, docketIds: string[]): Promise<void> {
-  const ties = work.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)
-  for (const {matterId} of await ties.where('cameOn', 'is', null).execute()) await destroy(work, matterId)
-  await work.flush()
+export async function destroyHandedOver(tx: Tx, docketIds: string[]): Promise<void> {
+  const ties = tx.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)
+  for (const {matterId} of await ties.where('cameOn', 'is', null).execute()) await destroy(tx, matterId)
+  await tx.flush()
 }
 
 export const disposableMatters: Disposable = {
@@ -151,6 +151,6 @@ export const disposableMatters: Disposable = {
     const of = Map.groupBy(written, ({matterId}) => matterId)
     return all.map((each) => ({...each, words: each.ids.flatMap((id) => of.get(id) ?? []).flatMap(wordsIn)}))
   },
-  lock: (work, id) => matters.locked(work, id, null),
+  lock: (tx, id) => matters.locked(tx, id, null),
   destroy,
 }

@@ -30,11 +30,11 @@ export const disposablePermissions: Disposable = {
     const rows = await db.selectFrom('permissionRequest').selectAll().where('id', 'in', ids).execute()
     return rows.map(({id, applicant, grounds}) => ({id, ids: [id], words: [applicant, grounds]}))
   },
-  lock: (work, id) => requests.locked(work, id, null),
-  async destroy(work, id) {
-    const delays = await delaysOf(work.db, [id])
-    await wipe(work, {[requestSubject]: [id], PermissionDelay: delays.map((delay) => delay.id)})
-    await work.db.updateTable('permissionDelay').set({why: ''}).where('requestId', '=', id).execute()
+  lock: (tx, id) => requests.locked(tx, id, null),
+  async destroy(tx, id) {
+    const delays = await delaysOf(tx.db, [id])
+    await wipe(tx, {[requestSubject]: [id], PermissionDelay: delays.map((delay) => delay.id)})
+    await tx.db.updateTable('permissionDelay').set({why: ''}).where('requestId', '=', id).execute()
     const emptied = {
       applicant: thai('disposal.placeholder'),
       contactSealed: '',
@@ -42,6 +42,6 @@ export const disposablePermissions: Disposable = {
       gaps: '[]',
       lacking: '[]',
     }
-    await requests.update(work, await requests.locked(work, id, null), {...emptied, destroyedOn: work.today})
+    await requests.update(tx, await requests.locked(tx, id, null), {...emptied, destroyedOn: tx.today})
   },
 }

@@ -1,11 +1,11 @@
 // What other nouns do when the desk has registered a matter, in the same unit of work.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import type {State} from '#web'
 import type {MatterTable} from '../matter/tables.ts'
 import {tieToOuting} from '../mobile/outing.actions.ts'
 
 /** `sent` is the form; its hidden field `mobile` holds what `?mobile=` said. */
-type Entered = (work: Work, matter: MatterTable, sent: State['body']) => Promise<unknown>
+type Entered = (tx: Tx, matter: MatterTable, sent: State['body']) => Promise<unknown>
 
 export const whenEntered: Entered[] = [tieToOuting]

@@ -1,4 +1,4 @@
-import {type Ability, type Deps, differs, type Reader, type Work} from '#core'
+import {type Ability, type Deps, differs, type Reader, type Tx} from '#core'
 import {conflict, idPattern, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {fileProblems} from '#services/files'
@@ -56,14 +56,14 @@ async function aboutIn(db: Reader, ability: Ability, {about}: Body, ownId?: stri
  * @throws Refusal forbidden; invalid
  */
 export async function enterMatter(
-  work: Work,
+  tx: Tx,
   {keys}: Keys,
   unitId: string,
   body: Body,
   uploads: readonly Upload[] = [],
 ): Promise<{matter: MatterTable; code: string | null}> {
-  const {db, today} = work
-  work.require('keep', matterSubject, {unitId, state: 'new'})
+  const {db, today} = tx
+  tx.require('keep', matterSubject, {unitId, state: 'new'})
   const wrongFiles = await fileProblems(uploads, await readSetting(db, 'files.megabytes', today))
   await lockProvince(db, unitId)
   const key = typeof body.submission === 'string' && idPattern.test(body.submission) ? body.submission : null
@@ -71,7 +71,7 @@ export async function enterMatter(
   const [there, opened] = [key && (await enteredWith(db, key)), await openedBy(db, receiptHash(keys, code))]
   if (there) return {matter: there, code: opened === there.id ? code : null}
 
-  const {aboutId, problems} = await aboutIn(db, work.ability, body)
+  const {aboutId, problems} = await aboutIn(db, tx.ability, body)
   const concern = await readConcern({db, provinceId: unitId, day: today}, body)
   const wrongCode = isReceiptCode(code) && !opened ? [] : [problemAt('', 'desk.problem.code')]
   const input = matterInput(choicesOf(await listsOn(db, today))).extend({...petitionerInput.shape, waited})
@@ -81,13 +81,13 @@ export async function enterMatter(
     [...problems, ...concern.problems, ...wrongFiles, ...wrongCode],
   )
   const {identity, columns} = petitionerFrom(given)
-  const receivedOn = given.receivedOn ?? takenOn(work, given.waited ?? 0)
+  const receivedOn = given.receivedOn ?? takenOn(tx, given.waited ?? 0)
   const entry = {unitId, receivedOn, aboutId, ...columnsFrom(given), ...columns}
-  const {matter} = await beginMatter(work, {keys}, entry, {identity, uploads, code, concerns: concern.bars})
+  const {matter} = await beginMatter(tx, {keys}, entry, {identity, uploads, code, concerns: concern.bars})
   // a matter about another tells of that one
-  if (aboutId) await addBars(work, matter, await barsOf(db, aboutId))
-  if (key) await entries.insert(work, {matterId: matter.id}, key)
-  for (const entered of whenEntered) await entered(work, matter, body)
+  if (aboutId) await addBars(tx, matter, await barsOf(db, aboutId))
+  if (key) await entries.insert(tx, {matterId: matter.id}, key)
+  for (const entered of whenEntered) await entered(tx, matter, body)
   return {matter, code}
 }
 
@@ -102,21 +102,21 @@ function movedProblems({fiscalYear, toldOn, closedOn}: MatterTable, day: string 
 }
 
 /** The trail does not hold a matter's text, so the former one is kept as a note. @throws Refusal conflict; invalid */
-export async function correctMatter(work: Work, keys: Keys, id: string, body: Body): Promise<void> {
-  const matter = await matters.held(work, id, 'keep', null)
+export async function correctMatter(tx: Tx, keys: Keys, id: string, body: Body): Promise<void> {
+  const matter = await matters.held(tx, id, 'keep', null)
   if (Number(body.version) !== matter.version) throw conflict('refusal.changed')
-  const {aboutId, problems} = await aboutIn(work.db, work.ability, body, id)
-  const input = alsoBetween(matterInput(choicesOf(await listsOn(work.db, work.today), matter)), ({receivedOn}) =>
+  const {aboutId, problems} = await aboutIn(tx.db, tx.ability, body, id)
+  const input = alsoBetween(matterInput(choicesOf(await listsOn(tx.db, tx.today), matter)), ({receivedOn}) =>
     receivedOn === matter.receivedOn
       ? []
-      : [...dayProblems(receivedOn, work.today), ...movedProblems(matter, receivedOn)],
+      : [...dayProblems(receivedOn, tx.today), ...movedProblems(matter, receivedOn)],
   )
   const given = readForm(input, body, problems)
   const changes = {...columnsFrom(given), aboutId, receivedOn: given.receivedOn ?? matter.receivedOn}
   if (!differs(matter, changes)) return
-  await matters.change(work, matter, {...changes, searchText: searchTextOf(changes)})
-  await barMentioned(work, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)
-  if (aboutId && aboutId !== matter.aboutId) await addBars(work, matter, await barsOf(work.db, aboutId))
+  await matters.change(tx, matter, {...changes, searchText: searchTextOf(changes)})
+  await barMentioned(tx, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)
+  if (aboutId && aboutId !== matter.aboutId) await addBars(tx, matter, await barsOf(tx.db, aboutId))
   if (changes.what !== matter.what)
-    await addNote(work, keys, matter, {kind: 'note', words: `รายละเอียดก่อนแก้ไข:\n${matter.what}`})
+    await addNote(tx, keys, matter, {kind: 'note', words: `รายละเอียดก่อนแก้ไข:\n${matter.what}`})
 }

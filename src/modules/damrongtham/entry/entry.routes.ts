@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {provinceUnit} from '#modules/compliance'
@@ -36,8 +36,8 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showEntry(ctx, deps, given),
     async submit(ctx) {
       const [unitId, {caller, body, uploads}] = [await ownProvince(ctx, deps), ctx.state]
-      const {matter, code} = await inWork(deps, caller, (work) =>
-        enterMatter(work, deps, unitId, body, uploadsOf(uploads)),
+      const {matter, code} = await transact(deps, caller, (tx) =>
+        enterMatter(tx, deps, unitId, body, uploadsOf(uploads)),
       )
       await showReceipt(ctx, deps, matter, code)
       return null
@@ -55,7 +55,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     path: below(':id', 'correction'),
     show: (ctx, given) => showCorrection(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, deps, 'desk.said.corrected', (work, id) => correctMatter(work, deps, id, ctx.state.body)),
+      changeMatter(ctx, deps, 'desk.said.corrected', (tx, id) => correctMatter(tx, deps, id, ctx.state.body)),
   })
 }
 

@@ -79,15 +79,15 @@ export const handedOverAbilities: DefineAbilities = ({forbid, tied}) => {
 /** Takes what was handed over to HR from the secretary and off agendas, also when it is carried over to a later one. */
 export const takeBackHandedOver: Listener = {
   hears: [matterSubject, 'AgendaItem'],
-  async listen(work, events) {
+  async listen(tx, events) {
     if (events.every(({type}) => type === 'damrongtham.matter.received')) return
-    const all = await itemsHandedOver(work.db)
+    const all = await itemsHandedOver(tx.db)
     const heard = new Set(events.map(({subjectId}) => subjectId))
-    if (all.some(({id, matterId}) => heard.has(id) || heard.has(matterId))) await renewAbilities(work)
+    if (all.some(({id, matterId}) => heard.has(id) || heard.has(matterId))) await renewAbilities(tx)
     const items = all.filter(({state}) => state === 'waiting')
-    const ids = [...items, ...(await offersHandedOver(work.db))].map(({matterId}) => matterId)
-    for (const id of new Set(ids)) await takeFromCommittees(work, id)
-    for (const {matterId, secrecy} of all) if (secrecy === 'open') await closeAtCommittees(work, matterId)
-    await work.flush()
+    const ids = [...items, ...(await offersHandedOver(tx.db))].map(({matterId}) => matterId)
+    for (const id of new Set(ids)) await takeFromCommittees(tx, id)
+    for (const {matterId, secrecy} of all) if (secrecy === 'open') await closeAtCommittees(tx, matterId)
+    await tx.flush()
   },
 }

@@ -1,20 +1,20 @@
 // The pictures of a site visit or an outing: added and taken away in its form, shown only when asked for.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {attachAll, fileProblems, filesOfRecord, removeFile, type ShownFile, uploadsOf} from '#services/files'
 import {readSetting} from '#services/settings'
 import type {FieldDefinition, State} from '#web'
 
 type Sent = {body: State['body']; uploads: Parameters<typeof uploadsOf>[0]}
 
-export const pictureProblems = async ({db, today}: Work, {uploads}: Sent) =>
+export const pictureProblems = async ({db, today}: Tx, {uploads}: Sent) =>
   uploads.length === 0 ? [] : fileProblems(uploadsOf(uploads), await readSetting(db, 'files.megabytes', today))
 
-export async function keepPictures(work: Work, {body, uploads}: Sent, owner: Parameters<typeof attachAll>[2]) {
+export async function keepPictures(tx: Tx, {body, uploads}: Sent, owner: Parameters<typeof attachAll>[2]) {
   const ticked = [body.remove].flat()
-  for (const {id} of await filesOfRecord(work.db, owner.subject, owner.subjectId))
-    if (ticked.includes(id)) await removeFile(work, id)
-  await attachAll(work, uploadsOf(uploads), owner)
+  for (const {id} of await filesOfRecord(tx.db, owner.subject, owner.subjectId))
+    if (ticked.includes(id)) await removeFile(tx, id)
+  await attachAll(tx, uploadsOf(uploads), owner)
 }
 
 export function pictureFields(there: readonly ShownFile[]): FieldDefinition[] {

@@ -15,14 +15,14 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     path: visitAddress(':id', 'new'),
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, deps, 'siteVisit.said.recorded', (work, id) => recordVisit(work, deps, id, ctx.state)),
+      changeMatter(ctx, deps, 'siteVisit.said.recorded', (tx, id) => recordVisit(tx, deps, id, ctx.state)),
   })
   formRoute(router, {
     path: `${visitAddress(':id', ':visit')}/edit`,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, deps, 'siteVisit.said.corrected', (work, id) =>
-        correctVisit(work, deps, id, String(ctx.params.visit), ctx.state),
+      changeMatter(ctx, deps, 'siteVisit.said.corrected', (tx, id) =>
+        correctVisit(tx, deps, id, String(ctx.params.visit), ctx.state),
       ),
   })
   router.get(`${visitAddress(':id', ':visit')}/print`, async (ctx) => {

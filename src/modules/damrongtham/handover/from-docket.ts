@@ -1,6 +1,6 @@
 // What the centre hears from a docket: that the complainant was told, or that it is the centre's matter after all.
 
-import {canSome, type Deps, type Work} from '#core'
+import {canSome, type Deps, type Tx} from '#core'
 import {newsForCentre, partForCentre} from '#modules/integrity'
 import {actorOfAccount} from '#services/accounts'
 import {attachAll, uploadsFrom} from '#services/files'
@@ -16,19 +16,19 @@ import {thai} from '../telling/telling.ts'
 import {handovers, handoversOf} from './handover.store.ts'
 import type {HandoverTable} from './handover.ts'
 
-export async function hearFromDockets(work: Work, deps: Deps, docketIds: string[]): Promise<void> {
-  for (const {docketId, toldOn, isSent} of await newsForCentre(work, docketIds)) {
-    const ties = await handoversOf(work.db, docketId)
+export async function hearFromDockets(tx: Tx, deps: Deps, docketIds: string[]): Promise<void> {
+  for (const {docketId, toldOn, isSent} of await newsForCentre(tx, docketIds)) {
+    const ties = await handoversOf(tx.db, docketId)
     if (ties.some(({cameOn}) => cameOn !== null)) continue
-    for (const tie of ties) await noteTold(work, tie, toldOn)
-    if (isSent) await takeFromDocket(work, deps, docketId, ties)
+    for (const tie of ties) await noteTold(tx, tie, toldOn)
+    if (isSent) await takeFromDocket(tx, deps, docketId, ties)
   }
-  await work.flush()
+  await tx.flush()
 }
 
-async function noteTold(work: Work, tie: HandoverTable, byDocket: Day | null): Promise<void> {
-  const [matter, toldOn] = [await matters.locked(work, tie.matterId, null), tie.toldOn ?? byDocket]
-  if (matter.toldOn !== toldOn) await matters.change(work, matter, {toldOn}, 'told')
+async function noteTold(tx: Tx, tie: HandoverTable, byDocket: Day | null): Promise<void> {
+  const [matter, toldOn] = [await matters.locked(tx, tie.matterId, null), tie.toldOn ?? byDocket]
+  if (matter.toldOn !== toldOn) await matters.change(tx, matter, {toldOn}, 'told')
 }
 
 type Part = Awaited<ReturnType<typeof partForCentre>>
@@ -37,9 +37,9 @@ type Complainant = Part['complainants'][number]
 const nobody = {id: null, identity: null, wantsSecrecy: false, receiptHash: null}
 
 /** One matter for each complainant, the further ones joined to the first. One that was handed over keeps its number. */
-async function takeFromDocket(work: Work, deps: Deps, docketId: string, ties: HandoverTable[]): Promise<void> {
-  const part = await partForCentre(work, deps, docketId)
-  const readers = await readersAmong(work, deps, part.barred)
+async function takeFromDocket(tx: Tx, deps: Deps, docketId: string, ties: HandoverTable[]): Promise<void> {
+  const part = await partForCentre(tx, deps, docketId)
+  const readers = await readersAmong(tx, deps, part.barred)
   const isWithheld = readers.length > 0
   // the centre does not learn from a docket whom it accuses
   const bars = readers.map((accountId) =>
@@ -49,37 +49,37 @@ async function takeFromDocket(work: Work, deps: Deps, docketId: string, ties: Ha
   let first: MatterTable | undefined
   for (const complainant of part.complainants.length > 0 ? part.complainants : [nobody]) {
     const tie = ties.find(({complainantId}) => complainantId === complainant.id)
-    const matter = tie ? await matters.locked(work, tie.matterId, null) : await begin(work, deps, part, title)
+    const matter = tie ? await matters.locked(tx, tie.matterId, null) : await begin(tx, deps, part, title)
     // he who asked the HR group for secrecy has it from the centre too
     const identity = complainant.wantsSecrecy && !tie ? null : complainant.identity
-    const sender = await seatPetitioner(work, deps, matter, {identity, receiptHash: complainant.receiptHash})
+    const sender = await seatPetitioner(tx, deps, matter, {identity, receiptHash: complainant.receiptHash})
     const state = first ? ({state: 'joined', joinedToId: first.id} as const) : ({state: 'new'} as const)
     const changes = {title, what, searchText: searchTextOf({title, what}), ...sender, ...state}
-    await matters.change(work, matter, changes, 'came-from-hr')
-    await addBars(work, matter, bars)
-    await barMentioned(work, matter, `${title}\n${what}`)
-    if (tie) await handovers.update(work, tie, {cameOn: work.today})
-    else await handovers.insert(work, {matterId: matter.id, docketId, cameOn: work.today})
+    await matters.change(tx, matter, changes, 'came-from-hr')
+    await addBars(tx, matter, bars)
+    await barMentioned(tx, matter, `${title}\n${what}`)
+    if (tie) await handovers.update(tx, tie, {cameOn: tx.today})
+    else await handovers.insert(tx, {matterId: matter.id, docketId, cameOn: tx.today})
     first ??= matter
   }
   if (!first || isWithheld) return
   const words = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
-  await addNote(work, deps, first, {kind: 'note', words})
+  await addNote(tx, deps, first, {kind: 'note', words})
   const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: deps.keys}
-  for await (const file of uploadsFrom({db: work.db, keys: deps.keys}, part.files)) await attachAll(work, [file], owner)
+  for await (const file of uploadsFrom({db: tx.db, keys: deps.keys}, part.files)) await attachAll(tx, [file], owner)
 }
 
-async function begin(work: Work, deps: Deps, part: Part, title: string): Promise<MatterTable> {
+async function begin(tx: Tx, deps: Deps, part: Part, title: string): Promise<MatterTable> {
   const {unitId} = part
   const earlier = {firstReceivedOn: part.receivedOn, firstToldOn: part.toldOn}
-  const arrival = {unitId, receivedOn: work.today, channel: thai('handover.came.channel'), nature: 'complaint'} as const
+  const arrival = {unitId, receivedOn: tx.today, channel: thai('handover.came.channel'), nature: 'complaint'} as const
   const unknown = {petitionerKind: 'unnamed', replyWay: 'none', mayShare: 0, urgent: 0} as const
-  return (await beginMatter(work, deps, {...arrival, ...earlier, ...unknown, title, what: title})).matter
+  return (await beginMatter(tx, deps, {...arrival, ...earlier, ...unknown, title, what: title})).matter
 }
 
 /** His code goes on working. @returns what the matter says of him */
 async function seatPetitioner(
-  work: Work,
+  tx: Tx,
   {keys}: Deps,
   {id}: MatterTable,
   {identity, receiptHash}: Pick<Complainant, 'identity' | 'receiptHash'>,
@@ -91,13 +91,13 @@ async function seatPetitioner(
     email: identity.email,
   }
   const changes = {...(known && sealedIdentity(keys, id, known)), ...(receiptHash && {receiptHash})}
-  if (known || receiptHash) await petitioners.update(work, await petitionerOf(work.db, id), changes)
+  if (known || receiptHash) await petitioners.update(tx, await petitionerOf(tx.db, id), changes)
   const replyWay: ReplyWay = known?.phone ? 'phone' : known?.address ? 'letter' : receiptHash ? 'page' : 'none'
   return {petitionerKind: known ? ('secret' as const) : ('unnamed' as const), replyWay}
 }
 
 /** Those of these accounts that read matters. */
-async function readersAmong({db, today}: Work, deps: Deps, accountIds: string[]): Promise<string[]> {
+async function readersAmong({db, today}: Tx, deps: Deps, accountIds: string[]): Promise<string[]> {
   const readers: string[] = []
   for (const accountId of accountIds) {
     const actor = await actorOfAccount(db, accountId, today)

@@ -1,4 +1,4 @@
-import type {Deps, Reader, Work} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {conflict} from '#lib'
 import {desks, type Handed, takeFromCentre} from '#modules/integrity'
 import {filesOfRecord, removeFile, uploadsFrom} from '#services/files'
@@ -42,15 +42,15 @@ const emptied = {
 } as const
 
 /** Moves a matter, with those joined to it, into a new docket. @throws Refusal not-found; forbidden; conflict */
-export async function handOver(work: Work, deps: Deps, id: string, {version, ...given}: Handover): Promise<void> {
-  const matter = await matters.held(work, id, 'keep', version)
+export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...given}: Handover): Promise<void> {
+  const matter = await matters.held(tx, id, 'keep', version)
   if (!mayHandOver(matter)) throw conflict('handover.problem.notNow')
-  const all = [await contentOf(work, deps, matter)]
-  for (const joined of await joinedTo(work.db, id))
-    all.push(await contentOf(work, deps, await matters.locked(work, joined.id, null)))
-  const bars = (await barsOf(work.db, id)).filter(isSettled)
+  const all = [await contentOf(tx, deps, matter)]
+  for (const joined of await joinedTo(tx.db, id))
+    all.push(await contentOf(tx, deps, await matters.locked(tx, joined.id, null)))
+  const bars = (await barsOf(tx.db, id)).filter(isSettled)
   const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
-  const {docketId, complainantIds} = await takeFromCentre(work, deps, {
+  const {docketId, complainantIds} = await takeFromCentre(tx, deps, {
     ...given,
     named: desks.filter((desk) => given.named.includes(desk) || bars.some(({post}) => post === desk)),
     barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
@@ -61,21 +61,21 @@ export async function handOver(work: Work, deps: Deps, id: string, {version, ...
     matters: all.map(({handed}) => handed) as [Handed],
   })
   for (const [at, {row, petitioner, written, files}] of all.entries()) {
-    for (const file of files) await removeFile(work, file.id)
-    for (const telling of await tellingsOf(work.db, [row.id])) await tellings.remove(work, telling, 'emptied')
-    for (const note of written) await notes.remove(work, note, 'emptied')
-    for (const visit of await visitsOf(work.db, row.id)) await visits.remove(work, visit, 'emptied')
-    const outing = await takenAt(work.db, row.id)
-    if (outing) await taken.remove(work, outing, 'emptied')
-    await petitioners.update(work, petitioner, {identitySealed: null, nameIndex: null, phoneIndex: null})
-    const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn: work.today, toldOn: row.toldOn}
-    await handovers.insert(work, {matterId: row.id, ...tie})
-    await matters.update(work, row, emptied)
-    matters.tell(work, row, 'handed-over')
+    for (const file of files) await removeFile(tx, file.id)
+    for (const telling of await tellingsOf(tx.db, [row.id])) await tellings.remove(tx, telling, 'emptied')
+    for (const note of written) await notes.remove(tx, note, 'emptied')
+    for (const visit of await visitsOf(tx.db, row.id)) await visits.remove(tx, visit, 'emptied')
+    const outing = await takenAt(tx.db, row.id)
+    if (outing) await taken.remove(tx, outing, 'emptied')
+    await petitioners.update(tx, petitioner, {identitySealed: null, nameIndex: null, phoneIndex: null})
+    const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn: tx.today, toldOn: row.toldOn}
+    await handovers.insert(tx, {matterId: row.id, ...tie})
+    await matters.update(tx, row, emptied)
+    matters.tell(tx, row, 'handed-over')
   }
 }
 
-async function contentOf({db}: Work, {keys}: Deps, row: MatterTable) {
+async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
   const [petitioner, written] = [await petitionerOf(db, row.id), (await notesOf(db, row.id)).reverse()]
   const files = await filesIn(db, row.id)
   const sealed = await filesOfRecord(db, petitionerSubject, row.id)

@@ -19,8 +19,8 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
     path: handoverAddress(':id'),
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, deps, 'handover.said', (work, id) =>
-        handOver(work, deps, id, readForm(handoverInput, ctx.state.body)),
+      changeMatter(ctx, deps, 'handover.said', (tx, id) =>
+        handOver(tx, deps, id, readForm(handoverInput, ctx.state.body)),
       ),
   })
   router.get(`${handoverAddress(':id')}/print`, (ctx) => showRecord(ctx as Ctx, deps))

@@ -3,12 +3,12 @@ import {docketSubject} from '#modules/integrity'
 
 export const docketListener = (deps: Deps): Listener => ({
   hears: [docketSubject],
-  async listen(work, events) {
+  async listen(tx, events) {
     const idsOf = (types: RegExp) => [
       ...new Set(events.flatMap(({type, subjectId}) => (types.test(type) ? subjectId : []))),
     ]
     const [ids, gone] = [idsOf(/\.step-(recorded|signed|withdrawn)$/), idsOf(/^trail\.record\.destroyed$/)]
-    if (ids.length > 0) await (await import('./from-docket.ts')).hearFromDockets(work, deps, ids)
-    if (gone.length > 0) await (await import('../disposal/matters.store.ts')).destroyHandedOver(work, gone)
+    if (ids.length > 0) await (await import('./from-docket.ts')).hearFromDockets(tx, deps, ids)
+    if (gone.length > 0) await (await import('../disposal/matters.store.ts')).destroyHandedOver(tx, gone)
   },
 })

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {differs, type Reader, type Work} from '#core'
+import {differs, type Reader, type Tx} from '#core'
 import {filesOfRecords, removeFile} from '#services/files'
 import {hiderOf, linesOf, longestPhrases, phraseProblems} from '#thai'
 import type {State} from '#web'
@@ -31,14 +31,14 @@ export async function filesIn(db: Reader, id: string) {
  * Replaces phrases for good in a matter, the letters joined to it and what was written about them, and removes files. The trail says who
  * did it and why, never what stood there. @throws Refusal forbidden; invalid
  */
-export async function hideInMatter(work: Work, id: string, body: State['body']): Promise<void> {
-  const main = await matters.held(work, id, 'settle', null)
-  const all = [{matter: main, own: await writtenAbout(work.db, id)}]
-  for (const joined of await joinedTo(work.db, work.ability, id))
+export async function hideInMatter(tx: Tx, id: string, body: State['body']): Promise<void> {
+  const main = await matters.held(tx, id, 'settle', null)
+  const all = [{matter: main, own: await writtenAbout(tx.db, id)}]
+  for (const joined of await joinedTo(tx.db, tx.ability, id))
     if (joined.state === 'joined')
       all.push({
-        matter: await matters.held(work, joined.id, 'settle', null),
-        own: await writtenAbout(work.db, joined.id),
+        matter: await matters.held(tx, joined.id, 'settle', null),
+        own: await writtenAbout(tx.db, joined.id),
       })
   const texts = all.flatMap(({matter, own}) => [
     matter.title,
@@ -48,7 +48,7 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
   ])
   const input = z.object({
     phrases: optionalText(longestPhrases),
-    fileIds: choices((await filesIn(work.db, id)).map((file) => file.id)),
+    fileIds: choices((await filesIn(tx.db, id)).map((file) => file.id)),
     reason: requiredText(500),
   })
   const between = ({phrases, fileIds}: Partial<z.output<typeof input>>) =>
@@ -59,12 +59,12 @@ export async function hideInMatter(work: Work, id: string, body: State['body']):
   const hide = hiderOf(linesOf(given.phrases))
   const reason = hide(given.reason)
   // first, while it can still be seen that a letter which awaits its signature changes
-  await hideInLinks(work, id, hide)
-  for (const {matter, own} of all) await hideIn(work, matter, own, hide, reason)
-  for (const fileId of new Set(given.fileIds)) await removeFile(work, fileId, reason)
+  await hideInLinks(tx, id, hide)
+  for (const {matter, own} of all) await hideIn(tx, matter, own, hide, reason)
+  for (const fileId of new Set(given.fileIds)) await removeFile(tx, fileId, reason)
 }
 
-async function hideIn(work: Work, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {
+async function hideIn(tx: Tx, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {
   // the mark may be longer than what it stands for
   const hidden = (column: string, text: string) =>
     ['title', 'spot', 'place'].includes(column) ? hide(text).slice(0, 255).trim() : hide(text)
@@ -73,10 +73,10 @@ async function hideIn(work: Work, matter: MatterTable, own: Written[], hide: (te
   const touched = own.filter(({texts}) => texts.some(([, text]) => hide(text) !== text))
   for (const row of touched.filter(({table}) => table !== 'link' && table !== 'linkEntry'))
     await rewrite(
-      work.db,
+      tx.db,
       row,
       row.texts.map(([column, text]) => [column, hidden(column, text)]),
     )
   if (touched.length > 0 || differs(matter, changes))
-    await matters.change(work, matter, {...changes, searchText: searchTextOf(changes)}, 'hidden', {reason})
+    await matters.change(tx, matter, {...changes, searchText: searchTextOf(changes)}, 'hidden', {reason})
 }

@@ -10,7 +10,7 @@ export function hidingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: below(':id', 'hiding'),
     show: (ctx, given) => showHiding(ctx, deps, given),
-    submit: (ctx) => changeMatter(ctx, deps, 'desk.said.hidden', (work, id) => hideInMatter(work, id, ctx.state.body)),
+    submit: (ctx) => changeMatter(ctx, deps, 'desk.said.hidden', (tx, id) => hideInMatter(tx, id, ctx.state.body)),
   })
 }
 

@@ -1,7 +1,7 @@
 // Many letters, one matter: the others are joined to it and have no course of their own. A matter that is joined has
 // none joined to it, so there are neither chains nor circles.
 import {z} from 'zod'
-import type {Reader, Work} from '#core'
+import type {Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {cleanText} from '#thai'
@@ -31,7 +31,7 @@ export const takesOthers = async (db: Reader, matter: MatterTable): Promise<bool
   isOpen(matter) && (await resultOf(db, matter.id)) === undefined
 
 /** The matters that were ticked or typed. @throws Refusal invalid */
-async function chosenIn({db, ability}: Work, main: MatterTable, body: Body): Promise<string[]> {
+async function chosenIn({db, ability}: Tx, main: MatterTable, body: Body): Promise<string[]> {
   const ticked = [body.ids ?? []].flat()
   const typed = cleanText(
     String(body.numbers ?? '')
@@ -74,40 +74,40 @@ async function chosenIn({db, ability}: Work, main: MatterTable, body: Body): Pro
 }
 
 /** Joins all or none. @throws Refusal forbidden; invalid; conflict */
-export async function joinMatters(work: Work, {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>, body: Body) {
-  await lockProvince(work.db, unitId)
-  const main = await matters.held(work, id, 'keep', null)
+export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>, body: Body) {
+  await lockProvince(tx.db, unitId)
+  const main = await matters.held(tx, id, 'keep', null)
   if (main.state === 'joined') throw conflict('desk.problem.isJoined')
-  if (!(await takesOthers(work.db, main))) throw conflict('desk.problem.hasEnded')
-  const ids = await chosenIn(work, main, body)
+  if (!(await takesOthers(tx.db, main))) throw conflict('desk.problem.hasEnded')
+  const ids = await chosenIn(tx, main, body)
   let {urgent} = main
   for (const each of ids) {
-    const other = await matters.held(work, each, 'keep', null)
+    const other = await matters.held(tx, each, 'keep', null)
     if (!mayBeJoined(other)) throw conflict('refusal.changed')
     urgent = Math.max(urgent, other.urgent)
-    await lapseResultsOf(work, each)
-    for (const {id: own} of await joinedTo(work.db, work.ability, each))
-      await matters.change(work, await matters.locked(work, own, null), {joinedToId: id}, 'joined')
-    await matters.change(work, other, {state: 'joined', joinedToId: id}, 'joined')
+    await lapseResultsOf(tx, each)
+    for (const {id: own} of await joinedTo(tx.db, tx.ability, each))
+      await matters.change(tx, await matters.locked(tx, own, null), {joinedToId: id}, 'joined')
+    await matters.change(tx, other, {state: 'joined', joinedToId: id}, 'joined')
   }
-  const changed = urgent > main.urgent ? await matters.update(work, main, {urgent}) : {}
-  matters.tell(work, main, 'gathered', {...changed, after: {...changed.after, joinedCount: ids.length}})
+  const changed = urgent > main.urgent ? await matters.update(tx, main, {urgent}) : {}
+  matters.tell(tx, main, 'gathered', {...changed, after: {...changed.after, joinedCount: ids.length}})
 }
 
 /** @throws Refusal forbidden; invalid; conflict */
-export async function partMatter(work: Work, id: string, body: Body): Promise<void> {
-  const matter = await matters.held(work, id, 'keep', null)
+export async function partMatter(tx: Tx, id: string, body: Body): Promise<void> {
+  const matter = await matters.held(tx, id, 'keep', null)
   if (matter.state !== 'joined') throw conflict('desk.problem.notJoined')
   const {reason} = readForm(z.object({reason: requiredText(500)}), body)
-  await standAlone(work, matter, {reason})
+  await standAlone(tx, matter, {reason})
 }
 
 /** A locked matter goes on where it stood: with the centre if it had been sorted, and without the result of the others. */
-export async function standAlone(work: Work, matter: MatterTable, more: {reason?: string} = {}): Promise<void> {
-  const notes = await notesOf(work.db, matter.id)
+export async function standAlone(tx: Tx, matter: MatterTable, more: {reason?: string} = {}): Promise<void> {
+  const notes = await notesOf(tx.db, matter.id)
   const wasSorted = notes.some(({kind}) => kind === 'sorted')
   // what its petitioner was told may be about the leading matter, and stays with it
-  if (notes.some(({kind}) => kind === 'told')) await addBars(work, matter, await barsOf(work.db, matter.id))
-  await lapseResultsOf(work, matter.id)
-  await matters.change(work, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
+  if (notes.some(({kind}) => kind === 'told')) await addBars(tx, matter, await barsOf(tx.db, matter.id))
+  await lapseResultsOf(tx, matter.id)
+  await matters.change(tx, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
 }

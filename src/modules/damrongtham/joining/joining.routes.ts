@@ -14,14 +14,14 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showJoining(ctx, deps, given),
     async submit(ctx) {
       const matter = await openMatter(ctx, deps, 'keep')
-      return changeMatter(ctx, deps, 'desk.said.joined', (work) => joinMatters(work, matter, ctx.state.body))
+      return changeMatter(ctx, deps, 'desk.said.joined', (tx) => joinMatters(tx, matter, ctx.state.body))
     },
   })
   formRoute(router, {
     path: below(':id', 'parting'),
     show: async (ctx, given) =>
       showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), given, {name: 'parting', fields: [reasonField]}),
-    submit: (ctx) => changeMatter(ctx, deps, 'desk.said.parted', (work, id) => partMatter(work, id, ctx.state.body)),
+    submit: (ctx) => changeMatter(ctx, deps, 'desk.said.parted', (tx, id) => partMatter(tx, id, ctx.state.body)),
   })
 }
 

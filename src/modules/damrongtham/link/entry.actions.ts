@@ -1,4 +1,4 @@
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField} from '#lib'
 import {attachAll} from '#services/files'
 import type {Day} from '#thai'
@@ -50,37 +50,37 @@ function changesOf(name: ActName, link: LinkTable, told: Told, clock: LinkClock)
 
 /** Enters what the agency says of a link, or what the centre makes of it. @throws Refusal forbidden, conflict, invalid */
 export async function enterAct(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   {id, name, version}: {id: string; name: ActName; version: number | null},
   given: Entered,
   uploads: readonly Upload[] = [],
 ): Promise<void> {
-  const {link, matter} = await lockLink(work, id)
+  const {link, matter} = await lockLink(tx, id)
   const act = acts[name]
-  if (!mayEnter(work.ability, act, link)) throw forbidden()
-  if (!act.when(link, await originOf(work.db, link))) throw conflict('link.problem.overtaken')
+  if (!mayEnter(tx.ability, act, link)) throw forbidden()
+  if (!act.when(link, await originOf(tx.db, link))) throw conflict('link.problem.overtaken')
   if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
-  const right = name === 'not-ours' ? bodyOf(await agenciesOf(work.db, link.unitId, work.today), given) : null
+  const right = name === 'not-ours' ? bodyOf(await agenciesOf(tx.db, link.unitId, tx.today), given) : null
   // only the centre's words are checked: a refusal would let an agency try names
   const isForAgency = act.by === 'keep' && !act.inner
-  const unknown = isForAgency ? (await petitionersWith(work.db, deps.keys, matter)).filter(isUnknown) : []
+  const unknown = isForAgency ? (await petitionersWith(tx.db, deps.keys, matter)).filter(isUnknown) : []
   const problems = [
-    ...entryProblems(name, link, given, work.today),
+    ...entryProblems(name, link, given, tx.today),
     ...(right?.problems ?? []),
     ...namingProblems({words: given.words}, unknown),
   ]
   if (problems.length > 0) throw invalid(problems)
   if (right?.body && isSameBody(right.body, link)) throw invalidField('agencyId', 'link.problem.itself')
-  const clock = await linkClock(deps, work.db)
-  const onPaper = isOnPaper(work.ability, act, link)
-  const onDay = (onPaper || name === 'receipt' ? given.onDay : null) ?? work.today
-  const dueOn = name === 'more' ? (given.dueOn ?? clock.dueAfter(work.today)) : null
-  const accountId = name === 'revealed' ? work.actor.accountId : null
+  const clock = await linkClock(deps, tx.db)
+  const onPaper = isOnPaper(tx.ability, act, link)
+  const onDay = (onPaper || name === 'receipt' ? given.onDay : null) ?? tx.today
+  const dueOn = name === 'more' ? (given.dueOn ?? clock.dueAfter(tx.today)) : null
+  const accountId = name === 'revealed' ? tx.actor.accountId : null
   const entry = {kind: name, onDay, dueOn, words: given.words, onPaper: Number(onPaper), accountId, ...right?.body}
-  const subjectId = await enter(work, link, entry, changesOf(name, link, {onDay, dueOn, onPaper}, clock))
+  const subjectId = await enter(tx, link, entry, changesOf(name, link, {onDay, dueOn, onPaper}, clock))
   if (act.by === 'answer')
-    await attachAll(work, uploads, {subject: entrySubject, subjectId, unitId: link.unitId, sealWith: deps.keys})
-  await restand(work, link.matterId)
-  if (name === 'more') await followAgencies(work)
+    await attachAll(tx, uploads, {subject: entrySubject, subjectId, unitId: link.unitId, sealWith: deps.keys})
+  await restand(tx, link.matterId)
+  if (name === 'more') await followAgencies(tx)
 }

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {forbidden} from '#lib'
 import {uploadsOf} from '#services/files'
 import {formatDay} from '#thai'
@@ -94,10 +94,10 @@ async function submit(ctx: Ctx, deps: Deps, name: ActName): Promise<Done> {
     accepted: matterAddress(matterId),
     revealed: `${linkAddress(id)}/print`,
   }
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const missing = isEmpty && !entryInput.safeParse({...body}).success
     const given = readForm(entryInput, body, missing ? [{field: 'words', message: {key: 'form.required'}}] : [])
-    await enterAct(work, deps, {id, name, version: versionOf(ctx)}, given, uploadsOf(uploads))
+    await enterAct(tx, deps, {id, name, version: versionOf(ctx)}, given, uploadsOf(uploads))
     return after[name] ?? linkAddress(id)
   })
   return name === 'revealed' ? {location} : {location, said: {key: `link.act.${name}.said`}}

@@ -1,6 +1,6 @@
 // Links follow what becomes of their matter and of their agency, whoever changes these.
 
-import type {Recorded, Work} from '#core'
+import type {Recorded, Tx} from '#core'
 import {directoryOn, type Successor, successorOf} from '#modules/personnel'
 import {forgetDispatches} from '#services/dispatch'
 import {matters} from '../matter/matter.store.ts'
@@ -12,44 +12,44 @@ import type {EntryTable, LinkTable} from './tables.ts'
 
 const atOnce = 500
 
-export async function followMatters(work: Work, events: readonly Recorded[]): Promise<void> {
+export async function followMatters(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const ids = [...new Set(events.map(({subjectId}) => subjectId))]
   for (let from = 0; from < ids.length; from += atOnce)
-    for (const id of await leftBehind(work.db, ids.slice(from, from + atOnce))) await followMatter(work, id)
-  await work.flush()
+    for (const id of await leftBehind(tx.db, ids.slice(from, from + atOnce))) await followMatter(tx, id)
+  await tx.flush()
 }
 
-async function followMatter(work: Work, id: string): Promise<void> {
-  const {matter, link} = await lockLink(work, id)
-  if (link.originId !== matter.id && (await originOf(work.db, link)).state !== 'joined') {
-    await moveTo(work, link, link.originId)
-    return restand(work, matter.id)
+async function followMatter(tx: Tx, id: string): Promise<void> {
+  const {matter, link} = await lockLink(tx, id)
+  if (link.originId !== matter.id && (await originOf(tx.db, link)).state !== 'joined') {
+    await moveTo(tx, link, link.originId)
+    return restand(tx, matter.id)
   }
   if (isOpen(matter)) return
   if (matter.state === 'handed-over') {
-    await forgetDispatches(work.db, linkSubject, [link.id])
-    return stop(work, link, 'matter-ended', {past: 1, hidden: 1})
+    await forgetDispatches(tx.db, linkSubject, [link.id])
+    return stop(tx, link, 'matter-ended', {past: 1, hidden: 1})
   }
-  if (matter.state === 'joined' && matter.joinedToId !== null) return moveTo(work, link, matter.joinedToId)
-  return stop(work, link, matter.outcome === 'withdrawn' ? 'matter-withdrawn' : 'matter-ended', {past: 1})
+  if (matter.state === 'joined' && matter.joinedToId !== null) return moveTo(tx, link, matter.joinedToId)
+  return stop(tx, link, matter.outcome === 'withdrawn' ? 'matter-withdrawn' : 'matter-ended', {past: 1})
 }
 
-async function stop(work: Work, link: LinkTable, kind: EntryTable['kind'], changes: Partial<LinkTable>) {
-  if (isLive(link)) await enter(work, link, {kind}, {...changes, state: 'ended'})
-  else await links.change(work, link, changes, 'followed')
+async function stop(tx: Tx, link: LinkTable, kind: EntryTable['kind'], changes: Partial<LinkTable>) {
+  if (isLive(link)) await enter(tx, link, {kind}, {...changes, state: 'ended'})
+  else await links.change(tx, link, changes, 'followed')
 }
 
 /** The agency goes on working, unless it has the other matter too: then it answers once. */
-async function moveTo(work: Work, link: LinkTable, matterId: string): Promise<void> {
-  const matter = await matters.locked(work, matterId, null)
-  const hasBoth = (await linksOf(work.db, matterId)).some((other) => other.state === 'sent' && isSameBody(other, link))
-  if (hasBoth && link.state !== 'answered') await stop(work, link, 'matter-joined', {matterId})
-  else await links.change(work, link, {matterId}, 'followed')
-  await (isOpen(matter) ? restand(work, matterId) : followMatter(work, link.id))
+async function moveTo(tx: Tx, link: LinkTable, matterId: string): Promise<void> {
+  const matter = await matters.locked(tx, matterId, null)
+  const hasBoth = (await linksOf(tx.db, matterId)).some((other) => other.state === 'sent' && isSameBody(other, link))
+  if (hasBoth && link.state !== 'answered') await stop(tx, link, 'matter-joined', {matterId})
+  else await links.change(tx, link, {matterId}, 'followed')
+  await (isOpen(matter) ? restand(tx, matterId) : followMatter(tx, link.id))
 }
 
 /** The unit that does the work of a closed one today, through however many mergers. */
-async function heirOf({db, today}: Work, unitId: string): Promise<Successor | null> {
+async function heirOf({db, today}: Tx, unitId: string): Promise<Successor | null> {
   const directory = await directoryOn(db)
   const passed = new Set([unitId])
   for (const id of passed) {
@@ -63,15 +63,15 @@ async function heirOf({db, today}: Work, unitId: string): Promise<Successor | nu
 }
 
 /** What a closed agency had goes to its successor with the same due day or, without one, back to the centre. */
-export async function followAgencies(work: Work): Promise<void> {
-  for (const {id} of await withClosedAgencies(work.db, work.today)) {
-    const {link} = await lockLink(work, id)
-    const heir = await heirOf(work, link.agencyId ?? '')
+export async function followAgencies(tx: Tx): Promise<void> {
+  for (const {id} of await withClosedAgencies(tx.db, tx.today)) {
+    const {link} = await lockLink(tx, id)
+    const heir = await heirOf(tx, link.agencyId ?? '')
     const body = heir && {agencyId: heir.id, agencyName: heir.name}
-    if (body) await enter(work, link, {kind: 'moved', ...body}, body)
+    if (body) await enter(tx, link, {kind: 'moved', ...body}, body)
     else if (link.state === 'sent')
-      await enter(work, link, {kind: 'dissolved'}, {state: 'not-ours', lastNewsOn: work.today})
-    await restand(work, link.matterId)
+      await enter(tx, link, {kind: 'dissolved'}, {state: 'not-ours', lastNewsOn: tx.today})
+    await restand(tx, link.matterId)
   }
-  await work.flush()
+  await tx.flush()
 }

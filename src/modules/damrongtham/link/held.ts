@@ -1,6 +1,6 @@
 // Every change of a link locks its matter first, and leaves the matter in the state that follows from its links.
 
-import {differs, type Given, type Work} from '#core'
+import {differs, type Given, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {withdrawPaper} from '#services/approvals'
 import {matters} from '../matter/matter.store.ts'
@@ -9,27 +9,27 @@ import {entries, linkById, links, linksOf} from './link.store.ts'
 import {isDraft, linkSubject, standingOf} from './link.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
 
-export async function lockLink(work: Work, id: string) {
-  const found = await linkById(work.db, id)
+export async function lockLink(tx: Tx, id: string) {
+  const found = await linkById(tx.db, id)
   if (!found) throw notFound()
-  const matter = await matters.locked(work, found.matterId, null)
-  const link = await links.locked(work, id, null)
+  const matter = await matters.locked(tx, found.matterId, null)
+  const link = await links.locked(tx, id, null)
   if (link.matterId !== matter.id) throw conflict('link.problem.overtaken')
   return {matter, link}
 }
 
-export async function restand(work: Work, matterId: string): Promise<void> {
-  const matter = await matters.locked(work, matterId, null)
-  const standing = standingOf(await linksOf(work.db, matterId))
-  if (isOpen(matter) && differs(matter, standing)) await matters.change(work, matter, standing, 'linked')
+export async function restand(tx: Tx, matterId: string): Promise<void> {
+  const matter = await matters.locked(tx, matterId, null)
+  const standing = standingOf(await linksOf(tx.db, matterId))
+  if (isOpen(matter) && differs(matter, standing)) await matters.change(tx, matter, standing, 'linked')
 }
 
 type Entered = Pick<EntryTable, 'kind'> & Partial<Given<'linkEntry'>>
 
 /** Adds an entry to a locked link, with what it changes there, as one event. @returns the entry's id */
-export async function enter(work: Work, link: LinkTable, entry: Entered, changes: Partial<LinkTable> = {}) {
-  if (isDraft(link) && changes.state === 'ended') await withdrawPaper(work, linkSubject, link.id)
-  const changed = differs(link, changes) ? await links.update(work, link, changes) : {}
-  const row = {linkId: link.id, onDay: work.today, onPaper: 0, ...entry}
-  return entries.add(work, row, entry.kind, {...changed, unitId: link.unitId})
+export async function enter(tx: Tx, link: LinkTable, entry: Entered, changes: Partial<LinkTable> = {}) {
+  if (isDraft(link) && changes.state === 'ended') await withdrawPaper(tx, linkSubject, link.id)
+  const changed = differs(link, changes) ? await links.update(tx, link, changes) : {}
+  const row = {linkId: link.id, onDay: tx.today, onPaper: 0, ...entry}
+  return entries.add(tx, row, entry.kind, {...changed, unitId: link.unitId})
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, type Work} from '#core'
+import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalid, type Problem, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {renewAbilities} from '#services/accounts'
@@ -22,7 +22,7 @@ type Place = {origin: MatterTable; others: LinkTable[]}
 
 /** What is wrong with a letter beside what its schema finds, and the body that it goes to. */
 export async function examine(
-  {db, today}: Pick<Work, 'db' | 'today'>,
+  {db, today}: Pick<Tx, 'db' | 'today'>,
   {keys}: Pick<Deps, 'keys'>,
   {origin, others}: Place,
   given: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed' | 'namesake'>,
@@ -47,98 +47,98 @@ export async function examine(
 }
 
 /** @throws Refusal invalid; forbidden: only the head of the centre may name an informant who did not agree */
-async function written(work: Work, deps: Deps, place: Place, given: Letter, was?: LinkTable) {
+async function written(tx: Tx, deps: Deps, place: Place, given: Letter, was?: LinkTable) {
   const {origin} = place
-  if (given.needed !== null) work.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
-  const {agency, body, problems} = await examine(work, deps, place, given)
+  if (given.needed !== null) tx.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
+  const {agency, body, problems} = await examine(tx, deps, place, given)
   if (!body || problems.length > 0) throw invalid(problems)
   const isSame = was !== undefined && isSameBody(was, body)
   const typed = was && !isSame && given.addressee === was.addressee ? null : given.addressee
-  const addressee = typed ?? (agency ? await headOf(deps, work.db, agency.id) : body.agencyName)
-  const exempt = isExempt(await readSetting(work.db, 'centre.askedOnly', work.today), `${body.agencyName} ${addressee}`)
+  const addressee = typed ?? (agency ? await headOf(deps, tx.db, agency.id) : body.agencyName)
+  const exempt = isExempt(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${body.agencyName} ${addressee}`)
   const isNeeded = given.needed !== null || (isSame && was.informant === 'needed')
   const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
   const {title, what, spot, soFar} = given
   // a matter that concerns somebody here goes outside to those above the province, who are not ordered
-  const goesUp = body.agencyId === null && (await signingOf(work.db, origin.id, work.today)).isSecret
+  const goesUp = body.agencyId === null && (await signingOf(tx.db, origin.id, tx.today)).isSecret
   const wording = {exempt: Number(exempt), asked: Number(exempt || goesUp || given.asked)}
   return {...body, addressee, ...wording, title, what, spot, soFar, informant, state: 'proposed'} as const
 }
 
-async function submit(work: Work, deps: Deps, id: string, needed: string | null): Promise<string> {
-  const link = await links.locked(work, id, null)
-  if (needed !== null && link.informant === 'needed') await enter(work, link, {kind: 'disclosed', words: needed})
-  const {office, isSecret} = await signingOf(work.db, link.matterId, work.today)
+async function submit(tx: Tx, deps: Deps, id: string, needed: string | null): Promise<string> {
+  const link = await links.locked(tx, id, null)
+  if (needed !== null && link.informant === 'needed') await enter(tx, link, {kind: 'disclosed', words: needed})
+  const {office, isSecret} = await signingOf(tx.db, link.matterId, tx.today)
   if (office === null) throw conflict('concern.problem.noSigner')
   // the new paper has to be among those that are closed to whom the matter concerns
-  if (isSecret) await renewAbilities(work)
-  await propose(work, deps, {matter: linkPaper, subjectId: id, route: office, note: null}).catch((error) => {
+  if (isSecret) await renewAbilities(tx)
+  await propose(tx, deps, {matter: linkPaper, subjectId: id, route: office, note: null}).catch((error) => {
     // the form has no field for the route
     throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
   })
-  await restand(work, link.matterId)
+  await restand(tx, link.matterId)
   return id
 }
 
 const fresh = {past: 0, hidden: 0, reminders: 0}
 
 /** Writes a letter and submits it for signature. @returns the id of the link */
-export async function proposeLetter(work: Work, deps: Deps, matterId: string, given: Letter): Promise<string> {
-  const origin = await matters.held(work, matterId, 'keep', null)
+export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, given: Letter): Promise<string> {
+  const origin = await matters.held(tx, matterId, 'keep', null)
   if (!isSendable(origin)) throw conflict('link.problem.notSendable')
-  const others = await linksOf(work.db, matterId)
-  const letter = await written(work, deps, {origin, others}, given)
+  const others = await linksOf(tx.db, matterId)
+  const letter = await written(tx, deps, {origin, others}, given)
   const isFirst = others.every(({sentOn}) => sentOn === null)
-  const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : work.today}
-  return submit(work, deps, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+  const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : tx.today}
+  return submit(tx, deps, await links.add(tx, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
 }
 
-async function heldFor(work: Work, id: string, version: number, when: (link: LinkTable) => boolean) {
-  const {link} = await lockLink(work, id)
-  work.require('keep', linkSubject, link)
+async function heldFor(tx: Tx, id: string, version: number, when: (link: LinkTable) => boolean) {
+  const {link} = await lockLink(tx, id)
+  tx.require('keep', linkSubject, link)
   if (!when(link)) throw conflict('link.problem.overtaken')
   assertUnchanged(link, version)
-  const others = (await linksOf(work.db, link.matterId)).filter((other) => other.id !== id)
-  return {link, origin: await originOf(work.db, link), others}
+  const others = (await linksOf(tx.db, link.matterId)).filter((other) => other.id !== id)
+  return {link, origin: await originOf(tx.db, link), others}
 }
 
 /** Corrects a letter that is not signed yet, and submits it anew. */
-export async function correctLetter(work: Work, deps: Deps, id: string, version: number, given: Letter) {
-  const {link, ...place} = await heldFor(work, id, version, isDraft)
-  const letter = await written(work, deps, place, given, link)
-  if (link.state === 'proposed') await withdrawPaper(work, linkSubject, id)
-  await links.change(work, link, letter, 'corrected')
-  return submit(work, deps, id, given.needed)
+export async function correctLetter(tx: Tx, deps: Deps, id: string, version: number, given: Letter) {
+  const {link, ...place} = await heldFor(tx, id, version, isDraft)
+  const letter = await written(tx, deps, place, given, link)
+  if (link.state === 'proposed') await withdrawPaper(tx, linkSubject, id)
+  await links.change(tx, link, letter, 'corrected')
+  return submit(tx, deps, id, given.needed)
 }
 
 /** Sends what an agency gave back to the right one. @returns the id of the new link */
-export async function passOn(work: Work, deps: Deps, id: string, version: number, given: Letter): Promise<string> {
-  const {link, origin, others} = await heldFor(work, id, version, ({state}) => state === 'not-ours')
-  const letter = await written(work, deps, {origin, others: [...others, link]}, given)
-  await links.change(work, link, {state: 'passed-on'}, 'passed-on')
+export async function passOn(tx: Tx, deps: Deps, id: string, version: number, given: Letter): Promise<string> {
+  const {link, origin, others} = await heldFor(tx, id, version, ({state}) => state === 'not-ours')
+  const letter = await written(tx, deps, {origin, others: [...others, link]}, given)
+  await links.change(tx, link, {state: 'passed-on'}, 'passed-on')
   const {unitId, matterId, originId, lastNewsOn} = link
-  const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? work.today}
-  return submit(work, deps, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+  const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? tx.today}
+  return submit(tx, deps, await links.add(tx, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
 }
 
 /** A letter gets its number when it is signed, so that none is lost to a draft. */
-async function numbered(work: Work, {unitId}: LinkTable, on: Day) {
-  await lockProvince(work.db, unitId)
+async function numbered(tx: Tx, {unitId}: LinkTable, on: Day) {
+  await lockProvince(tx.db, unitId)
   const year = yearOf(on) + buddhistOffset
-  const number = await nextNumber(work.db, unitId, year)
-  return {year, number, letter: `${await readSetting(work.db, 'centre.letterPrefix', work.today)} (ศดธ.)/${number}`}
+  const number = await nextNumber(tx.db, unitId, year)
+  return {year, number, letter: `${await readSetting(tx.db, 'centre.letterPrefix', tx.today)} (ศดธ.)/${number}`}
 }
 
 /** What follows from the decision on a letter. */
-export async function letterEnded(work: Work, id: string, {state, on, signature}: Ended, deps: Deps): Promise<void> {
-  const {link} = await lockLink(work, id)
+export async function letterEnded(tx: Tx, id: string, {state, on, signature}: Ended, deps: Deps): Promise<void> {
+  const {link} = await lockLink(tx, id)
   if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
-  if (state !== 'approved') return links.change(work, link, {state: 'returned'}, 'returned')
-  const clock = await linkClock(deps, work.db)
+  if (state !== 'approved') return links.change(tx, link, {state: 'returned'}, 'returned')
+  const clock = await linkClock(deps, tx.db)
   const countsFrom = clock.deemedOn(on)
   const days = {sentOn: on, lastNewsOn: on, countsFrom, dueOn: clock.dueAfter(countsFrom)}
-  const signed = {...(await numbered(work, link, on)), signature: JSON.stringify(signature)}
-  await links.change(work, link, {state: 'sent', ...signed, ...days}, 'sent')
-  await restand(work, link.matterId)
-  await followAgencies(work)
+  const signed = {...(await numbered(tx, link, on)), signature: JSON.stringify(signature)}
+  await links.change(tx, link, {state: 'sent', ...signed, ...days}, 'sent')
+  await restand(tx, link.matterId)
+  await followAgencies(tx)
 }

@@ -1,6 +1,6 @@
 // One form for a new letter, for its correction, and for sending on what came back.
 
-import {can, type Deps, inWork, type Work} from '#core'
+import {can, type Deps, type Tx, transact} from '#core'
 import {
   type Crumb,
   type Ctx,
@@ -35,7 +35,7 @@ type Occasion = {
   above: Crumb[]
   back: string
   values: Record<string, string | null | undefined>
-  write(work: Work, letter: Letter): Promise<string>
+  write(tx: Tx, letter: Letter): Promise<string>
 }
 
 export function letterRoutes(router: Routes, deps: Deps): void {
@@ -61,7 +61,7 @@ async function first(ctx: Ctx, deps: Deps): Promise<Occasion> {
     above: matterCrumbs(origin, wordsFor(ctx)),
     back: matterAddress(origin.id),
     values: last ? textOf(last) : {title: origin.title, what: origin.what, spot: placeOf(origin), soFar: 'not-yet'},
-    write: (work, letter) => proposeLetter(work, deps, origin.id, letter),
+    write: (tx, letter) => proposeLetter(tx, deps, origin.id, letter),
   }
 }
 
@@ -89,7 +89,7 @@ async function correction(ctx: Ctx, deps: Deps): Promise<Occasion> {
     name: 'correct',
     isPossible: isDraft(link),
     values: {...textOf(link), ...bodyValues(link), addressee: link.addressee, asked},
-    write: (work, letter) => correctLetter(work, deps, link.id, versionOf(ctx), letter),
+    write: (tx, letter) => correctLetter(tx, deps, link.id, versionOf(ctx), letter),
   }
 }
 
@@ -102,7 +102,7 @@ async function onward(ctx: Ctx, deps: Deps): Promise<Occasion> {
     name: 'on',
     isPossible: link.state === 'not-ours',
     values: {...textOf(link), ...(back && bodyValues(back))},
-    write: (work, letter) => passOn(work, deps, link.id, versionOf(ctx), letter),
+    write: (tx, letter) => passOn(tx, deps, link.id, versionOf(ctx), letter),
   }
 }
 
@@ -155,11 +155,11 @@ async function showForm(ctx: Ctx, deps: Deps, occasion: Occasion, given: Given):
 
 async function submit(ctx: Ctx, deps: Deps, {name, origin, link, write}: Occasion) {
   const {body} = ctx.state
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     if (!letterInput.safeParse({...body}).success) {
       // all that is wrong is said at once
       const typed = (name: string) => (typeof body[name] === 'string' && body[name].trim()) || null
-      const others = (await linksOf(work.db, link?.matterId ?? origin.id)).filter(
+      const others = (await linksOf(tx.db, link?.matterId ?? origin.id)).filter(
         ({id}) => name === 'on' || id !== link?.id,
       )
       const texts = {title: typed('title') ?? '', what: typed('what') ?? '', spot: typed('spot'), needed: null}
@@ -169,9 +169,9 @@ async function submit(ctx: Ctx, deps: Deps, {name, origin, link, write}: Occasio
         ...texts,
         namesake: letterInput.shape.namesake.safeParse(body.namesake).data,
       }
-      readForm(letterInput, body, (await examine(work, deps, {origin, others}, given)).problems)
+      readForm(letterInput, body, (await examine(tx, deps, {origin, others}, given)).problems)
     }
-    return linkAddress(await write(work, readForm(letterInput, body)))
+    return linkAddress(await write(tx, readForm(letterInput, body)))
   })
   return {location, said: {key: 'link.said.proposed'}, ...(name !== 'correct' && {created: true as const})}
 }

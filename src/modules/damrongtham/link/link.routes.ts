@@ -37,7 +37,7 @@ async function tellsAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: Matter
   const {caller} = ctx.state
   if (caller.actor.token) return false
   const tells = can(caller.ability, 'answer', linkSubject, link) && isWithAgency(link) && namesInformant(link, origin)
-  if (tells) await recordSeen(deps, caller, async (work) => links.tell(work, link, 'viewed'))
+  if (tells) await recordSeen(deps, caller, async (tx) => links.tell(tx, link, 'viewed'))
   return tells
 }
 

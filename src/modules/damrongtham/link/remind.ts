@@ -1,6 +1,6 @@
 // Agencies that stay silent are reminded each night.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {keepIssued} from '#services/documents'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
@@ -19,27 +19,27 @@ function isOwed(clock: LinkClock, {lastNewsOn, reminders}: Pick<LinkTable, 'last
 }
 
 /** Gives each reminder whose day has come, also those of nights on which nothing ran. @returns how many */
-export async function remind(work: Work, deps: Deps, clock: LinkClock, id: string): Promise<number> {
+export async function remind(tx: Tx, deps: Deps, clock: LinkClock, id: string): Promise<number> {
   for (let given = 0; ; given += 1) {
-    const {link} = await lockLink(work, id)
-    if (link.state !== 'sent' || !isOwed(clock, link, work.today)) return given
-    const nth = (await entriesOf(work.db, [id])).filter(({kind}) => kind === 'reminder').length + 1
+    const {link} = await lockLink(tx, id)
+    if (link.state !== 'sent' || !isOwed(clock, link, tx.today)) return given
+    const nth = (await entriesOf(tx.db, [id])).filter(({kind}) => kind === 'reminder').length + 1
     const holder = {subject: linkSubject, subjectId: id, label: 'หนังสือติดตามผลของศูนย์ดำรงธรรม'}
-    const letter = await takeLetterNumber(work, deps, link.unitId, holder)
+    const letter = await takeLetterNumber(tx, deps, link.unitId, holder)
     const reminder = {kind: 'reminder', nth, dueOn: link.dueOn, letter} as const
-    const entryId = await enter(work, link, reminder, {reminders: link.reminders + 1})
-    await keepIssued(work, deps, reminderForm, entryId, {on: work.today})
+    const entryId = await enter(tx, link, reminder, {reminders: link.reminders + 1})
+    await keepIssued(tx, deps, reminderForm, entryId, {on: tx.today})
   }
 }
 
 export const remindNightly: JobRunner = async (deps, {caller, signal}) => {
-  await inWork(deps, caller, followAgencies)
+  await transact(deps, caller, followAgencies)
   const clock = await linkClock(deps, deps.db)
   let reminded = 0
   for (const link of await awaitedLinks(deps.db)) {
     if (signal.aborted) return null
     if (isOwed(clock, link, deps.clock.today()))
-      reminded += await inWork(deps, caller, (work) => remind(work, deps, clock, link.id))
+      reminded += await transact(deps, caller, (tx) => remind(tx, deps, clock, link.id))
   }
   return {reminded}
 }

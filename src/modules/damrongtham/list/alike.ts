@@ -16,8 +16,8 @@ export async function foundByPerson(
   const indexes = indexesOf(deps.keys, person)
   const found = indexes.nameIndex || indexes.phoneIndex ? await ofPerson(deps.db, caller.ability, indexes, most) : []
   if (found.length > 0)
-    await recordSeen(deps, caller, async (work) => {
-      for (const matter of found) matters.tell(work, matter, 'found-by-person')
+    await recordSeen(deps, caller, async (tx) => {
+      for (const matter of found) matters.tell(tx, matter, 'found-by-person')
     })
   return found
 }

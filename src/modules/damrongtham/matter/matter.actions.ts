@@ -1,4 +1,4 @@
-import type {Deps, Given, Work} from '#core'
+import type {Deps, Given, Tx} from '#core'
 import {lockProvince} from '#modules/personnel'
 import {attachAll, type CleanedUpload, cleanUploads, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
@@ -23,7 +23,7 @@ export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' |
  * @returns it, and the receipt code, which is not stored
  */
 export async function beginMatter(
-  work: Work,
+  tx: Tx,
   {keys}: Pick<Deps, 'keys'>,
   entry: Entry,
   {
@@ -34,11 +34,11 @@ export async function beginMatter(
   }: {identity?: Identity | null; uploads?: readonly Upload[]; code?: string; concerns?: Bar[] | null} = {},
 ): Promise<{matter: MatterTable; code: string}> {
   const {unitId} = entry
-  await lockProvince(work.db, unitId)
+  await lockProvince(tx.db, unitId)
   const fiscalYear = fiscalYearOf(entry.receivedOn)
-  const number = await nextNumber(work.db, unitId, fiscalYear)
+  const number = await nextNumber(tx.db, unitId, fiscalYear)
   const id = await matters.add(
-    work,
+    tx,
     null,
     {
       ...entry,
@@ -46,38 +46,38 @@ export async function beginMatter(
       number,
       state: 'new',
       searchText: searchTextOf(entry),
-      concernAskedOn: concerns && work.today,
+      concernAskedOn: concerns && tx.today,
     },
     'received',
   )
-  if (concerns) await addBars(work, {id, unitId}, concerns)
-  else await barMentioned(work, {id, unitId}, `${entry.title}\n${entry.what}`)
-  await petitioners.insert(work, {
+  if (concerns) await addBars(tx, {id, unitId}, concerns)
+  else await barMentioned(tx, {id, unitId}, `${entry.title}\n${entry.what}`)
+  await petitioners.insert(tx, {
     matterId: id,
     receiptHash: receiptHash(keys, code),
     ...(identity && sealedIdentity(keys, id, identity)),
   })
-  const open = isUnknown(entry) ? await sealUnclean(work, keys, id, await cleanUploads(uploads)) : uploads
-  await attachAll(work, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
-  return {matter: await matters.locked(work, id, null), code}
+  const open = isUnknown(entry) ? await sealUnclean(tx, keys, id, await cleanUploads(uploads)) : uploads
+  await attachAll(tx, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
+  return {matter: await matters.locked(tx, id, null), code}
 }
 
 /** Puts on the sealed side what is not clean. @returns the rest, which may stand in the matter */
-export const sealUnclean = (work: Work, keys: Deps['keys'], matterId: string, files: readonly CleanedUpload[]) =>
-  setUncleanAside(work, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
+export const sealUnclean = (tx: Tx, keys: Deps['keys'], matterId: string, files: readonly CleanedUpload[]) =>
+  setUncleanAside(tx, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
 
 type Note = Pick<NoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
 
 /** Adds a line to a locked matter. */
 export async function addNote(
-  work: Work,
+  tx: Tx,
   {keys}: Pick<Deps, 'keys'>,
   {id, unitId}: MatterTable,
   note: Note,
 ): Promise<string> {
-  const {kind, words, onDay = work.today, uploads = []} = note
-  const subjectId = await notes.add(work, {matterId: id, kind, onDay, words}, 'noted', {unitId})
-  if (kind === 'added') await barMentioned(work, {id, unitId}, words)
-  await attachAll(work, uploads, {subject: noteSubject, subjectId, unitId, sealWith: keys})
+  const {kind, words, onDay = tx.today, uploads = []} = note
+  const subjectId = await notes.add(tx, {matterId: id, kind, onDay, words}, 'noted', {unitId})
+  if (kind === 'added') await barMentioned(tx, {id, unitId}, words)
+  await attachAll(tx, uploads, {subject: noteSubject, subjectId, unitId, sealWith: keys})
   return subjectId
 }

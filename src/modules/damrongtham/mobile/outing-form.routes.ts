@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, inWork, type Work} from '#core'
+import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {filesFor} from '#services/files'
@@ -52,7 +52,7 @@ async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
 type Shown = {fields: FieldDefinition[]; values: Record<string, string>}
 type Form = {
   shown(outing: OutingTable, ctx: Ctx, deps: Deps): Promise<Shown>
-  act(work: Work, id: string, sent: Ctx['state']): Promise<void>
+  act(tx: Tx, id: string, sent: Ctx['state']): Promise<void>
 }
 
 const worded = (name: keyof typeof act.longest) => ({name, label: `outing.field.${name}`, max: act.longest[name]})
@@ -96,9 +96,9 @@ async function reportShown(outing: OutingTable, ctx: Ctx, deps: Deps): Promise<S
 const only = (fields: FieldDefinition[]) => async () => ({fields, values: {}})
 
 const forms: Record<string, Form> = {
-  edit: {shown: planShown, act: (work, id, {body}) => act.correctOuting(work, id, body)},
-  postponement: {shown: only([onDay, why]), act: (work, id, {body}) => act.postponeOuting(work, id, body)},
-  cancellation: {shown: only([why]), act: (work, id, {body}) => act.cancelOuting(work, id, body)},
+  edit: {shown: planShown, act: (tx, id, {body}) => act.correctOuting(tx, id, body)},
+  postponement: {shown: only([onDay, why]), act: (tx, id, {body}) => act.postponeOuting(tx, id, body)},
+  cancellation: {shown: only([why]), act: (tx, id, {body}) => act.cancelOuting(tx, id, body)},
   result: {shown: reportShown, act: act.reportOuting},
 }
 
@@ -110,8 +110,8 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showPlanning(ctx, deps, given),
     submit: async (ctx) => {
       const unitId = await ownProvince(ctx, deps)
-      const plan = async (work: Work) => outingAddress(await act.planOuting(work, unitId, ctx.state.body))
-      return {location: await inWork(deps, callerOf(ctx), plan), said: {key: 'outing.said.new'}, created: true}
+      const plan = async (tx: Tx) => outingAddress(await act.planOuting(tx, unitId, ctx.state.body))
+      return {location: await transact(deps, callerOf(ctx), plan), said: {key: 'outing.said.new'}, created: true}
     },
   })
   for (const [name, form] of Object.entries(forms))
@@ -126,12 +126,12 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
         const at = {title, above, lead, verb: title, action: `${back}/${name}`, back, version}
         show(ctx, deps, 'form', formPage(at, fields, given, t, values), given.status)
       },
-      submit: (ctx) => changeOuting(ctx, deps, name, (work, id) => form.act(work, id, ctx.state)),
+      submit: (ctx) => changeOuting(ctx, deps, name, (tx, id) => form.act(tx, id, ctx.state)),
     })
   formRoute(router, {
     path: `${matterAddress(':id')}/outing`,
     show: (ctx, given) => showTie(ctx, deps, given),
-    submit: (ctx) => changeMatter(ctx, deps, 'outing.said.tie', (work, id) => act.retie(work, id, ctx.state.body)),
+    submit: (ctx) => changeMatter(ctx, deps, 'outing.said.tie', (tx, id) => act.retie(tx, id, ctx.state.body)),
   })
 }
 

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalidField, type Problem} from '#lib'
 import {readSetting} from '#services/settings'
 import {addYears, type Day} from '#thai'
@@ -40,7 +40,7 @@ function dayProblems(day: Day | undefined, today: Day, own?: OutingTable): Probl
   return own?.state === 'held' && day > today ? [problemAt('onDay', 'outing.problem.heldAhead')] : []
 }
 
-async function planFrom({db, today}: Work, body: Body, own?: OutingTable) {
+async function planFrom({db, today}: Tx, body: Body, own?: OutingTable) {
   const input = z.object({
     onDay: thaiDate(),
     place: choice(placesFor(await listsOn(db, today), own)),
@@ -53,38 +53,38 @@ async function planFrom({db, today}: Work, body: Body, own?: OutingTable) {
   return {...given, district, subdistrict}
 }
 
-const held = (work: Work, id: string, {version}: Body) => outings.held(work, id, 'keep', Number(version))
+const held = (tx: Tx, id: string, {version}: Body) => outings.held(tx, id, 'keep', Number(version))
 
 /** @returns its id @throws Refusal forbidden; invalid */
-export const planOuting = async (work: Work, unitId: string, body: Body): Promise<string> =>
-  outings.add(work, 'keep', {...(await planFrom(work, body)), unitId, state: 'planned'})
+export const planOuting = async (tx: Tx, unitId: string, body: Body): Promise<string> =>
+  outings.add(tx, 'keep', {...(await planFrom(tx, body)), unitId, state: 'planned'})
 
-export async function correctOuting(work: Work, id: string, body: Body): Promise<void> {
-  const outing = await held(work, id, body)
-  await outings.change(work, outing, await planFrom(work, body, outing))
+export async function correctOuting(tx: Tx, id: string, body: Body): Promise<void> {
+  const outing = await held(tx, id, body)
+  await outings.change(tx, outing, await planFrom(tx, body, outing))
 }
 
 /** A cancelled outing comes back into the plan this way too. */
-export async function postponeOuting(work: Work, id: string, body: Body): Promise<void> {
-  const outing = await held(work, id, body)
+export async function postponeOuting(tx: Tx, id: string, body: Body): Promise<void> {
+  const outing = await held(tx, id, body)
   if (outing.state === 'held') throw conflict('outing.problem.held')
   const input = alsoBetween(z.object({onDay: thaiDate(), why: requiredText(longest.why)}), ({onDay}) =>
     onDay === outing.onDay && outing.state === 'planned'
       ? [problemAt('onDay', 'outing.problem.sameDay')]
-      : dayProblems(onDay, work.today),
+      : dayProblems(onDay, tx.today),
   )
   const given = readForm(input, body)
   const first = outing.postponedFrom ?? outing.onDay
   const postponedFrom = first === given.onDay ? null : first
-  await outings.change(work, outing, {...given, state: 'planned', postponedFrom}, 'postponed')
+  await outings.change(tx, outing, {...given, state: 'planned', postponedFrom}, 'postponed')
 }
 
 /** Counts that were entered for the wrong outing go with it. */
-export async function cancelOuting(work: Work, id: string, body: Body): Promise<void> {
-  const outing = await held(work, id, body)
+export async function cancelOuting(tx: Tx, id: string, body: Body): Promise<void> {
+  const outing = await held(tx, id, body)
   if (outing.state === 'cancelled') throw conflict('outing.problem.cancelled')
   const {why} = readForm(z.object({why: requiredText(longest.why)}), body)
-  await outings.change(work, outing, {state: 'cancelled', why, people: null, served: null, remarks: null}, 'cancelled')
+  await outings.change(tx, outing, {state: 'cancelled', why, people: null, served: null, remarks: null}, 'cancelled')
 }
 
 export function assertReportable({state, onDay}: OutingTable, today: Day): void {
@@ -93,10 +93,10 @@ export function assertReportable({state, onDay}: OutingTable, today: Day): void 
 }
 
 /** Records, or corrects, whom the outing served. */
-export async function reportOuting(work: Work, id: string, sent: {body: Body; uploads: readonly Upload[]}) {
-  const outing = await held(work, id, sent.body)
-  assertReportable(outing, work.today)
-  const services = servicesFor(await readSetting(work.db, 'centre.services', work.today), outing)
+export async function reportOuting(tx: Tx, id: string, sent: {body: Body; uploads: readonly Upload[]}) {
+  const outing = await held(tx, id, sent.body)
+  assertReportable(outing, tx.today)
+  const services = servicesFor(await readSetting(tx.db, 'centre.services', tx.today), outing)
   const fields = services.map(serviceField)
   const counts = Object.fromEntries(fields.map((name) => [name, optionalWholeNumber(0, mostPeople)]))
   const input = z.object({...counts, people: wholeNumber(0, mostPeople), remarks: optionalText(longest.remarks)})
@@ -106,25 +106,25 @@ export async function reportOuting(work: Work, id: string, sent: {body: Body; up
       .filter((field) => countOf(given, field) > people)
       .map((field) => problemAt(field, 'outing.problem.moreThanAll', {people})),
   )
-  const {people, remarks, ...given} = readForm(checked, sent.body, await pictureProblems(work, sent))
+  const {people, remarks, ...given} = readForm(checked, sent.body, await pictureProblems(tx, sent))
   const served = services.map((name) => [name, countOf(given, serviceField(name))]).filter(([, count]) => count !== 0)
-  await outings.change(work, outing, {state: 'held', people, remarks, served: JSON.stringify(served)}, 'reported')
-  await keepPictures(work, sent, {subject: outingSubject, subjectId: id, unitId: outing.unitId})
+  await outings.change(tx, outing, {state: 'held', people, remarks, served: JSON.stringify(served)}, 'reported')
+  await keepPictures(tx, sent, {subject: outingSubject, subjectId: id, unitId: outing.unitId})
 }
 
 /** A matter from the village is never refused for its outing: one that is unknown is left out. */
-export async function tieToOuting(work: Work, {id, unitId}: MatterTable, {mobile}: Body): Promise<void> {
-  const outing = typeof mobile === 'string' && mobile !== '' && (await outings.one(work.db, work.ability, mobile))
-  if (outing) await taken.add(work, {matterId: id, outingId: outing.id}, 'taken-at-outing', {unitId})
+export async function tieToOuting(tx: Tx, {id, unitId}: MatterTable, {mobile}: Body): Promise<void> {
+  const outing = typeof mobile === 'string' && mobile !== '' && (await outings.one(tx.db, tx.ability, mobile))
+  if (outing) await taken.add(tx, {matterId: id, outingId: outing.id}, 'taken-at-outing', {unitId})
 }
 
 /** Says at which outing a matter was taken after all, or at none. @throws Refusal not-found; forbidden; invalid */
-export async function retie(work: Work, matterId: string, body: Body): Promise<void> {
-  const matter = await matters.held(work, matterId, 'keep', null)
+export async function retie(tx: Tx, matterId: string, body: Body): Promise<void> {
+  const matter = await matters.held(tx, matterId, 'keep', null)
   const {mobile} = readForm(z.object({mobile: optionalText(26)}), body)
-  if (mobile && !(await outings.one(work.db, work.ability, mobile))) throw invalidField('mobile', 'form.choiceUnknown')
-  const there = await takenAt(work.db, matterId)
+  if (mobile && !(await outings.one(tx.db, tx.ability, mobile))) throw invalidField('mobile', 'form.choiceUnknown')
+  const there = await takenAt(tx.db, matterId)
   if ((there?.outingId ?? null) === mobile) return
-  if (there) await taken.remove(work, there, 'not-taken-at-outing', {unitId: matter.unitId})
-  await tieToOuting(work, matter, {mobile: mobile ?? ''})
+  if (there) await taken.remove(tx, there, 'not-taken-at-outing', {unitId: matter.unitId})
+  await tieToOuting(tx, matter, {mobile: mobile ?? ''})
 }

@@ -1,6 +1,6 @@
 // Takes a workbook of another system, whole or not at all. A row that is a matter here gives that matter its number.
 
-import {type Caller, type Deps, translator, type Work} from '#core'
+import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, notFound, type Problem} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {lockProvince} from '#modules/personnel'
@@ -29,9 +29,9 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
     from: {label: 'outside.import.title', href: systemAddress(system, '/import')},
     form,
     atOnce: true,
-    async take(work, _taken, table) {
-      await lockProvince(work.db, outside.unitId)
-      const rows = await judgeRows(work, deps, outside, table, lists)
+    async take(tx, _taken, table) {
+      await lockProvince(tx.db, outside.unitId)
+      const rows = await judgeRows(tx, deps, outside, table, lists)
       const problems = table.rows.flatMap((row, at) =>
         atColumns(row, form.columns, rows[at]?.problems ?? []).map((problem) => {
           const values = {row: rowsNamed([row.place], table.reading.sheets), said: saidAt(problem, translator('th'))}
@@ -39,7 +39,7 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
         }),
       )
       if (problems.length > 0) throw invalid(problems)
-      const values = await takeRows(work, deps, outside, rows, lists)
+      const values = await takeRows(tx, deps, outside, rows, lists)
       return {location: systemAddress(system), said: {key: 'outside.import.said', values}}
     },
   }
@@ -52,7 +52,7 @@ type Known = {keys: Set<string | null>; like: Like[]; today: Day; lists: Lists}
 
 const known = {is: 'known'} as const
 
-async function judgeRows(work: Work, deps: Deps, outside: Outside, {rows}: Table<Field>, lists: Lists) {
+async function judgeRows(tx: Tx, deps: Deps, outside: Outside, {rows}: Table<Field>, lists: Lists) {
   const read = rows.map(({values}) => {
     const problems = zodProblemsOf(values)
     const sound = Object.entries(values).filter(([name]) => !problems.some(({field}) => field === name))
@@ -62,14 +62,14 @@ async function judgeRows(work: Work, deps: Deps, outside: Outside, {rows}: Table
   const keys = all(({reference}) => reference && keyOf(reference))
   const numbers = all(({ours}) => Number.parseInt(keyOf(ours ?? '').slice(0, 9), 10) || null)
   const there = {
-    keys: new Set((await numbersKeyed(work.db, outside, keys)).map(({referenceKey}) => referenceKey)),
+    keys: new Set((await numbersKeyed(tx.db, outside, keys)).map(({referenceKey}) => referenceKey)),
     like: await mattersLike(
-      work.db,
+      tx.db,
       outside,
       all(({receivedOn}) => receivedOn),
       numbers,
     ),
-    today: work.today,
+    today: tx.today,
     lists,
   }
   const seen = new Set<string>()
@@ -138,19 +138,19 @@ function checkNew(given: RowInput, {today, lists}: Known, wrong: Wrong): void {
 
 const longestTitle = 120
 
-async function takeRows(work: Work, deps: Deps, outside: Outside, rows: readonly Judged[], lists: Lists) {
+async function takeRows(tx: Tx, deps: Deps, outside: Outside, rows: readonly Judged[], lists: Lists) {
   const {unitId, systemName} = outside
   const counts = {added: 0, tied: 0, known: 0}
   const usual = lists.channels.find((channel) => channel.includes(systemName)) ?? systemName
   for (const {given, verdict} of rows) {
     const {reference, name, phone, topic, subdistrict} = given
     counts[verdict.is] += 1
-    if (verdict.is === 'tied') await putNumber(work, outside, verdict.matterId, {reference})
+    if (verdict.is === 'tied') await putNumber(tx, outside, verdict.matterId, {reference})
     if (verdict.is !== 'added') continue
     const title = given.title ?? [...(given.what ?? '').replace(/\s+/g, ' ')].slice(0, longestTitle).join('')
     const entry = {
       unitId,
-      receivedOn: given.receivedOn ?? work.today,
+      receivedOn: given.receivedOn ?? tx.today,
       channel: given.channel ?? usual,
       nature: natures.find((nature) => nature === given.nature) ?? 'complaint',
       topic,
@@ -165,8 +165,8 @@ async function takeRows(work: Work, deps: Deps, outside: Outside, rows: readonly
       centreOnly: 1,
     } as const
     const identity = name || phone ? {name, phone, address: null, email: null} : null
-    const {matter} = await beginMatter(work, deps, entry, {identity})
-    await putNumber(work, outside, matter.id, {reference, keyedOn: work.today, keyedVersion: matter.version})
+    const {matter} = await beginMatter(tx, deps, entry, {identity})
+    await putNumber(tx, outside, matter.id, {reference, keyedOn: tx.today, keyedVersion: matter.version})
   }
   return counts
 }

@@ -1,4 +1,4 @@
-import {differs, type Work} from '#core'
+import {differs, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {matters} from '../matter/matter.store.ts'
@@ -8,14 +8,14 @@ import {type Headings, keyOf, type Outside, type OutsideNumber} from './outside.
 type Changes = Partial<Pick<OutsideNumber, 'reference' | 'keyedOn' | 'keyedVersion'>>
 
 /** Write it while the province is locked. */
-export async function putNumber(work: Work, outside: Outside, matterId: string, changes: Changes): Promise<void> {
-  const there = await numberIn(work.db, matterId, outside.systemName)
+export async function putNumber(tx: Tx, outside: Outside, matterId: string, changes: Changes): Promise<void> {
+  const there = await numberIn(tx.db, matterId, outside.systemName)
   const {reference} = changes
   const given = {...changes, ...(reference !== undefined && {referenceKey: reference && keyOf(reference)})}
   const verb = changes.keyedOn ? 'keyed' : 'numbered'
   if (there ? !differs(there, given) : !reference && !changes.keyedOn) return
-  if (there) await outsideNumbers.change(work, there, given, verb)
-  else await outsideNumbers.add(work, {...outside, matterId, keyedVersion: 0, ...given}, verb)
+  if (there) await outsideNumbers.change(tx, there, given, verb)
+  else await outsideNumbers.add(tx, {...outside, matterId, keyedVersion: 0, ...given}, verb)
 }
 
 /** `seen`: the version of the matter that he keyed there, if he did. `was`: that of its number, where he saw one. */
@@ -25,33 +25,33 @@ export type Ticked = {id: string; seen: number | null; reference?: string | null
  * Keeps numbers and ticks, all or none. A matter that changed after he saw it stays to be keyed.
  * @throws Refusal invalid: another matter has the number; conflict
  */
-export async function keepNumbers(work: Work, outside: Outside, all: readonly Ticked[]): Promise<void> {
-  await lockProvince(work.db, outside.unitId)
+export async function keepNumbers(tx: Tx, outside: Outside, all: readonly Ticked[]): Promise<void> {
+  await lockProvince(tx.db, outside.unitId)
   const keys = all.flatMap(({reference}) => (reference ? keyOf(reference) : []))
-  const owners = new Map((await numbersKeyed(work.db, outside, keys)).map((row) => [row.referenceKey, row.matterId]))
+  const owners = new Map((await numbersKeyed(tx.db, outside, keys)).map((row) => [row.referenceKey, row.matterId]))
   const problems: Problem[] = []
   for (const {id, seen, reference, field, was} of all) {
     // handed over since the list was shown
-    if (!(await matters.one(work.db, work.ability, id))) continue
-    const matter = await matters.held(work, id, 'keep', null)
-    if (was !== undefined && was !== ((await numberIn(work.db, id, outside.systemName))?.version ?? 0))
+    if (!(await matters.one(tx.db, tx.ability, id))) continue
+    const matter = await matters.held(tx, id, 'keep', null)
+    if (was !== undefined && was !== ((await numberIn(tx.db, id, outside.systemName))?.version ?? 0))
       throw conflict('refusal.changed')
     if (reference && owners.getOrInsert(keyOf(reference), id) !== id)
       problems.push({field, message: {key: 'outside.problem.taken', values: {reference}}})
     else
-      await putNumber(work, {...outside, unitId: matter.unitId}, id, {
+      await putNumber(tx, {...outside, unitId: matter.unitId}, id, {
         ...(reference !== undefined && {reference}),
-        ...(seen !== null && {keyedOn: work.today, keyedVersion: Math.min(seen, matter.version)}),
+        ...(seen !== null && {keyedOn: tx.today, keyedVersion: Math.min(seen, matter.version)}),
       })
   }
   if (problems.length > 0) throw invalid(problems)
 }
 
 /** @throws Refusal conflict: a colleague chose meanwhile */
-export async function chooseColumns(work: Work, outside: Outside, headings: Headings, version: number): Promise<void> {
-  work.require('keep', 'OutsideLayout', outside)
-  await lockProvince(work.db, outside.unitId)
-  const there = await layoutOf(work.db, outside)
+export async function chooseColumns(tx: Tx, outside: Outside, headings: Headings, version: number): Promise<void> {
+  tx.require('keep', 'OutsideLayout', outside)
+  await lockProvince(tx.db, outside.unitId)
+  const there = await layoutOf(tx.db, outside)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed')
-  await layouts.put(work, there, {...outside, headings: JSON.stringify(headings)}, there ? 'changed' : 'added')
+  await layouts.put(tx, there, {...outside, headings: JSON.stringify(headings)}, there ? 'changed' : 'added')
 }

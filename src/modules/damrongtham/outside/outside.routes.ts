@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, inWork, translator} from '#core'
+import {type Deps, transact, translator} from '#core'
 import {conflict, idPattern, idsOf, invalidField, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {mostDirect, takeSheet} from '#services/exports'
@@ -93,8 +93,8 @@ async function submitTicks(ctx: Ctx, deps: Deps): Promise<Done> {
     field: numberField(id),
     reference: numbers[numberField(id)],
   }))
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await keepNumbers(work, outside, all)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await keepNumbers(tx, outside, all)
     return systemAddress(system)
   })
   return {location, said: {key: 'outside.said', values: {count: ids.length}}}
@@ -127,8 +127,8 @@ async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
   await openMatter(ctx, deps, 'keep')
   const {outside} = await asked(ctx, deps)
   const {reference, keyed, seen, version: was} = readForm(numberInput, ctx.state.body)
-  return changeMatter(ctx, deps, 'outside.saidOne', async (work, id) => {
-    await keepNumbers(work, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was}])
+  return changeMatter(ctx, deps, 'outside.saidOne', async (tx, id) => {
+    await keepNumbers(tx, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was}])
   })
 }
 
@@ -155,8 +155,8 @@ async function showColumns(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
   const {system, outside} = await asked(ctx, deps)
   const {version: was, ...headings} = readForm(layoutInput, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await chooseColumns(work, outside, headings, was)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await chooseColumns(tx, outside, headings, was)
     return systemAddress(system)
   })
   return {location, said: {key: 'outside.layout.said'}}

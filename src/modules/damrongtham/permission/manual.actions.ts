@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {differs, type Work} from '#core'
+import {differs, type Tx} from '#core'
 import {conflict} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {baht, readForm, requiredText, wholeNumber, words} from '#web/fields'
@@ -22,25 +22,25 @@ const manualForm = z.object({
 })
 
 /** @returns its id */
-export async function publishManual(work: Work, body: Body): Promise<string> {
-  const unitId = (await provinceUnit(work.db)) ?? ''
-  const row = {...readForm(manualForm, body), unitId, edition: 1, state: 'current', publishedOn: work.today} as const
-  return manuals.add(work, 'keep', row, 'published')
+export async function publishManual(tx: Tx, body: Body): Promise<string> {
+  const unitId = (await provinceUnit(tx.db)) ?? ''
+  const row = {...readForm(manualForm, body), unitId, edition: 1, state: 'current', publishedOn: tx.today} as const
+  return manuals.add(tx, 'keep', row, 'published')
 }
 
 /** A change is the next edition, also of one that was withdrawn. @returns its id @throws Refusal conflict */
-export async function reviseManual(work: Work, id: string, body: Body): Promise<string> {
-  const old = await manuals.held(work, id, 'keep', null)
+export async function reviseManual(tx: Tx, id: string, body: Body): Promise<string> {
+  const old = await manuals.held(tx, id, 'keep', null)
   if (old.state === 'replaced') throw conflict('manual.replaced')
   const given = readForm(manualForm, body)
   if (old.state === 'current' && !differs(old, given)) return id
-  await manuals.change(work, old, {state: 'replaced'}, 'replaced')
+  await manuals.change(tx, old, {state: 'replaced'}, 'replaced')
   const edition = {unitId: old.unitId, firstId: old.firstId ?? id, edition: old.edition + 1}
-  return manuals.add(work, null, {...given, ...edition, state: 'current', publishedOn: work.today}, 'published')
+  return manuals.add(tx, null, {...given, ...edition, state: 'current', publishedOn: tx.today}, 'published')
 }
 
-export async function withdrawManual(work: Work, id: string): Promise<void> {
-  const manual = await manuals.held(work, id, 'keep', null)
+export async function withdrawManual(tx: Tx, id: string): Promise<void> {
+  const manual = await manuals.held(tx, id, 'keep', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
-  await manuals.change(work, manual, {state: 'withdrawn'}, 'withdrawn')
+  await manuals.change(tx, manual, {state: 'withdrawn'}, 'withdrawn')
 }

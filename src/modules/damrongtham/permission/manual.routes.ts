@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, inWork, type Translate} from '#core'
+import {type Action, can, canSome, type Deps, type Translate, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {formatBaht, inThaiOrder} from '#thai'
@@ -52,8 +52,8 @@ export function manualRoutes(router: Routes, deps: Deps): void {
       async submit(ctx) {
         const [{id}, {body, caller}] = [ctx.params, ctx.state]
         if (!canSome(caller.ability, 'keep', manualSubject)) throw notFound()
-        const location = await inWork(deps, callerOf(ctx), async (work) =>
-          manualAddress(await (id === undefined ? publishManual(work, body) : reviseManual(work, id, body))),
+        const location = await transact(deps, callerOf(ctx), async (tx) =>
+          manualAddress(await (id === undefined ? publishManual(tx, body) : reviseManual(tx, id, body))),
         )
         return {location, said: {key: 'manual.said.published'}, created: true}
       },

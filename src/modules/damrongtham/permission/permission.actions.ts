@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Deps, Reader, Work} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {conflict, newId, seal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -14,14 +14,14 @@ import {type Case, contactPurpose, listIn} from './permission.ts'
 import type {RequestTable} from './tables.ts'
 
 /** Takes a request, and notes at once that it is complete or what it lacks. @returns its id */
-export async function receiveRequest(work: Work, deps: Deps, manualId: string, body: Body): Promise<string> {
-  const manual = await manuals.held(work, manualId, 'keep', null)
+export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, body: Body): Promise<string> {
+  const manual = await manuals.held(tx, manualId, 'keep', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
   const papers = listIn(manual.papers)
   const form = z.object({
     applicant: requiredText(240),
     contact: requiredText(500),
-    receivedOn: dayWithin(null, work.today),
+    receivedOn: dayWithin(null, tx.today),
     papers: choices(papers).transform((brought) => papers.filter((paper) => !brought.includes(paper))),
     supplyBy: optionalDayWithin(null, null),
   })
@@ -34,10 +34,10 @@ export async function receiveRequest(work: Work, deps: Deps, manualId: string, b
   })
   const {applicant, contact, receivedOn, papers: gaps, supplyBy} = readForm(checked, body)
   const [id, {unitId}, fiscalYear] = [newId(), manual, fiscalYearOf(receivedOn)]
-  await lockProvince(work.db, unitId)
+  await lockProvince(tx.db, unitId)
   const row = {
     ...{unitId, fiscalYear, manualId, applicant, receivedOn},
-    number: await nextRequestNumber(work.db, unitId, fiscalYear),
+    number: await nextRequestNumber(tx.db, unitId, fiscalYear),
     contactSealed: seal(deps.keys, contactPurpose(id), contact),
     gaps: JSON.stringify(gaps),
     lacking: JSON.stringify(gaps),
@@ -45,8 +45,8 @@ export async function receiveRequest(work: Work, deps: Deps, manualId: string, b
       ? ({state: 'incomplete', supplyBy} as const)
       : ({state: 'complete', completeOn: receivedOn, dueOn: addDays(receivedOn, manual.days)} as const)),
   }
-  requests.tell(work, {id, unitId}, 'received', (await requests.insert(work, row, id)).said)
-  await keepIssued(work, deps, requestPapers.note, id, {on: receivedOn})
+  requests.tell(tx, {id, unitId}, 'received', (await requests.insert(tx, row, id)).said)
+  await keepIssued(tx, deps, requestPapers.note, id, {on: receivedOn})
   return id
 }
 
@@ -60,7 +60,7 @@ export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Pro
 }
 
 /** @throws Refusal not-found, forbidden, conflict, invalid */
-export async function takeRequestStep(work: Work, deps: Deps, id: string, name: string, body: Body): Promise<void> {
-  const it = await caseOf(deps, work.db, await requests.held(work, id, 'keep', null))
-  await takeStep(work, deps, named(requestSteps, name), {...it, today: work.today}, it.request.version, body)
+export async function takeRequestStep(tx: Tx, deps: Deps, id: string, name: string, body: Body): Promise<void> {
+  const it = await caseOf(deps, tx.db, await requests.held(tx, id, 'keep', null))
+  await takeStep(tx, deps, named(requestSteps, name), {...it, today: tx.today}, it.request.version, body)
 }

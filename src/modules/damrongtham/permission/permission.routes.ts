@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, inWork} from '#core'
+import {type Action, can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
@@ -57,8 +57,8 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     path: `${manualAddress(':id')}/request`,
     show: (ctx, given) => showCounter(ctx, deps, given),
     async submit(ctx) {
-      const location = await inWork(deps, callerOf(ctx), async (work) =>
-        requestAddress(await receiveRequest(work, deps, String(ctx.params.id), ctx.state.body)),
+      const location = await transact(deps, callerOf(ctx), async (tx) =>
+        requestAddress(await receiveRequest(tx, deps, String(ctx.params.id), ctx.state.body)),
       )
       return {location, said: {key: 'permission.receive.said'}, created: true}
     },
@@ -75,8 +75,8 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     },
     submit(ctx) {
       const name = String(ctx.params.step)
-      return changeRequest(ctx, deps, `permission.step.${name}.said`, (work, id) =>
-        takeRequestStep(work, deps, id, name, ctx.state.body),
+      return changeRequest(ctx, deps, `permission.step.${name}.said`, (tx, id) =>
+        takeRequestStep(tx, deps, id, name, ctx.state.body),
       )
     },
   })

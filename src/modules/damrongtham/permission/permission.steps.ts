@@ -23,23 +23,18 @@ const papers: Step<Case> = {
     field('broughtOn', 'date'),
   ],
   values: ({today}) => ({broughtOn: typedDay(today)}),
-  async take(work, _parts, {request, manual}, body) {
+  async take(tx, _parts, {request, manual}, body) {
     const wanted = listIn(request.lacking)
     const {brought, broughtOn} = readForm(
       z.object({
         brought: choices(wanted).refine(({length}) => length > 0, 'form.choiceRequired'),
-        broughtOn: dayWithin(request.receivedOn, work.today),
+        broughtOn: dayWithin(request.receivedOn, tx.today),
       }),
       body,
     )
     const left = wanted.filter((paper) => !brought.includes(paper))
     const complete = {state: 'complete', completeOn: broughtOn, dueOn: addDays(broughtOn, manual.days)} as const
-    await requests.change(
-      work,
-      request,
-      {lacking: JSON.stringify(left), ...(left.length === 0 && complete)},
-      'supplied',
-    )
+    await requests.change(tx, request, {lacking: JSON.stringify(left), ...(left.length === 0 && complete)}, 'supplied')
   },
 }
 
@@ -52,17 +47,17 @@ const delay: Step<Case> = {
     letterField,
   ],
   values: ({today}) => ({explainedOn: typedDay(today)}),
-  async take(work, deps, {request, delays: earlier}, body) {
+  async take(tx, deps, {request, delays: earlier}, body) {
     const form = z.object({
       why: requiredText(long.max),
-      expectedOn: optionalDayWithin(work.today, null),
-      explainedOn: dayWithin(earlier.at(-1)?.explainedOn ?? request.dueOn, work.today),
+      expectedOn: optionalDayWithin(tx.today, null),
+      explainedOn: dayWithin(earlier.at(-1)?.explainedOn ?? request.dueOn, tx.today),
       letter: optionalText(120),
     })
     const given = readForm(form, body)
-    const id = await delays.add(work, {...given, requestId: request.id}, 'explained', {unitId: request.unitId})
-    await requests.update(work, request, {})
-    await keepIssued(work, deps, requestPapers.delay, id, {on: given.explainedOn})
+    const id = await delays.add(tx, {...given, requestId: request.id}, 'explained', {unitId: request.unitId})
+    await requests.update(tx, request, {})
+    await keepIssued(tx, deps, requestPapers.delay, id, {on: given.explainedOn})
   },
 }
 
@@ -81,19 +76,19 @@ const decision: Step<Case> = {
     grounds,
     decidedOn: typedDay(decidedOn ?? today),
   }),
-  async take(work, _parts, it, body) {
+  async take(tx, _parts, it, body) {
     const form = alsoBetween(
       z.object({
         decision: choice(decisions),
         grounds: optionalText(long.max),
-        decidedOn: dayWithin(lastDay(it), work.today),
+        decidedOn: dayWithin(lastDay(it), tx.today),
       }),
       (given) =>
         given.decision === 'refused' && given.grounds === null
           ? [problemAt('grounds', 'permission.problem.grounds')]
           : [],
     )
-    await requests.change(work, it.request, {...readForm(form, body), state: 'decided'}, 'decided')
+    await requests.change(tx, it.request, {...readForm(form, body), state: 'decided'}, 'decided')
   },
 }
 
@@ -101,13 +96,10 @@ const telling: Step<Case> = {
   offered: ({request}) => request.state === 'decided' && 'next',
   fields: () => [field('toldOn', 'date'), letterField],
   values: ({today}) => ({toldOn: typedDay(today)}),
-  async take(work, deps, {request}, body) {
-    const given = readForm(
-      z.object({toldOn: dayWithin(request.decidedOn, work.today), letter: optionalText(120)}),
-      body,
-    )
-    await requests.change(work, request, {...given, state: 'ended'}, 'told')
-    await keepIssued(work, deps, requestPapers.result, request.id, {on: given.toldOn})
+  async take(tx, deps, {request}, body) {
+    const given = readForm(z.object({toldOn: dayWithin(request.decidedOn, tx.today), letter: optionalText(120)}), body)
+    await requests.change(tx, request, {...given, state: 'ended'}, 'told')
+    await keepIssued(tx, deps, requestPapers.result, request.id, {on: given.toldOn})
   },
 }
 
@@ -116,11 +108,11 @@ const giveBack: Step<Case> = {
     state === 'incomplete' && supplyBy !== null && supplyBy < today && 'next',
   fields: () => [letterField],
   values: () => ({}),
-  async take(work, deps, {request}, body) {
+  async take(tx, deps, {request}, body) {
     const given = readForm(z.object({letter: optionalText(120)}), body)
-    const ended = {state: 'ended', decision: 'returned', decidedOn: work.today, toldOn: work.today} as const
-    await requests.change(work, request, {...given, ...ended}, 'returned')
-    await keepIssued(work, deps, requestPapers.result, request.id, {on: work.today})
+    const ended = {state: 'ended', decision: 'returned', decidedOn: tx.today, toldOn: tx.today} as const
+    await requests.change(tx, request, {...given, ...ended}, 'returned')
+    await keepIssued(tx, deps, requestPapers.result, request.id, {on: tx.today})
   },
 }
 
@@ -128,11 +120,11 @@ const withdrawal: Step<Case> = {
   offered: ({request: {state}}) => (state === 'incomplete' || state === 'complete') && 'also',
   fields: () => [field('grounds', 'textarea', long), field('withdrawnOn', 'date')],
   values: ({today}) => ({withdrawnOn: typedDay(today)}),
-  async take(work, _parts, it, body) {
-    const form = z.object({grounds: requiredText(long.max), withdrawnOn: dayWithin(lastDay(it), work.today)})
+  async take(tx, _parts, it, body) {
+    const form = z.object({grounds: requiredText(long.max), withdrawnOn: dayWithin(lastDay(it), tx.today)})
     const {grounds, withdrawnOn: on} = readForm(form, body)
     await requests.change(
-      work,
+      tx,
       it.request,
       {state: 'ended', decision: 'withdrawn', grounds, decidedOn: on, toldOn: on},
       'withdrawn',

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {conflict, type Keys} from '#lib'
 import {filesOfRecord} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
@@ -23,24 +23,24 @@ export const revealMinutes = 15
 export const revealedSince = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()
 
 /** The head also gets the sealed files. @throws Refusal forbidden; invalid; conflict: nothing is known of him */
-export async function revealPetitioner(work: Work, keys: Keys, id: string, body: Body) {
-  const matter = await matters.held(work, id, 'keep', null)
+export async function revealPetitioner(tx: Tx, keys: Keys, id: string, body: Body) {
+  const matter = await matters.held(tx, id, 'keep', null)
   const {reason} = readForm(reasonInput, body)
-  const identity = identityOf(keys, await petitionerOf(work.db, id))
-  const opensFiles = can(work.ability, 'settle', matterSubject, matter)
-  const files = opensFiles ? await filesOfRecord(work.db, petitionerSubject, id) : []
+  const identity = identityOf(keys, await petitionerOf(tx.db, id))
+  const opensFiles = can(tx.ability, 'settle', matterSubject, matter)
+  const files = opensFiles ? await filesOfRecord(tx.db, petitionerSubject, id) : []
   if (!identity && files.length === 0) throw conflict('desk.problem.nobody')
-  matters.tell(work, matter, 'revealed', {reason})
+  matters.tell(tx, matter, 'revealed', {reason})
   return {identity, hasFiles: files.length > 0}
 }
 
 /** The old code ends. Who left nothing by which to know him cannot show that the matter is his. */
-export async function replaceCode(work: Work, keys: Keys, id: string, body: Body): Promise<string> {
-  const matter = await matters.held(work, id, 'keep', null)
+export async function replaceCode(tx: Tx, keys: Keys, id: string, body: Body): Promise<string> {
+  const matter = await matters.held(tx, id, 'keep', null)
   const {reason} = readForm(reasonInput, body)
-  const [row, code] = [await petitionerOf(work.db, id), newReceiptCode()]
+  const [row, code] = [await petitionerOf(tx.db, id), newReceiptCode()]
   if (row.identitySealed === null) throw conflict('desk.problem.nobody')
-  await petitioners.change(work, row, {receiptHash: receiptHash(keys, code)}, 'code-replaced', {
+  await petitioners.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'code-replaced', {
     unitId: matter.unitId,
     reason,
   })
@@ -50,15 +50,15 @@ export async function replaceCode(work: Work, keys: Keys, id: string, body: Body
 const contactInput = petitionerInput.extend({...reasonInput.shape, erase: choices(identityParts)})
 
 /** What is not typed stays, so nobody has to see it in order to correct it. Only the head ends a secrecy. */
-export async function correctPetitioner(work: Work, keys: Keys, id: string, body: Body): Promise<void> {
-  const matter = await matters.held(work, id, 'keep', Number(body.version))
-  const row = await petitionerOf(work.db, id)
+export async function correctPetitioner(tx: Tx, keys: Keys, id: string, body: Body): Promise<void> {
+  const matter = await matters.held(tx, id, 'keep', Number(body.version))
+  const row = await petitionerOf(tx.db, id)
   const was = identityOf(keys, row)
   const merged = (read: Partial<z.output<typeof contactInput>>) =>
     Object.fromEntries(
       identityParts.map((part) => [part, read[part] ?? (read.erase?.includes(part) ? null : (was?.[part] ?? null))]),
     ) as Identity
-  const staysSecret = matter.petitionerKind === 'secret' && !can(work.ability, 'settle', matterSubject, matter)
+  const staysSecret = matter.petitionerKind === 'secret' && !can(tx.ability, 'settle', matterSubject, matter)
   const input = alsoBetween(contactInput, (read) => [
     ...(staysSecret && read.petitionerKind !== 'secret' ? [problemAt('petitionerKind', 'desk.problem.headOnly')] : []),
     ...petitionerProblems({...read, ...merged(read)}),
@@ -67,9 +67,9 @@ export async function correctPetitioner(work: Work, keys: Keys, id: string, body
   const {identity, columns} = petitionerFrom({...given, ...merged(given)})
   const none = {identitySealed: null, nameIndex: null, phoneIndex: null}
   // what a lost key has sealed stays until something is typed in its place
-  if (identity || was) await petitioners.update(work, row, identity ? sealedIdentity(keys, id, identity) : none)
-  await matters.change(work, matter, columns, 'petitioner-corrected', {reason: given.reason})
+  if (identity || was) await petitioners.update(tx, row, identity ? sealedIdentity(keys, id, identity) : none)
+  await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: given.reason})
   if (!isUnknown(columns)) return
-  await sealStoredFiles(work, keys, matter)
-  await hideFromAgencies(work, keys, matter)
+  await sealStoredFiles(tx, keys, matter)
+  await hideFromAgencies(tx, keys, matter)
 }

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, filesFor, sendFile} from '#services/files'
 import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -34,8 +34,8 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
       async submit(ctx) {
         const matter = await openMatter(ctx, deps, 'keep')
         let result!: T
-        await inWork(deps, callerOf(ctx), async (work) => {
-          result = await act(work, deps.keys, matter.id, ctx.state.body)
+        await transact(deps, callerOf(ctx), async (tx) => {
+          result = await act(tx, deps.keys, matter.id, ctx.state.body)
           return matterAddress(matter.id)
         })
         await answer(ctx, deps, matter, result)
@@ -50,9 +50,7 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
     path: below(':id', 'contact'),
     show: (ctx, given) => showContact(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, deps, 'desk.said.contact', (work, id) =>
-        correctPetitioner(work, deps.keys, id, ctx.state.body),
-      ),
+      changeMatter(ctx, deps, 'desk.said.contact', (tx, id) => correctPetitioner(tx, deps.keys, id, ctx.state.body)),
   })
 }
 
@@ -63,7 +61,7 @@ async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   if (!(await hasRevealed(deps.db, matter.id, caller.actor.accountId, revealedSince(deps.clock.now()))))
     throw forbidden('desk.sealed.closed')
-  await inWork(deps, caller, async (work) => matters.tell(work, matter, 'sealed-file-read'))
+  await transact(deps, caller, async (tx) => matters.tell(tx, matter, 'sealed-file-read'))
   await sendFile(ctx, deps, file, true)
 }
 

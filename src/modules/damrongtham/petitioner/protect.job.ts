@@ -1,6 +1,6 @@
 // Runs once after the upgrade that made joined petitioners separate people and sealed the files of unknown ones.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {standAlone} from '../joining/joining.actions.ts'
 import {lastEventOf, mattersToProtect} from '../joining/joining.store.ts'
@@ -16,8 +16,8 @@ import {petitionersWith} from './petitioner.store.ts'
 import {hideFromAgencies, sealStoredFiles} from './secrecy.actions.ts'
 
 /** Each joined matter gets what was told since it was joined. One that was joined to a closed matter goes on alone. */
-async function separate(work: Work, deps: Deps, lead: MatterTable, lastTellingId: string): Promise<void> {
-  const {db} = work
+async function separate(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: string): Promise<void> {
+  const {db} = tx
   const petitioners = await petitionersWith(db, deps.keys, lead)
   const notes = new Map(
     (await notesOfKind(db, [lead.id], ['told'])).map(({id, words}) => [id, wordsForEach(words, petitioners)]),
@@ -25,16 +25,16 @@ async function separate(work: Work, deps: Deps, lead: MatterTable, lastTellingId
   const tellings = (await tellingsOf(db, [lead.id])).filter(({id}) => id <= lastTellingId)
   const closedAt = lead.state === 'closed' ? await lastEventOf(db, lead.id, ['closed']) : null
   for (const {id} of await joinedTo(db, lead.id)) {
-    const joined = await matters.locked(work, id, null)
+    const joined = await matters.locked(tx, id, null)
     const joinedAt = await lastEventOf(db, id, ['joined', 'sent-again', 'came-from-hr'])
     if (joinedAt === null) continue
-    if (closedAt !== null && closedAt < joinedAt) await standAlone(work, joined)
+    if (closedAt !== null && closedAt < joinedAt) await standAlone(tx, joined)
     for (const telling of tellings.filter((each) => each.id > joinedAt))
-      await passOn(work, deps, id, {...telling, words: notes.get(telling.noteId)?.(id) ?? ''})
+      await passOn(tx, deps, id, {...telling, words: notes.get(telling.noteId)?.(id) ?? ''})
     if (joined.urgent > lead.urgent && isOpen(lead))
-      await matters.change(work, await matters.locked(work, lead.id, null), {urgent: 1})
+      await matters.change(tx, await matters.locked(tx, lead.id, null), {urgent: 1})
   }
-  if (lead.outcome === 'withdrawn') await passLeadOn(work, deps.keys, lead)
+  if (lead.outcome === 'withdrawn') await passLeadOn(tx, deps.keys, lead)
 }
 
 /** `lastTellingId`: later tellings were written by this version, and have reached those whom they were meant for. */
@@ -42,15 +42,15 @@ export const protectPetitioners: JobRunner = async (deps, {caller, signal, paylo
   const ids = await mattersToProtect(deps.db)
   for (const id of ids) {
     if (signal.aborted) return null
-    await inWork(deps, caller, async (work) => {
-      const matter = await matters.locked(work, id, null)
-      const leads = (await joinedTo(work.db, id)).length > 0
+    await transact(deps, caller, async (tx) => {
+      const matter = await matters.locked(tx, id, null)
+      const leads = (await joinedTo(tx.db, id)).length > 0
       // what joined petitioners added was stored with the leading matter, and nothing says whose it is
-      if ((leads ? await petitionersWith(work.db, deps.keys, matter) : [matter]).some(isUnknown)) {
-        await sealStoredFiles(work, deps.keys, matter)
-        await hideFromAgencies(work, deps.keys, matter)
+      if ((leads ? await petitionersWith(tx.db, deps.keys, matter) : [matter]).some(isUnknown)) {
+        await sealStoredFiles(tx, deps.keys, matter)
+        await hideFromAgencies(tx, deps.keys, matter)
       }
-      if (leads) await separate(work, deps, matter, String(payload.lastTellingId ?? ''))
+      if (leads) await separate(tx, deps, matter, String(payload.lastTellingId ?? ''))
     })
   }
   return {matters: ids.length}

@@ -1,6 +1,6 @@
 // What was stored before a petitioner had to stay unknown gets the protection that it would get today.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {idsOf, type Keys, Refusal} from '#lib'
 import {
   type CleanedUpload,
@@ -20,7 +20,7 @@ import {withoutUnknown} from './naming.ts'
 import {moveToSealedSide, petitionersWith} from './petitioner.store.ts'
 
 /** Null: its key is lost, or its kind is no longer accepted. */
-async function cleanCopyOf({db}: Work, keys: Keys, file: FileTable) {
+async function cleanCopyOf({db}: Tx, keys: Keys, file: FileTable) {
   try {
     const uploads = await Array.fromAsync(uploadsFrom({db, keys}, [file]))
     const [copy] = (await cleanUploads(uploads)) as [CleanedUpload]
@@ -32,21 +32,21 @@ async function cleanCopyOf({db}: Work, keys: Keys, file: FileTable) {
 }
 
 /** Nothing is deleted: a file moves to the sealed side, and a clean copy takes its place where one can be made. */
-export async function sealStoredFiles(work: Work, keys: Keys, matter: MatterTable): Promise<void> {
-  const additions = await notesOfKind(work.db, [matter.id], ['added'])
+export async function sealStoredFiles(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
+  const additions = await notesOfKind(tx.db, [matter.id], ['added'])
   const files = [
-    ...(await filesOfRecords(work.db, matterSubject, [matter.id])),
-    ...(await filesOfRecords(work.db, noteSubject, idsOf(additions))),
+    ...(await filesOfRecords(tx.db, matterSubject, [matter.id])),
+    ...(await filesOfRecords(tx.db, noteSubject, idsOf(additions))),
   ]
   for (const [at, file] of files.entries()) {
-    const copy = await cleanCopyOf(work, keys, file)
+    const copy = await cleanCopyOf(tx, keys, file)
     if (copy?.wasCleaned) continue
-    await moveToSealedSide(work.db, file.id, matter.id)
-    matters.tell(work, matter, 'file-sealed')
+    await moveToSealedSide(tx.db, file.id, matter.id)
+    matters.tell(tx, matter, 'file-sealed')
     const owner = {subject: file.subject, subjectId: file.subjectId, unitId: file.unitId, sealWith: keys}
     // with its type given, a size limit that was lowered since does not refuse it
     if (copy)
-      await storeFile(work, {
+      await storeFile(tx, {
         ...owner,
         name: copy.name.replace('1', `${at + 1}`),
         bytes: copy.bytes,
@@ -56,7 +56,7 @@ export async function sealStoredFiles(work: Work, keys: Keys, matter: MatterTabl
 }
 
 /** Takes those who must stay unknown out of what agencies read of a locked matter. */
-export async function hideFromAgencies(work: Work, keys: Keys, matter: MatterTable): Promise<void> {
-  const petitioners = await petitionersWith(work.db, keys, matter)
-  await hideInLinks(work, matter.joinedToId ?? matter.id, (text) => withoutUnknown(text, petitioners))
+export async function hideFromAgencies(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
+  const petitioners = await petitionersWith(tx.db, keys, matter)
+  await hideInLinks(tx, matter.joinedToId ?? matter.id, (text) => withoutUnknown(text, petitioners))
 }

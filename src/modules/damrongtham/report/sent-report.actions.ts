@@ -1,4 +1,4 @@
-import {type Deps, type Reader, translator, type Work} from '#core'
+import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -20,14 +20,14 @@ export const countProvince = async (db: Reader, provinceId: string, period: Peri
 type Sending = {seen: string | null; version: number; reason: string | null}
 
 /** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
-export async function sendReport(work: Work, deps: Deps, unitId: string, period: Period, input: Sending) {
-  work.require('keep', sentReportSubject, {unitId})
-  if (!hasEnded(period, work.today)) throw conflict('centreReport.problem.notEnded')
-  if ((await unrecordedIn(work.db, period, work.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
-  await lockProvince(work.db, unitId)
-  const earlier = await sentReportOf(work.db, work.ability, period)
+export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Period, input: Sending) {
+  tx.require('keep', sentReportSubject, {unitId})
+  if (!hasEnded(period, tx.today)) throw conflict('centreReport.problem.notEnded')
+  if ((await unrecordedIn(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
+  await lockProvince(tx.db, unitId)
+  const earlier = await sentReportOf(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
-  const counts = await countProvince(work.db, unitId, period, work.today)
+  const counts = await countProvince(tx.db, unitId, period, tx.today)
   if (input.seen && input.seen !== fingerprint(counts)) throw conflict('centreReport.problem.changed')
   if (earlier && fingerprint(countsSent(earlier)) === fingerprint(counts)) throw conflict('centreReport.problem.same')
   if (earlier && !input.reason) throw invalidField('reason', 'form.required')
@@ -38,13 +38,13 @@ export async function sendReport(work: Work, deps: Deps, unitId: string, period:
     unitId,
     period: periodKey(period),
     counts: JSON.stringify(counts),
-    sentOn: work.today,
-    memoNumber: await takeLetterNumber(work, deps, unitId, holder),
-    letterNumber: await takeLetterNumber(work, deps, unitId, holder),
+    sentOn: tx.today,
+    memoNumber: await takeLetterNumber(tx, deps, unitId, holder),
+    letterNumber: await takeLetterNumber(tx, deps, unitId, holder),
     reason: earlier ? input.reason : null,
   }
-  if (earlier) await sentReports.put(work, earlier, row, 'corrected')
-  else sentReports.tell(work, {id, unitId}, 'sent', (await sentReports.insert(work, row, id)).said)
+  if (earlier) await sentReports.put(tx, earlier, row, 'corrected')
+  else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).said)
   for (const form of Object.values(reportForms))
-    await keepIssued(work, deps, form, id, {on: work.today, reason: row.reason})
+    await keepIssued(tx, deps, form, id, {on: tx.today, reason: row.reason})
 }

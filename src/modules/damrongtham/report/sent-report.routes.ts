@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {branches, canSome, type Deps, inWork} from '#core'
+import {branches, canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {
   type Ctx,
@@ -51,8 +51,8 @@ export function sendingRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const {unitId, period} = sendingOf(ctx, deps)
       const input = readForm(sendingInput, ctx.state.body)
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await sendReport(work, deps, unitId, period, input)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await sendReport(tx, deps, unitId, period, input)
         return reportAddress(period)
       })
       return {location, said: {key: 'centreReport.sending.done'}}

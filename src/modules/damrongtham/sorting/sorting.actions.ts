@@ -1,4 +1,4 @@
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalid} from '#lib'
 import {readSetting} from '#services/settings'
 import {answerConcern} from '../concern/concern.actions.ts'
@@ -13,13 +13,13 @@ import {maySort, type Sorting} from './sorting.ts'
 const unanswered: Concern = {bars: null, problems: []}
 
 /** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
-export async function sortMatter(work: Work, deps: Deps, id: string, given: Sorting, concern = unanswered) {
+export async function sortMatter(tx: Tx, deps: Deps, id: string, given: Sorting, concern = unanswered) {
   const {end, nature, topic, importance, urgent, words, elsewhere, version} = given
-  const matter = await matters.held(work, id, 'keep', version)
+  const matter = await matters.held(tx, id, 'keep', version)
   const ending = end === 'advised' || end === 'referred' ? {outcome: end, words, elsewhere} : null
   if (!maySort(matter) || (ending && matter.state !== 'new')) throw conflict('sorting.problem.sorted')
   const way = given.way === 'later' ? null : given.way
-  const isForHr = (await readSetting(work.db, 'centre.hrTopics', work.today)).includes(topic ?? '')
+  const isForHr = (await readSetting(tx.db, 'centre.hrTopics', tx.today)).includes(topic ?? '')
   const problems = [
     ...concern.problems,
     ...problemIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
@@ -27,15 +27,15 @@ export async function sortMatter(work: Work, deps: Deps, id: string, given: Sort
     ...(ending ? endingProblems(ending, false) : []),
     ...problemIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
   ]
-  if (ending && way && !(await waysTo(deps, work.db, matter)).includes(way))
+  if (ending && way && !(await waysTo(deps, tx.db, matter)).includes(way))
     problems.push({field: 'way', message: {key: 'telling.problem.way'}})
   if (problems.length > 0) throw invalid(problems)
-  if (end === 'ours') await addNote(work, deps, matter, {kind: 'sorted', words: words ?? thai('sorting.end.ours')})
-  if (end === 'hr' && words !== null) await addNote(work, deps, matter, {kind: 'note', words})
+  if (end === 'ours') await addNote(tx, deps, matter, {kind: 'sorted', words: words ?? thai('sorting.end.ours')})
+  if (end === 'hr' && words !== null) await addNote(tx, deps, matter, {kind: 'note', words})
   const kind = {nature, topic, importance, urgent: Number(urgent)}
-  if (concern.bars) await answerConcern(work, matter, concern.bars)
+  if (concern.bars) await answerConcern(tx, matter, concern.bars)
   // one for the HR group waits for its hand-over out of sight
-  const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: work.today})}
-  await matters.change(work, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted')
-  if (ending) await endMatter(work, deps, await matters.locked(work, id, null), ending, way)
+  const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: tx.today})}
+  await matters.change(tx, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted')
+  if (ending) await endMatter(tx, deps, await matters.locked(tx, id, null), ending, way)
 }

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -40,8 +40,8 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
         ctx.state.body,
         input.safeParse({...ctx.state.body}).success ? [] : concern.problems,
       )
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await sortMatter(work, deps, matter.id, given, concern)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await sortMatter(tx, deps, matter.id, given, concern)
         return (given.end === 'hr' ? handoverAddress : matterAddress)(matter.id)
       })
       return unlessShutOut(ctx, deps, {location, said: {key: `sorting.said.${given.end}`}})

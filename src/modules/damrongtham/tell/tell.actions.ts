@@ -1,6 +1,6 @@
 // What a petitioner does himself, without an account.
 import type {z} from 'zod'
-import {type Deps, differs, type Reader, type Work} from '#core'
+import {type Deps, differs, type Reader, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
@@ -20,23 +20,23 @@ import type {answerInput, Told} from './tell.ts'
 const sameLetterDays = 30
 
 /** The same letter from the same sender is joined to the first at once. Either way he gets a code of his own. */
-export async function sendMatter(work: Work, deps: Deps, told: Told): Promise<{code: string}> {
-  const unitId = await provinceUnit(work.db)
+export async function sendMatter(tx: Tx, deps: Deps, told: Told): Promise<{code: string}> {
+  const unitId = await provinceUnit(tx.db)
   if (unitId === null) throw notFound()
   const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = told
   const where = {district: place?.district ?? null, subdistrict: place?.subdistrict ?? null, spot}
   const said = {what, ...where, petitionerKind, replyWay, mayShare: Number(told.mayShare)}
   const identity = petitionerKind === 'unnamed' ? null : {name, phone, address, email: null}
-  const arrival = {unitId, receivedOn: await receivedNow(work.db, deps.clock), channel: thai('tell.channel')}
+  const arrival = {unitId, receivedOn: await receivedNow(tx.db, deps.clock), channel: thai('tell.channel')}
   const entry = {...arrival, ...said, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
-  const {matter, code} = await beginMatter(work, deps, entry, {identity})
+  const {matter, code} = await beginMatter(tx, deps, entry, {identity})
   const same = {...said, ...indexesOf(deps.keys, told)}
-  const earlier = (await openUnder(work.db, title, addDays(work.today, -sameLetterDays))).find(
+  const earlier = (await openUnder(tx.db, title, addDays(tx.today, -sameLetterDays))).find(
     (other) => other.id !== matter.id && !differs(other, same),
   )
-  const first = earlier && (await matters.locked(work, earlier.id, null))
-  if (first && (await takesOthers(work.db, first)))
-    await matters.change(work, matter, {state: 'joined', joinedToId: first.id, toldOn: first.toldOn}, 'sent-again')
+  const first = earlier && (await matters.locked(tx, earlier.id, null))
+  if (first && (await takesOthers(tx.db, first)))
+    await matters.change(tx, matter, {state: 'joined', joinedToId: first.id, toldOn: first.toldOn}, 'sent-again')
   return {code}
 }
 
@@ -52,24 +52,18 @@ export async function mattersOnWay(db: Reader, own: MatterTable): Promise<Matter
 }
 
 /** It is stored with his own matter, also while that is joined. @throws Refusal conflict: it has ended, or is HR's */
-export async function addToMatter(
-  work: Work,
-  deps: Deps,
-  id: string,
-  words: string,
-  files: readonly CleanedUpload[] = [],
-) {
-  const matter = await matters.locked(work, id, null)
-  if (!isOpen((await mattersOnWay(work.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
-  const uploads = isUnknown(matter) ? await sealUnclean(work, deps.keys, id, files) : files
-  await addNote(work, deps, matter, {kind: 'added', words, uploads, onDay: await receivedNow(work.db, deps.clock)})
+export async function addToMatter(tx: Tx, deps: Deps, id: string, words: string, files: readonly CleanedUpload[] = []) {
+  const matter = await matters.locked(tx, id, null)
+  if (!isOpen((await mattersOnWay(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
+  const uploads = isUnknown(matter) ? await sealUnclean(tx, deps.keys, id, files) : files
+  await addNote(tx, deps, matter, {kind: 'added', words, uploads, onDay: await receivedNow(tx.db, deps.clock)})
 }
 
 /** Unless all is well, his answer waits for the centre as anything else that he adds. @throws Refusal conflict */
-export async function answer(work: Work, deps: Deps, id: string, {helped, comment}: z.output<typeof answerInput>) {
-  const matter = await matters.locked(work, id, null)
-  await writeHelped(work, matter, helped)
+export async function answer(tx: Tx, deps: Deps, id: string, {helped, comment}: z.output<typeof answerInput>) {
+  const matter = await matters.locked(tx, id, null)
+  await writeHelped(tx, matter, helped)
   if (helped === 'yes' && comment === null) return
   const words = [thai(`matter.helped.${helped}`), comment].filter(Boolean).join('\n')
-  await addNote(work, deps, matter, {kind: 'added', words})
+  await addNote(tx, deps, matter, {kind: 'added', words})
 }

@@ -23,7 +23,7 @@ export function tellRoutes(router: Routes, deps: Deps): void {
     },
     async readLetter({state: {body}}) {
       const told = readForm(tellInput(await listsOn(deps.db, deps.clock.today())), body, petitionerProblems(body))
-      return (work) => sendMatter(work, deps, told)
+      return (tx) => sendMatter(tx, deps, told)
     },
     senderOf: matterByReceipt,
     async showProgress(ctx, following, sent) {
@@ -33,11 +33,11 @@ export function tellRoutes(router: Routes, deps: Deps): void {
     forms: {
       words({state}, {id}) {
         const {words} = readForm(wordsInput, state.body)
-        return {keep: (work) => addToMatter(work, deps, id, words), said: {key: 'door.said.words'}}
+        return {keep: (tx) => addToMatter(tx, deps, id, words), said: {key: 'door.said.words'}}
       },
       helped({state}, {id}) {
         const given = readForm(answerInput, state.body)
-        return {keep: (work) => answer(work, deps, id, given), said: {key: 'tell.thanks'}}
+        return {keep: (tx) => answer(tx, deps, id, given), said: {key: 'tell.thanks'}}
       },
     },
     files({state}, sender, sent) {
@@ -45,7 +45,7 @@ export function tellRoutes(router: Routes, deps: Deps): void {
       const {files, said} = isUnknown(sender)
         ? secretFiles(state.body, sent)
         : {files: sent, said: {key: 'door.said.files', values}}
-      return {keep: (work) => addToMatter(work, deps, sender.id, thai('tell.sentFiles', values), files), said}
+      return {keep: (tx) => addToMatter(tx, deps, sender.id, thai('tell.sentFiles', values), files), said}
     },
   })
 }

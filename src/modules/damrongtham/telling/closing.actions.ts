@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {addBars} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
@@ -30,49 +30,49 @@ export const endingProblems = ({outcome, words, elsewhere}: Ending, hasResult: b
 ]
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
-export async function closeMatter(work: Work, deps: Deps, id: string, given: z.output<typeof closingInput>) {
-  const matter = await matters.held(work, id, 'keep', given.version)
-  work.require(closedBy(matter), matterSubject, matter)
+export async function closeMatter(tx: Tx, deps: Deps, id: string, given: z.output<typeof closingInput>) {
+  const matter = await matters.held(tx, id, 'keep', given.version)
+  tx.require(closedBy(matter), matterSubject, matter)
   const ends = endsOf(matter)
   if (!ends.includes(given.outcome))
     throw conflict(
       `closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : whyOnlyWithdrawn(matter)}`,
     )
-  const isMediated = ['invitation', 'record', 'agreement'].includes((await disputeAwaits(work.db, id)) ?? '')
+  const isMediated = ['invitation', 'record', 'agreement'].includes((await disputeAwaits(tx.db, id)) ?? '')
   const problems = [
     // the sub-committee is owed what mediation did not settle
     ...problemIf('outcome', 'closing.problem.mediated', isMediated && given.outcome === 'not-solved'),
-    ...endingProblems(given, (await resultOf(work.db, id)) !== undefined),
+    ...endingProblems(given, (await resultOf(tx.db, id)) !== undefined),
   ]
   if (problems.length > 0) throw invalid(problems)
   // the page shows these words from now on, so whoever looks there has been told
-  await end(work, deps, matter, given, (await waysTo(deps, work.db, matter)).includes('page') ? 'page' : null)
+  await end(tx, deps, matter, given, (await waysTo(deps, tx.db, matter)).includes('page') ? 'page' : null)
 }
 
 /** Closes a locked matter. `way`: he is told now. */
-export async function end(work: Work, deps: Deps, matter: MatterTable, ending: Ending, way: Way | null) {
+export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Ending, way: Way | null) {
   const {outcome, elsewhere} = ending
   const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
-  const own = await wordsTo(work, deps, matter, words)
+  const own = await wordsTo(tx, deps, matter, words)
   // it leaves its group, but is still about the same people
-  if (matter.state === 'joined') await addBars(work, matter, await barsOf(work.db, matter.id))
-  if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(work, deps.keys, matter)
-  await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today, joinedToId: null}, 'closed')
-  if (drops.includes(outcome)) await takeFromCommittees(work, matter.id)
+  if (matter.state === 'joined') await addBars(tx, matter, await barsOf(tx.db, matter.id))
+  if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(tx, deps.keys, matter)
+  await matters.change(tx, matter, {state: 'closed', outcome, closedOn: tx.today, joinedToId: null}, 'closed')
+  if (drops.includes(outcome)) await takeFromCommittees(tx, matter.id)
   if (words === '') return
-  const result = await resultOf(work.db, matter.id)
-  if (result && (await wasTold(work.db, matter.id, own))) return
+  const result = await resultOf(tx.db, matter.id)
+  if (result && (await wasTold(tx.db, matter.id, own))) return
   const isNews = !needsNoWords(outcome, result !== undefined)
-  if (result && isNews) await lapseResultsOf(work, matter.id)
-  if (way && isNews) await writeTelling(work, deps, matter, {what: 'result', way, onDay: work.today, words})
-  else await addNote(work, deps, matter, {kind: 'closed', words: own})
+  if (result && isNews) await lapseResultsOf(tx, matter.id)
+  if (way && isNews) await writeTelling(tx, deps, matter, {what: 'result', way, onDay: tx.today, words})
+  else await addNote(tx, deps, matter, {kind: 'closed', words: own})
 }
 
 /** @throws Refusal not-found; forbidden; conflict */
-export async function reopenMatter(work: Work, deps: Deps, id: string, given: z.output<typeof reopeningInput>) {
-  const matter = await matters.held(work, id, 'settle', given.version)
+export async function reopenMatter(tx: Tx, deps: Deps, id: string, given: z.output<typeof reopeningInput>) {
+  const matter = await matters.held(tx, id, 'settle', given.version)
   if (matter.state !== 'closed') throw conflict('reopening.problem.open')
-  await lapseResultsOf(work, id)
-  await addNote(work, deps, matter, {kind: 'reopened', words: given.words})
-  await matters.change(work, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
+  await lapseResultsOf(tx, id)
+  await addNote(tx, deps, matter, {kind: 'reopened', words: given.words})
+  await matters.change(tx, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
 }

@@ -1,6 +1,6 @@
 // A letter as it is kept, and the copy for the post, which alone has his name and address.
 
-import {type Action, type Deps, inWork} from '#core'
+import {type Action, type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
 import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -24,8 +24,8 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showCopy(ctx, deps, given),
     async submit(ctx) {
       const {matter, id} = await letterAt(ctx, deps, 'keep')
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await revealPetitioner(work, deps.keys, matter.id, ctx.state.body)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await revealPetitioner(tx, deps.keys, matter.id, ctx.state.body)
         return copyAddress(matter.id, id)
       })
       return {location}

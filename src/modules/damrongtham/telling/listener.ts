@@ -5,8 +5,8 @@ const idle = /\.(received|noted|told|asked|closed|viewed|revealed|downloaded|att
 
 export const resultListener: Listener = {
   hears: [matterSubject],
-  async listen(work, events) {
+  async listen(tx, events) {
     const ids = new Set(events.filter(({type}) => !idle.test(type)).map(({subjectId}) => subjectId))
-    if (ids.size > 0) await (await import('./telling.actions.ts')).lapseResults(work, [...ids])
+    if (ids.size > 0) await (await import('./telling.actions.ts')).lapseResults(tx, [...ids])
   },
 }

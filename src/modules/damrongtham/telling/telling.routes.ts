@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, type Translate, type Work} from '#core'
+import {type Action, can, type Deps, type Translate, type Tx} from '#core'
 import {forbidden} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
@@ -36,7 +36,7 @@ type Form = {
   by?(matter: MatterTable): Action<'Matter'>
   /** Null: there is nothing to do now. */
   asks(matter: MatterTable, t: Translate): Promise<Asked | null> | Asked | null
-  act(work: Work, id: string, state: Ctx['state']): Promise<unknown>
+  act(tx: Tx, id: string, state: Ctx['state']): Promise<unknown>
 }
 
 function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): void {
@@ -52,7 +52,7 @@ function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): vo
       const {fields, values} = asked ?? {fields: [wordsField(area)]}
       show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
     },
-    submit: (ctx) => changeMatter(ctx, deps, `${area}.said`, (work, id) => act(work, id, ctx.state)),
+    submit: (ctx) => changeMatter(ctx, deps, `${area}.said`, (tx, id) => act(tx, id, ctx.state)),
   })
 }
 
@@ -61,7 +61,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     {
       area: 'telling',
       asks: (matter, t) => tellingFields(deps, matter, t),
-      act: (work, id, {body}) => tell(work, deps, id, readForm(tellingInput, body)),
+      act: (tx, id, {body}) => tell(tx, deps, id, readForm(tellingInput, body)),
     },
     {
       area: 'asking',
@@ -70,19 +70,19 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
         const helped: FieldDefinition = {name: 'helped', kind: 'radios', label: 'matter.field.helped', options}
         return {fields: [helped, wordsField('asking', {optional: true})]}
       },
-      act: (work, id, {body}) => noteHelped(work, deps, id, readForm(helpedInput, body)),
+      act: (tx, id, {body}) => noteHelped(tx, deps, id, readForm(helpedInput, body)),
     },
     {
       area: 'closing',
       by: closedBy,
       asks: closingFields,
-      act: (work, id, {body}) => closeMatter(work, deps, id, readForm(closingInput, body)),
+      act: (tx, id, {body}) => closeMatter(tx, deps, id, readForm(closingInput, body)),
     },
     {
       area: 'reopening',
       by: () => 'settle',
       asks: ({state}) => (state === 'closed' ? {fields: [wordsField('reopening')]} : null),
-      act: (work, id, {body}) => reopenMatter(work, deps, id, readForm(reopeningInput, body)),
+      act: (tx, id, {body}) => reopenMatter(tx, deps, id, readForm(reopeningInput, body)),
     },
     {
       area: 'noting',
@@ -90,7 +90,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
         const files = {multiple: true, optional: true, accept: acceptedFiles()}
         return {fields: [wordsField('noting'), {name: 'files', kind: 'file', label: 'door.files', ...files}]}
       },
-      act: (work, id, {body, uploads}) => note(work, deps, id, readForm(noteInput, body).words, uploadsOf(uploads)),
+      act: (tx, id, {body, uploads}) => note(tx, deps, id, readForm(noteInput, body).words, uploadsOf(uploads)),
     },
   ]
   for (const form of forms) matterForm(router, deps, form)

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork, type Work} from '#core'
+import {can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {formatBaht, fullName} from '#thai'
 import {
@@ -99,7 +99,7 @@ async function resultsShown(course: it.Course, ctx: Ctx, {db}: Deps): Promise<Sh
 
 type Form = {
   shown(course: it.Course, ctx: Ctx, deps: Deps): Promise<Shown>
-  act(work: Work, id: string, body: Body): Promise<void>
+  act(tx: Tx, id: string, body: Body): Promise<void>
 }
 
 const forms: Record<string, Form> = {
@@ -129,8 +129,8 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
     },
     async submit(ctx) {
       const {unitId} = await yearAsked(ctx, deps, 'keep')
-      const plan = async (work: Work) => it.courseAddress(await act.planCourse(work, unitId, ctx.state.body))
-      return {location: await inWork(deps, callerOf(ctx), plan), said: {key: 'course.said.edit'}, created: true}
+      const plan = async (tx: Tx) => it.courseAddress(await act.planCourse(tx, unitId, ctx.state.body))
+      return {location: await transact(deps, callerOf(ctx), plan), said: {key: 'course.said.edit'}, created: true}
     },
   })
   for (const [name, form] of Object.entries(forms))
@@ -148,9 +148,9 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
         const seen = names ? {} : {version: course.version}
         show(ctx, deps, 'form', formPage({...place, ...seen}, fields, given, t, values), given.status)
       },
-      submit: (ctx) => change(ctx, deps, name, (work, id) => form.act(work, id, ctx.state.body)),
+      submit: (ctx) => change(ctx, deps, name, (tx, id) => form.act(tx, id, ctx.state.body)),
     })
   actionRoute(router, `${it.courseAddress(':id')}/participants/:participant/removal`, (ctx) =>
-    change(ctx, deps, 'withdrawn', (work, id) => withdrawName(work, id, String(ctx.params.participant))),
+    change(ctx, deps, 'withdrawn', (tx, id) => withdrawName(tx, id, String(ctx.params.participant))),
   )
 }

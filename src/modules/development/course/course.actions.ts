@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Action, differs, translator, type Work} from '#core'
+import {type Action, differs, type Tx, translator} from '#core'
 import {conflict, invalidField} from '#lib'
 import {postsHeldOn, recordTraining} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
@@ -39,44 +39,44 @@ const courseForm = (named: number) =>
     ],
   )
 
-async function readCourse(work: Work, unitId: string, body: Body, named = 0) {
+async function readCourse(tx: Tx, unitId: string, body: Body, named = 0) {
   const given = readForm(courseForm(named), body)
   const fiscalYear = fiscalYearOf(given.startsOn)
-  if (await isClosed(work.db, unitId, fiscalYear)) throw invalidField('startsOn', 'development.problem.closed')
+  if (await isClosed(tx.db, unitId, fiscalYear)) throw invalidField('startsOn', 'development.problem.closed')
   return {...given, unitId, fiscalYear}
 }
 
 /** @returns its id @throws Refusal forbidden, invalid */
-export const planCourse = async (work: Work, unitId: string, body: Body): Promise<string> =>
-  courses.add(work, 'keep', {...(await readCourse(work, unitId, body)), state: 'planned'})
+export const planCourse = async (tx: Tx, unitId: string, body: Body): Promise<string> =>
+  courses.add(tx, 'keep', {...(await readCourse(tx, unitId, body)), state: 'planned'})
 
 /** Locks a course that was not cancelled. @throws Refusal not-found, forbidden, conflict */
-export async function heldCourse(work: Work, id: string, action: Action<'Course'>, seen: unknown): Promise<Course> {
-  const course = await courses.held(work, id, action, seen === null ? null : version.parse(seen))
+export async function heldCourse(tx: Tx, id: string, action: Action<'Course'>, seen: unknown): Promise<Course> {
+  const course = await courses.held(tx, id, action, seen === null ? null : version.parse(seen))
   if (course.state === 'cancelled') throw conflict('course.problem.cancelled')
   return course
 }
 
 /** The files of those who passed follow. */
-export async function correctCourse(work: Work, id: string, body: Body): Promise<void> {
-  const course = await heldCourse(work, id, 'keep', body.version ?? 0)
-  await assertOpen(work.db, course)
-  const named = await participantsOf(work.db, id)
-  const given = await readCourse(work, course.unitId, body, named.filter(takesPlace).length)
-  if (course.state === 'held' && given.endsOn > work.today) throw invalidField('endsOn', 'course.problem.held')
-  await courses.change(work, course, given)
+export async function correctCourse(tx: Tx, id: string, body: Body): Promise<void> {
+  const course = await heldCourse(tx, id, 'keep', body.version ?? 0)
+  await assertOpen(tx.db, course)
+  const named = await participantsOf(tx.db, id)
+  const given = await readCourse(tx, course.unitId, body, named.filter(takesPlace).length)
+  if (course.state === 'held' && given.endsOn > tx.today) throw invalidField('endsOn', 'course.problem.held')
+  await courses.change(tx, course, given)
   const corrected = {...course, ...given}
-  await settle(work, corrected, named, new Map(), thai('course.filed.course'))
+  await settle(tx, corrected, named, new Map(), thai('course.filed.course'))
 }
 
 export const takesPlace = ({result}: Participant): boolean => result !== 'absent'
 
-export async function cancelCourse(work: Work, id: string, body: Body): Promise<void> {
-  const course = await heldCourse(work, id, 'keep', body.version ?? 0)
+export async function cancelCourse(tx: Tx, id: string, body: Body): Promise<void> {
+  const course = await heldCourse(tx, id, 'keep', body.version ?? 0)
   const {reason} = readForm(z.object({reason: field.requiredText(2000)}), body)
-  await assertOpen(work.db, course)
+  await assertOpen(tx.db, course)
   if (course.state === 'held') throw conflict('course.problem.hasResults')
-  await courses.change(work, course, {state: 'cancelled', reason}, 'cancelled')
+  await courses.change(tx, course, {state: 'cancelled', reason}, 'cancelled')
 }
 
 export const resultField = ({id}: {id: string}): string => `result-${id}`
@@ -88,10 +88,10 @@ type Judged = Pick<Participant, 'result' | 'certificate'>
  * Records or corrects the results, also after the year is closed. Somebody who was named while the form was open is not
  * in it, and stays as he is.
  */
-export async function recordResults(work: Work, id: string, body: Body): Promise<void> {
-  const course = await heldCourse(work, id, 'keep', body.version ?? 0)
-  if (course.endsOn > work.today) throw conflict('course.problem.notOver')
-  const people = (await participantsFor(work.db, work.ability, 'judge', id)).filter((it) => resultField(it) in body)
+export async function recordResults(tx: Tx, id: string, body: Body): Promise<void> {
+  const course = await heldCourse(tx, id, 'keep', body.version ?? 0)
+  if (course.endsOn > tx.today) throw conflict('course.problem.notOver')
+  const people = (await participantsFor(tx.db, tx.ability, 'judge', id)).filter((it) => resultField(it) in body)
   const own = people.flatMap((it) => [
     [resultField(it), field.choice(results)],
     [certificateField(it), line],
@@ -104,30 +104,30 @@ export async function recordResults(work: Work, id: string, body: Body): Promise
     it.id,
     {result: given[resultField(it)], certificate: given[certificateField(it)]} as Judged,
   ])
-  await courses.change(work, course, {state: 'held', cost: given.cost}, 'judged')
-  await settle(work, course, await participantsOf(work.db, id), new Map(judged), given.reason)
+  await courses.change(tx, course, {state: 'held', cost: given.cost}, 'judged')
+  await settle(tx, course, await participantsOf(tx.db, id), new Map(judged), given.reason)
 }
 
 /** Who these officials were on the first day of the course, or are today if it is still to come. */
-export async function postsAt(work: Work, {startsOn}: Course, ids: string[]) {
-  const posts = await postsHeldOn(work.db, ids, startsOn < work.today ? startsOn : work.today)
+export async function postsAt(tx: Tx, {startsOn}: Course, ids: string[]) {
+  const posts = await postsHeldOn(tx.db, ids, startsOn < tx.today ? startsOn : tx.today)
   return new Map(
     posts.map((it) => [it.officialId, {unitId: it.agencyId, post: it.post, positionLevel: it.positionLevel}]),
   )
 }
 
 /** Brings posts, results and the entries in the files into step with the course. */
-async function settle(work: Work, course: Course, all: Participant[], judged: Map<string, Judged>, why: string | null) {
+async function settle(tx: Tx, course: Course, all: Participant[], judged: Map<string, Judged>, why: string | null) {
   const ids = all.map(({officialId}) => officialId)
-  const posts = await postsAt(work, course, ids)
+  const posts = await postsAt(tx, course, ids)
   const filed = []
   for (const was of all) {
     const changes = {...posts.get(was.officialId), ...judged.get(was.id)}
     const is = {...was, ...changes}
     if (differs(was, changes))
-      await participants.change(work, was, changes, judged.has(was.id) ? 'judged' : 'changed', why ? {reason: why} : {})
+      await participants.change(tx, was, changes, judged.has(was.id) ? 'judged' : 'changed', why ? {reason: why} : {})
     filed.push({...is, passed: is.result === 'passed'})
   }
   const organiser = course.organiser ?? thai(`course.provider.${course.provider}`)
-  await recordTraining(work, {...course, organiser}, filed, why ?? thai('course.filed.result'))
+  await recordTraining(tx, {...course, organiser}, filed, why ?? thai('course.filed.result'))
 }

@@ -1,7 +1,7 @@
 // Names people for a course, and takes a name back.
 
 import {z} from 'zod'
-import {can, canSome, type Work} from '#core'
+import {can, canSome, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {leftService, officialsCalled} from '#modules/personnel'
 import {numberKey} from '#thai'
@@ -22,15 +22,15 @@ function readLine(line: string) {
 }
 
 /** Somebody outside the actor's units is as unknown as nobody. @throws Refusal invalid, with every line that is wrong */
-async function officialsIn(work: Work, course: Course, list: string): Promise<string[]> {
+async function officialsIn(tx: Tx, course: Course, list: string): Promise<string[]> {
   const lines = list.split(/[\r\n]+/).flatMap((line) => (line.trim() ? [readLine(line.trim())] : []))
   if (lines.length > mostPlaces) throw invalidField('names', 'course.problem.tooMany', {most: mostPlaces})
   const names = lines.map(({name}) => name)
-  const called = await officialsCalled(work.db, course.unitId, names)
-  const people = await officialsOf(work.db, [...new Set([...called.values()].flat().map(({id}) => id))])
+  const called = await officialsCalled(tx.db, course.unitId, names)
+  const people = await officialsOf(tx.db, [...new Set([...called.values()].flat().map(({id}) => id))])
   const mayName = (id: string) => {
     const official = people.get(id)
-    return official && official.status !== leftService && can(work.ability, 'name', participantSubject, official)
+    return official && official.status !== leftService && can(tx.ability, 'name', participantSubject, official)
   }
   const found = lines.map(({line, name, post}) => ({
     line,
@@ -48,38 +48,37 @@ async function officialsIn(work: Work, course: Course, list: string): Promise<st
 }
 
 /** Whoever is named already stays named once. @throws Refusal not-found, forbidden, invalid, conflict */
-export async function namePeople(work: Work, id: string, body: Body): Promise<void> {
-  const course = await heldCourse(work, id, 'read', null)
-  if (!canSome(work.ability, 'name', participantSubject)) throw forbidden()
-  await assertOpen(work.db, course)
-  const there = await participantsOf(work.db, id)
+export async function namePeople(tx: Tx, id: string, body: Body): Promise<void> {
+  const course = await heldCourse(tx, id, 'read', null)
+  if (!canSome(tx.ability, 'name', participantSubject)) throw forbidden()
+  await assertOpen(tx.db, course)
+  const there = await participantsOf(tx.db, id)
   const named = there.map(({officialId}) => officialId)
-  const offered = (await candidatesFor(work.db, work.ability, course)).map((it) => it.id)
+  const offered = (await candidatesFor(tx.db, tx.ability, course)).map((it) => it.id)
   const form = z.object({planned: choices([...offered, ...named]), names: optionalText(longestList)})
   const {planned, names} = readForm(form, body)
-  const all = new Set([...planned, ...(await officialsIn(work, course, names ?? ''))])
+  const all = new Set([...planned, ...(await officialsIn(tx, course, names ?? ''))])
   if (all.size === 0) throw invalidField('names', offered.length > 0 ? 'course.problem.nobody' : 'form.required')
   const added = [...all].filter((each) => !named.includes(each))
   const free = Math.max(0, course.places - there.filter(takesPlace).length)
   if (added.length > free) throw invalidField('names', 'course.problem.full', {free, count: added.length})
-  for (const official of (await officialsOf(work.db, added)).values())
-    work.require('name', participantSubject, official)
-  const rows = [...(await postsAt(work, course, added))].map(([officialId, post]) => ({officialId, ...post}))
+  for (const official of (await officialsOf(tx.db, added)).values()) tx.require('name', participantSubject, official)
+  const rows = [...(await postsAt(tx, course, added))].map(([officialId, post]) => ({officialId, ...post}))
   await participants.addAll(
-    work,
+    tx,
     rows.map((row) => ({...row, courseId: id, result: 'named' as const})),
     'named',
   )
 }
 
-export async function withdrawName(work: Work, courseId: string, id: string): Promise<void> {
-  const course = await heldCourse(work, courseId, 'read', null)
-  const participant = await participants.held(work, id, 'name', null)
+export async function withdrawName(tx: Tx, courseId: string, id: string): Promise<void> {
+  const course = await heldCourse(tx, courseId, 'read', null)
+  const participant = await participants.held(tx, id, 'name', null)
   if (participant.courseId !== courseId) throw notFound()
-  await assertOpen(work.db, course)
+  await assertOpen(tx.db, course)
   if (participant.result !== 'named') throw conflict('course.problem.judged')
   // the row that gave the record its name is gone afterwards
-  const {name} = (await officialsOf(work.db, [participant.officialId])).get(participant.officialId) ?? {}
-  courses.tell(work, course, 'withdrawn', {after: {participant: name}})
-  await participants.remove(work, participant, 'withdrawn')
+  const {name} = (await officialsOf(tx.db, [participant.officialId])).get(participant.officialId) ?? {}
+  courses.tell(tx, course, 'withdrawn', {after: {participant: name}})
+  await participants.remove(tx, participant, 'withdrawn')
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Caller, can, canSome, type Work} from '#core'
+import {type Caller, can, canSome, type Tx} from '#core'
 import {forbidden, invalid, invalidField, notFound} from '#lib'
 import {decorationNames, lockProvince, provinceOfUnit, recordDecorations, serviceMedal} from '#modules/personnel'
 import type {Day} from '#thai'
@@ -34,40 +34,40 @@ const announcing = (year: number, today: Day) =>
   )
 
 /** Takes the ticked rows of one view a step further, all or none. @returns how many @throws Refusal */
-export async function advance(work: Work, {year, view, within = () => true}: Which, body: Body): Promise<number> {
-  if (!canSome(work.ability, 'keep', 'DecorationProposal')) throw forbidden()
+export async function advance(tx: Tx, {year, view, within = () => true}: Which, body: Body): Promise<number> {
+  if (!canSome(tx.ability, 'keep', 'DecorationProposal')) throw forbidden()
   let count = 0
   async function ticked<S extends z.ZodType>(schema: S) {
     const {ticks, ...given} = readTicks(schema, body)
-    await lockProvinces(work)
-    const listed = await listOf(work.db, work.ability, year, work.today)
+    await lockProvinces(tx)
+    const listed = await listOf(tx.db, tx.ability, year, tx.today)
     const rows = tickedAmong(
-      listed.filter((row) => row.view === view && within(row) && mayActOn(work, row)),
+      listed.filter((row) => row.view === view && within(row) && mayActOn(tx, row)),
       ticks,
     )
     count = rows.length
     return [rows, given as z.output<S>] as const
   }
   const isUnderWay = view === 'proposed' || view === 'sent'
-  if (isUnderWay && body.step === 'drop') await change(work, ...(await ticked(dropping)), 'dropped')
-  else if (view === 'reach') await propose(work, year, (await ticked(nothingElse))[0], null)
-  else if (view === 'not') await propose(work, year, ...(await ticked(byHand)))
-  else if (view === 'proposed') await change(work, ...(await ticked(sending(work.today))), 'sent')
-  else if (view === 'sent') await announce(work, ...(await ticked(announcing(year, work.today))))
+  if (isUnderWay && body.step === 'drop') await change(tx, ...(await ticked(dropping)), 'dropped')
+  else if (view === 'reach') await propose(tx, year, (await ticked(nothingElse))[0], null)
+  else if (view === 'not') await propose(tx, year, ...(await ticked(byHand)))
+  else if (view === 'proposed') await change(tx, ...(await ticked(sending(tx.today))), 'sent')
+  else if (view === 'sent') await announce(tx, ...(await ticked(announcing(year, tx.today))))
   else if (view === 'dropped')
-    for (const row of (await ticked(nothingElse))[0]) await proposals.remove(work, row.proposal!)
+    for (const row of (await ticked(nothingElse))[0]) await proposals.remove(tx, row.proposal!)
   else throw notFound()
   return count
 }
 
 /** Two who act on one list do so one after the other. */
-async function lockProvinces({db, actor}: Work): Promise<void> {
+async function lockProvinces({db, actor}: Tx): Promise<void> {
   const units = actor.grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId) || [])
   const provinces = await Promise.all(units.map((id) => provinceOfUnit(db, id)))
   for (const id of new Set(provinces.sort())) await lockProvince(db, id)
 }
 
-async function propose(work: Work, year: number, rows: Listed[], given: z.output<typeof byHand> | null) {
+async function propose(tx: Tx, year: number, rows: Listed[], given: z.output<typeof byHand> | null) {
   const problems = rows.flatMap(({career, family}) => {
     const isOther = (given?.decoration === serviceMedal) !== (family === 'medal')
     const key = given && (isOther ? 'otherFamily' : holds(career, given.decoration) && 'held')
@@ -78,23 +78,23 @@ async function propose(work: Work, year: number, rows: Listed[], given: z.output
     ...{unitId, officialId, year, family, state: 'proposed' as const},
     ...(given ?? {decoration: decoration ?? ''}),
   }))
-  await proposals.addAll(work, made, 'proposed')
+  await proposals.addAll(tx, made, 'proposed')
 }
 
-async function change(work: Work, rows: Listed[], given: Partial<Proposal>, state: Proposal['state']) {
-  for (const {proposal} of rows) await proposals.change(work, proposal!, {...given, state}, state)
+async function change(tx: Tx, rows: Listed[], given: Partial<Proposal>, state: Proposal['state']) {
+  for (const {proposal} of rows) await proposals.change(tx, proposal!, {...given, state}, state)
 }
 
 /** The gazette writes the entry in each file, unless somebody has typed it there already. */
-async function announce(work: Work, rows: Listed[], given: {gazette: string; grantedOn: Day}): Promise<void> {
+async function announce(tx: Tx, rows: Listed[], given: {gazette: string; grantedOn: Day}): Promise<void> {
   const early = rows.find(({proposal}) => (proposal?.sentOn ?? '') > given.grantedOn)
   if (early) {
     const values = {name: early.career.name, day: early.proposal?.sentOn ?? ''}
     throw invalidField('grantedOn', 'decoration.problem.beforeSent', values)
   }
-  await change(work, rows, given, 'announced')
+  await change(tx, rows, given, 'announced')
   const granted = rows
     .filter(({career, decoration}) => !career.decorations.some(({name}) => usualName(name) === decoration))
     .map(({career: {id, unitId}, decoration}) => ({official: {id, unitId}, decoration: decoration ?? ''}))
-  await recordDecorations(work, granted, given.grantedOn, given.gazette)
+  await recordDecorations(tx, granted, given.grantedOn, given.gazette)
 }

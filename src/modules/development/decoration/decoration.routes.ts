@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {directoryFor, unitFilter} from '#modules/personnel'
 import {takeSheet} from '#services/exports'
@@ -30,7 +30,7 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showList(ctx, deps, given),
     async submit(ctx) {
       const asked = await askedOf(ctx, deps)
-      const count = await inWork(deps, callerOf(ctx), (work) => advance(work, asked, ctx.state.body))
+      const count = await transact(deps, callerOf(ctx), (tx) => advance(tx, asked, ctx.state.body))
       return {location: asked.address({}), said: {key: 'decoration.said', values: {count}}}
     },
   })

@@ -13,9 +13,9 @@ export const disposablePlans = deletedWhole('individualPlan', {
     ...(await plans.names(db, [id], 'th')).values(),
     ...(await activitiesOf(db, id)).flatMap(wordsIn),
   ],
-  async clear(work, {id, unitId, fiscalYear}) {
-    await wipe(work, {[planSubject]: [id]})
-    await work.db.deleteFrom('planActivity').where('planId', '=', id).execute()
-    return {unitId: await provinceOfUnit(work.db, unitId), fiscalYear}
+  async clear(tx, {id, unitId, fiscalYear}) {
+    await wipe(tx, {[planSubject]: [id]})
+    await tx.db.deleteFrom('planActivity').where('planId', '=', id).execute()
+    return {unitId: await provinceOfUnit(tx.db, unitId), fiscalYear}
   },
 })

@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, inWork, type Work} from '#core'
+import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
@@ -54,7 +54,7 @@ type Form = {
   path: string
   may: Action<'IndividualPlan'>
   shown(plan: it.Plan, activity: it.Activity | null, reading: Reading): {fields: FieldDefinition[]; values: FormValues}
-  act(work: Work, id: string, ctx: Ctx): Promise<void>
+  act(tx: Tx, id: string, ctx: Ctx): Promise<void>
 }
 
 const activityForm: Omit<Form, 'path'> = {
@@ -72,7 +72,7 @@ const activityForm: Omit<Form, 'path'> = {
       ...typedPeriod(activity ?? act.restOfYear(plan.fiscalYear, today)),
     },
   }),
-  act: (work, id, {params, state}) => act.writeActivity(work, id, params.activity ?? null, state.body),
+  act: (tx, id, {params, state}) => act.writeActivity(tx, id, params.activity ?? null, state.body),
 }
 
 const forms: Record<string, Form> = {
@@ -97,21 +97,21 @@ const forms: Record<string, Form> = {
         },
       }
     },
-    act: (work, id, {params, state}) => act.followActivity(work, id, String(params.activity), state.body),
+    act: (tx, id, {params, state}) => act.followActivity(tx, id, String(params.activity), state.body),
   },
   paper: {
     path: '/paper',
     may: 'transcribe',
     shown: () => ({fields: [of('signedOn', 'date')], values: {}}),
-    act: (work, id, {state}) => act.agreeOnPaper(work, id, state.body),
+    act: (tx, id, {state}) => act.agreeOnPaper(tx, id, state.body),
   },
 }
 
 export function planRoutes(router: Routes, deps: Deps): void {
   router.get(it.plansAddress, (ctx) => showList(ctx as Ctx, deps))
   actionRoute(router, it.plansAddress, async (ctx) => {
-    const begin = async (work: Work) => it.planAddress(await act.beginPlan(work, queryOf(ctx).appraisal ?? null))
-    return {location: await inWork(deps, callerOf(ctx), begin), said: {key: 'individualPlan.said.begun'}}
+    const begin = async (tx: Tx) => it.planAddress(await act.beginPlan(tx, queryOf(ctx).appraisal ?? null))
+    return {location: await transact(deps, callerOf(ctx), begin), said: {key: 'individualPlan.said.begun'}}
   })
   router.get(one, async (ctx) => {
     const {caller, lang} = (ctx as Ctx).state
@@ -129,12 +129,10 @@ export function planRoutes(router: Routes, deps: Deps): void {
     await showDocument(ctx as Ctx, deps, 'development/plan/print', paper)
   })
   actionRoute(router, `${one}/agreement`, (ctx) =>
-    change(ctx, deps, 'agreed', (work, id) => act.agreePlan(work, id, ctx.state.body)),
+    change(ctx, deps, 'agreed', (tx, id) => act.agreePlan(tx, id, ctx.state.body)),
   )
   actionRoute(router, `${one}/activities/:activity/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (work, id) =>
-      act.removeActivity(work, id, String(ctx.params.activity), ctx.state.body),
-    ),
+    change(ctx, deps, 'removed', (tx, id) => act.removeActivity(tx, id, String(ctx.params.activity), ctx.state.body)),
   )
   for (const [name, form] of Object.entries(forms))
     formRoute(router, {
@@ -159,7 +157,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
         }
         show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
       },
-      submit: (ctx) => change(ctx, deps, name, (work, id) => form.act(work, id, ctx)),
+      submit: (ctx) => change(ctx, deps, name, (tx, id) => form.act(tx, id, ctx)),
     })
 }
 

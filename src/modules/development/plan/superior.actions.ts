@@ -1,6 +1,6 @@
 // A plan goes with its official: to another unit, and to whoever heads it.
 
-import {differs, inWork, type Reader, translator} from '#core'
+import {differs, type Reader, transact, translator} from '#core'
 import {superiorsIn} from '#modules/performance'
 import type {JobRunner} from '#services/jobs'
 import {type Day, fiscalYearOf} from '#thai'
@@ -33,9 +33,7 @@ export const followSuperiors: JobRunner = async (deps, {caller}) => {
   for (const [at, plan] of open.entries()) {
     const place = places[at]
     if (!place || !differs(plan, place)) continue
-    await inWork(deps, caller, async (work) =>
-      plans.change(work, await plans.locked(work, plan.id, null), place, 'handed'),
-    )
+    await transact(deps, caller, async (tx) => plans.change(tx, await plans.locked(tx, plan.id, null), place, 'handed'))
     changed += 1
   }
   return {changed}

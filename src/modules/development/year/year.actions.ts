@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {unlessThere, type Work} from '#core'
+import {type Tx, unlessThere} from '#core'
 import {conflict} from '#lib'
 import {baht, optionalBaht, readForm, requiredText} from '#web/fields'
 import {type Body, version} from '../asked.ts'
@@ -9,12 +9,12 @@ import {assertOpen, yearSubject, years} from './year.ts'
 const form = z.object({aims: requiredText(8000), budget: baht({zero: true}), staffBudget: optionalBaht(), version})
 
 /** Writes the aims and the budget of a year. @throws Refusal forbidden, invalid, conflict */
-export async function planYear(work: Work, year: Year, body: Body): Promise<void> {
-  work.require('keep', yearSubject, year)
+export async function planYear(tx: Tx, year: Year, body: Body): Promise<void> {
+  tx.require('keep', yearSubject, year)
   const {version: seen, ...given} = readForm(form, body)
-  await assertOpen(work.db, year)
-  const there = await yearPlanOf(work.db, year)
-  const held = there && (await years.locked(work, there.id, seen))
-  const execute = () => years.put(work, held, {...year, ...given}, 'planned')
+  await assertOpen(tx.db, year)
+  const there = await yearPlanOf(tx.db, year)
+  const held = there && (await years.locked(tx, there.id, seen))
+  const execute = () => years.put(tx, held, {...year, ...given}, 'planned')
   await unlessThere({execute}, () => conflict('refusal.changed'))
 }

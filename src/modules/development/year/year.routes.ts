@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Translate, translator} from '#core'
+import {can, type Deps, type Translate, transact, translator} from '#core'
 import {dutyAddress, dutyOfYear} from '#modules/duties'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -35,7 +35,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: async (ctx) => {
       const year = await yearAsked(ctx, deps, 'keep')
-      await inWork(deps, callerOf(ctx), (work) => planYear(work, year, ctx.state.body))
+      await transact(deps, callerOf(ctx), (tx) => planYear(tx, year, ctx.state.body))
       return {location: yearAddress(year.fiscalYear), said: {key: 'development.said'}}
     },
   })

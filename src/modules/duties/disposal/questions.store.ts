@@ -8,8 +8,8 @@ export const disposableQuestions = deletedWhole('ethicsQuestion', {
   endedOn: ({answeredOn}) => answeredOn,
   // here who typed it is who asked
   words: async ({recordedByName}) => [recordedByName],
-  async clear(work, {id, unitId, askedOn}) {
-    await wipe(work, {[questionSubject]: [id]})
+  async clear(tx, {id, unitId, askedOn}) {
+    await wipe(tx, {[questionSubject]: [id]})
     return {unitId, fiscalYear: fiscalYearOf(askedOn)}
   },
 })

@@ -1,6 +1,6 @@
 // Of a year that is destroyed only its row stays, closed and empty, so that it cannot be opened anew or copied from.
 
-import {type Ability, type Reader, translator, type Work} from '#core'
+import {type Ability, type Reader, type Tx, translator} from '#core'
 import {idsOf} from '#lib'
 import {forgetResults} from '#modules/compliance'
 import {type Disposable, wipe, wordsIn} from '#services/disposal'
@@ -64,18 +64,18 @@ async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: DutyTable):
   return rows.map(({subjectId}) => subjectId)
 }
 
-async function destroy(work: Work, id: string): Promise<void> {
-  const [{db}, duty] = [work, await duties.locked(work, id, null)]
+async function destroy(tx: Tx, id: string): Promise<void> {
+  const [{db}, duty] = [tx, await duties.locked(tx, id, null)]
   // the rules still ask for these when they judge the ethics of the same year
   const more = duty.kind === 'openness' ? await opennessFacts(db, duty.unitId, duty.fiscalYear) : {}
-  await wipe(work, {
+  await wipe(tx, {
     [dutySubject]: [id],
     [itemSubject]: [...idsOf(await itemsOf(db, id)), ...(await removedCopies(db, duty))],
     [evidenceSubject]: idsOf(await evidenceOf(db, 'dutyId', id)),
   })
   for (const {subject} of [judgedYear, judgedPmqa]) await forgetResults(db, subject.name, [id])
   for (const table of tablesOfYear) await db.deleteFrom(table).where('dutyId', '=', id).execute()
-  await duties.update(work, duty, {listSource: '', more: JSON.stringify(more), destroyedOn: work.today})
+  await duties.update(tx, duty, {listSource: '', more: JSON.stringify(more), destroyedOn: tx.today})
 }
 
 /** Its kept papers name the owners of its items. */
@@ -116,6 +116,6 @@ export const disposableYears: Disposable = {
     for (const id of ids) found.push({id, ids: [id], words: await wordsOf(db, id)})
     return found
   },
-  lock: (work, id) => duties.locked(work, id, null),
+  lock: (tx, id) => duties.locked(tx, id, null),
   destroy,
 }

@@ -1,6 +1,6 @@
 // The standards and the advice given, for everybody who works in the province; his own questions with their answers.
 import {z} from 'zod'
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
 import {
@@ -44,7 +44,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const unitId = await provinceOf(ctx, deps)
       const {question} = readForm(z.object({question: requiredText(most)}), ctx.state.body)
-      await inWork(deps, callerOf(ctx), (work) => ask(work, unitId, question).then(() => ethicsAddress))
+      await transact(deps, callerOf(ctx), (tx) => ask(tx, unitId, question).then(() => ethicsAddress))
       return {location: ethicsAddress, said: {key: 'advice.asked'}, created: true}
     },
   })
@@ -75,7 +75,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
         version: z.coerce.number().catch(0),
       })
       const {version, ...given} = readForm(input, ctx.state.body)
-      await inWork(deps, callerOf(ctx), (work) => advise(work, id, version, given).then(() => ethicsAddress))
+      await transact(deps, callerOf(ctx), (tx) => advise(tx, id, version, given).then(() => ethicsAddress))
       return {location: ethicsAddress, said: {key: 'dutyItem.said'}}
     },
   })

@@ -1,7 +1,7 @@
 // Breaches of conduct that are no offence, each with one of the three measures.
 
 import {z} from 'zod'
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {officialAddress} from '#modules/personnel'
 import {formatDay} from '#thai'
@@ -64,11 +64,11 @@ async function submit(ctx: Ctx, deps: Deps) {
     version: z.coerce.number().catch(0),
   })
   const {version, reason, ...given} = readForm(input, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     if (row) {
-      const held = await breaches.held(work, row.id, 'keep', version)
-      await breaches.change(work, held, {...given, reason, retractedOn: reason && (held.retractedOn ?? work.today)})
-    } else await breaches.add(work, 'keep', {...given, ...of})
+      const held = await breaches.held(tx, row.id, 'keep', version)
+      await breaches.change(tx, held, {...given, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
+    } else await breaches.add(tx, 'keep', {...given, ...of})
     return breachesAddress
   })
   return {location, said: {key: 'dutyItem.said'}}

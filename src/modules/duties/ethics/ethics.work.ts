@@ -45,8 +45,8 @@ export const ethicsWork: WorkOfKind = {
     if (!year) return [{key: 'ethics.nameFirst'}]
     return !year.sentOn && (await reportsItself(db, duty)) ? [{key: 'ethics.sendFirst'}] : []
   },
-  async copy(work, {from, to}) {
-    const {responsible, namedBy = null} = (await ethicsYearOf(work.db, from.id)) ?? {}
-    if (responsible) await ethicsYears.add(work, {responsible, namedBy, dutyId: to.id, unitId: to.unitId}, 'named')
+  async copy(tx, {from, to}) {
+    const {responsible, namedBy = null} = (await ethicsYearOf(tx.db, from.id)) ?? {}
+    if (responsible) await ethicsYears.add(tx, {responsible, namedBy, dutyId: to.id, unitId: to.unitId}, 'named')
   },
 }

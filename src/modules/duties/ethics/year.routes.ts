@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {type Day, fiscalYearOf, formatDay} from '#thai'
@@ -57,7 +57,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   const route = (
     [path, name = path]: [path: string, name?: string],
     form: (opened: Opened, ctx: Ctx) => Promise<Form>,
-    act: (work: Work, duty: DutyTable, ctx: Ctx) => Promise<unknown>,
+    act: (tx: Tx, duty: DutyTable, ctx: Ctx) => Promise<unknown>,
   ) =>
     formRoute(router, {
       path: `${ethicsYearAddress(':id')}/${path}`,
@@ -71,7 +71,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       async submit(ctx) {
         const {duty} = await openedYear(ctx, deps, 'keep', 'ethics')
         const location = dutyAddress(duty.id)
-        await inWork(deps, callerOf(ctx), (work) => act(work, duty, ctx).then(() => location))
+        await transact(deps, callerOf(ctx), (tx) => act(tx, duty, ctx).then(() => location))
         return {location, said: {key: 'dutyItem.said'}}
       },
     })
@@ -87,15 +87,15 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       ]
       return {fields, values: {responsible, namedBy, remarks}, version}
     },
-    (work, {id}, {state}) => {
+    (tx, {id}, {state}) => {
       const input = z.object({responsible: requiredText(240), namedBy: optionalText(240), remarks: optionalText(4000)})
-      return nameResponsible(work, id, version.parse(state.body.version), readForm(input, state.body))
+      return nameResponsible(tx, id, version.parse(state.body.version), readForm(input, state.body))
     },
   )
   route(
     ['activity'],
     async (opened) => ({fields: activityFields(opened), values: {citizens: '0'}}),
-    (work, duty, {state}) => addActivity(work, duty.id, readForm(activityIn(duty, work.today), state.body)),
+    (tx, duty, {state}) => addActivity(tx, duty.id, readForm(activityIn(duty, tx.today), state.body)),
   )
   route(
     ['activities/:activity', 'correction'],
@@ -116,11 +116,11 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
         version: row.version,
       }
     },
-    (work, duty, {state: {body}, params}) => {
+    (tx, duty, {state: {body}, params}) => {
       const given = readForm(z.object({remove: flag()}), body).remove
         ? null
-        : readForm(activityIn(duty, work.today), body)
-      return changeActivity(work, duty.id, String(params.activity), version.parse(body.version), given)
+        : readForm(activityIn(duty, tx.today), body)
+      return changeActivity(tx, duty.id, String(params.activity), version.parse(body.version), given)
     },
   )
   route(
@@ -129,11 +129,11 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       fields: [field('sentOn', 'date'), field('letter', 'text', {max: 120})],
       values: {sentOn: formatDay(deps.clock.today(), 'th', 'numeric')},
     }),
-    (work, {id, fiscalYear}, {state}) => {
+    (tx, {id, fiscalYear}, {state}) => {
       const sentOn = thaiDate()
         .refine((day) => day >= dueIn(fiscalYear, '09-01'), 'ethics.tooEarly')
-        .refine((day) => day <= work.today, 'ethics.dayAhead')
-      return sendReport(work, deps, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
+        .refine((day) => day <= tx.today, 'ethics.dayAhead')
+      return sendReport(tx, deps, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
     },
   )
   router.get(`${ethicsYearAddress(':id')}/report`, async (ctx) => {

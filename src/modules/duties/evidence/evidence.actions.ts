@@ -1,4 +1,4 @@
-import {type Deps, translator, type Work} from '#core'
+import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField} from '#lib'
 import {attachAll} from '#services/files'
 import type {Day} from '#thai'
@@ -17,33 +17,33 @@ export type NewEvidence =
   | {form: 'page'; page: string; fiscalYear: number}
 
 /** @returns its id; for a live page that the item has already, the id of that. @throws Refusal */
-export async function addEvidence(work: Work, deps: Deps, itemId: string, given: NewEvidence): Promise<string> {
-  const item = await heldItem(work, itemId, 'answer')
-  const there = (await evidenceOf(work.db, 'itemId', itemId)).filter(({withdrawnOn}) => withdrawnOn === null)
+export async function addEvidence(tx: Tx, deps: Deps, itemId: string, given: NewEvidence): Promise<string> {
+  const item = await heldItem(tx, itemId, 'answer')
+  const there = (await evidenceOf(tx.db, 'itemId', itemId)).filter(({withdrawnOn}) => withdrawnOn === null)
   if (there.length >= mostEvidence) throw conflict('dutyItem.tooMuchEvidence')
   if (given.form === 'page') {
     const same = there.find(({page, fiscalYear}) => page === given.page && fiscalYear === given.fiscalYear)
-    return same?.id ?? addPage(work, deps, item, given)
+    return same?.id ?? addPage(tx, deps, item, given)
   }
-  const {uploads = [], onDay = work.today, ...row} = given
-  const id = await evidence.add(work, {...row, onDay, itemId, dutyId: item.dutyId}, 'evidenced')
-  await attachAll(work, uploads, {subject: evidenceSubject, subjectId: id, unitId: item.unitId})
+  const {uploads = [], onDay = tx.today, ...row} = given
+  const id = await evidence.add(tx, {...row, onDay, itemId, dutyId: item.dutyId}, 'evidenced')
+  await attachAll(tx, uploads, {subject: evidenceSubject, subjectId: id, unitId: item.unitId})
   return id
 }
 
-async function addPage(work: Work, deps: Deps, item: ItemTable, given: NewEvidence & {form: 'page'}) {
-  if (!(await drawLive(deps, work.db, item.unitId, given)))
+async function addPage(tx: Tx, deps: Deps, item: ItemTable, given: NewEvidence & {form: 'page'}) {
+  if (!(await drawLive(deps, tx.db, item.unitId, given)))
     throw invalidField('page', 'dutyItem.emptyPage', {year: given.fiscalYear})
   const title = translator('th')(`live.${given.page}`)
-  return evidence.add(work, {...given, title, onDay: work.today, itemId: item.id, dutyId: item.dutyId}, 'evidenced')
+  return evidence.add(tx, {...given, title, onDay: tx.today, itemId: item.id, dutyId: item.dutyId}, 'evidenced')
 }
 
 /** It stays, with the reason. An item that was done by it alone is open again. */
-export async function withdrawEvidence(work: Work, itemId: string, id: string, reason: string): Promise<void> {
-  const item = await heldItem(work, itemId, 'answer')
-  const row = await evidence.locked(work, id, null, {itemId})
+export async function withdrawEvidence(tx: Tx, itemId: string, id: string, reason: string): Promise<void> {
+  const item = await heldItem(tx, itemId, 'answer')
+  const row = await evidence.locked(tx, id, null, {itemId})
   if (row.withdrawnOn) throw conflict('dutyItem.isWithdrawn')
-  await evidence.change(work, row, {withdrawnOn: work.today, reason}, 'withdrawn')
-  const others = (await evidenceOf(work.db, 'itemId', itemId)).some(({withdrawnOn}) => withdrawnOn === null)
-  if (item.state === 'done' && !others && !item.recordOn) await items.change(work, item, reopened, 'reopened')
+  await evidence.change(tx, row, {withdrawnOn: tx.today, reason}, 'withdrawn')
+  const others = (await evidenceOf(tx.db, 'itemId', itemId)).some(({withdrawnOn}) => withdrawnOn === null)
+  if (item.state === 'done' && !others && !item.recordOn) await items.change(tx, item, reopened, 'reopened')
 }

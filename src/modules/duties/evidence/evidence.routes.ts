@@ -33,10 +33,10 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     name: 'file',
     by: 'answer',
     form: async () => ({fields: [title, onDay, files], values: today()}),
-    act(work, {item}, {state}) {
+    act(tx, {item}, {state}) {
       const uploads = uploadsOf(state.uploads)
       const none = uploads.length > 0 ? [] : [{field: 'files', message: {key: 'dutyItem.noFile'}}]
-      return addEvidence(work, deps, item.id, {form: 'file', ...readForm(named, state.body, none), uploads})
+      return addEvidence(tx, deps, item.id, {form: 'file', ...readForm(named, state.body, none), uploads})
     },
   })
   route({
@@ -51,9 +51,9 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       ],
       values: today(),
     }),
-    act(work, {item}, {state}) {
+    act(tx, {item}, {state}) {
       const given = readForm(named.extend({url: webAddress()}), state.body)
-      return addEvidence(work, deps, item.id, {form: 'link', ...given, uploads: uploadsOf(state.uploads)})
+      return addEvidence(tx, deps, item.id, {form: 'link', ...given, uploads: uploadsOf(state.uploads)})
     },
   })
   route({
@@ -69,10 +69,10 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
         values: {page: item.page, fiscalYear: String(duty.fiscalYear - item.yearsBack)},
       }
     },
-    act(work, {item}, {state}) {
+    act(tx, {item}, {state}) {
       const page = choice([...livePagesOf(deps).keys()])
-      const given = readForm(z.object({page, fiscalYear: wholeNumber(2550, fiscalYearOf(work.today) + 1)}), state.body)
-      return addEvidence(work, deps, item.id, {form: 'page', ...given})
+      const given = readForm(z.object({page, fiscalYear: wholeNumber(2550, fiscalYearOf(tx.today) + 1)}), state.body)
+      return addEvidence(tx, deps, item.id, {form: 'page', ...given})
     },
   })
   route({
@@ -84,9 +84,9 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       if (row?.itemId !== item.id) throw notFound()
       return {fields: [{...reasonField, help: 'dutyItem.withdrawalHelp', values: {title: row.title}}]}
     },
-    act(work, {item}, {state, params}) {
+    act(tx, {item}, {state, params}) {
       const {reason} = readForm(z.object({reason: requiredText(2000)}), state.body)
-      return withdrawEvidence(work, item.id, String(params.evidence), reason)
+      return withdrawEvidence(tx, item.id, String(params.evidence), reason)
     },
   })
 }

@@ -1,36 +1,36 @@
 // Keeps items in step with the records that finish them. The state is stored, so pages ask for nothing more.
 
-import {type Deps, inWork, type Recorded, type Work} from '#core'
+import {type Deps, type Recorded, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {duties, items, itemsDoneBy} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
 import {type Completion, completionsOf} from './completion.ts'
 import {reopened} from './item.actions.ts'
 
-async function follow(work: Work, completions: Map<string, Completion>): Promise<void> {
-  for (const found of await itemsDoneBy(work.db, [...completions.keys()])) {
+async function follow(tx: Tx, completions: Map<string, Completion>): Promise<void> {
+  for (const found of await itemsDoneBy(tx.db, [...completions.keys()])) {
     const {unitId, fiscalYear, recordOn} = found
-    const day = (await completions.get(found.doneBy ?? '')?.dayOf(work.db, {unitId, fiscalYear}, recordOn)) ?? null
+    const day = (await completions.get(found.doneBy ?? '')?.dayOf(tx.db, {unitId, fiscalYear}, recordOn)) ?? null
     if (day === recordOn) continue
-    if ((await duties.locked(work, found.dutyId, null)).closedOn) continue
-    const item = await items.locked(work, found.id, null)
-    if (day === null) await items.change(work, item, reopened, 'record-withdrawn')
-    else await items.change(work, item, {state: 'done', doneOn: day, recordOn: day, reason: null}, 'record-found')
+    if ((await duties.locked(tx, found.dutyId, null)).closedOn) continue
+    const item = await items.locked(tx, found.id, null)
+    if (day === null) await items.change(tx, item, reopened, 'record-withdrawn')
+    else await items.change(tx, item, {state: 'done', doneOn: day, recordOn: day, reason: null}, 'record-found')
   }
-  await work.flush()
+  await tx.flush()
 }
 
 /** A year that is opened, reopened or brought up to its list looks at all its records. */
 export const followEvents =
   (deps: Deps) =>
-  (work: Work, events: readonly Recorded[]): Promise<void> => {
+  (tx: Tx, events: readonly Recorded[]): Promise<void> => {
     const isHeard = ({hears}: Completion) =>
       events.some(({subject}) => subject === dutySubject || hears.includes(subject))
-    return follow(work, new Map(completionsOf(deps.slices).filter(([, completion]) => isHeard(completion))))
+    return follow(tx, new Map(completionsOf(deps.slices).filter(([, completion]) => isHeard(completion))))
   }
 
 /** For the years that were open before items followed their records. */
 export const followRecords: JobRunner = async (deps, {caller}) => {
-  await inWork(deps, caller, (work) => follow(work, new Map(completionsOf(deps.slices))))
+  await transact(deps, caller, (tx) => follow(tx, new Map(completionsOf(deps.slices))))
   return {}
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {assertUnchanged, type Deps, inWork, type Reader} from '#core'
+import {assertUnchanged, type Deps, type Reader, transact} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearEnd, formatDay} from '#thai'
 import {type Ctx, callerOf, type FieldDefinition, formPage, formRoute, type Routes, show} from '#web'
@@ -77,9 +77,7 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
     },
     async submit(ctx) {
       const [{duty}, given] = [await openedYear(ctx, deps, 'keep'), readForm(ownItem, ctx.state.body)]
-      const location = await inWork(deps, callerOf(ctx), async (work) =>
-        itemAddress(await addItem(work, duty.id, given)),
-      )
+      const location = await transact(deps, callerOf(ctx), async (tx) => itemAddress(await addItem(tx, duty.id, given)))
       return {location, said: {key: 'dutyItem.said'}, created: true}
     },
   })
@@ -96,35 +94,35 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
       }
       return {fields: await itemFields(opened, listed === 0), values}
     },
-    act(work, {item}, ctx) {
+    act(tx, {item}, ctx) {
       const given = readForm(item.listed ? handing : ownItem, ctx.state.body)
-      return changeItem(work, item.id, versionIn(ctx), {title: item.title, demands: [], ...given})
+      return changeItem(tx, item.id, versionIn(ctx), {title: item.title, demands: [], ...given})
     },
   })
   route({
     name: 'answer',
     by: 'answer',
     form: (opened) => answerForm(opened),
-    async act(work, opened, ctx) {
+    async act(tx, opened, ctx) {
       const {item} = opened
-      const {met, ...given} = readForm((await answerForm(opened, work.db)).input, ctx.state.body)
+      const {met, ...given} = readForm((await answerForm(opened, tx.db)).input, ctx.state.body)
       // the ticks count the demands as they were on the page
       assertUnchanged(item, versionIn(ctx))
       const ticked = demandsOf(item).filter((_, at) => met.includes(String(at)))
-      return answerItem(work, item.id, item.version, {...given, met: ticked})
+      return answerItem(tx, item.id, item.version, {...given, met: ticked})
     },
   })
   route({
     name: 'waiver',
     by: 'keep',
     form: async () => ({fields: [{...reasonField, help: 'dutyItem.waiverHelp'}]}),
-    act: (work, {item}, ctx) =>
-      waiveItem(work, item.id, versionIn(ctx), readForm(z.object({reason: requiredText(2000)}), ctx.state.body).reason),
+    act: (tx, {item}, ctx) =>
+      waiveItem(tx, item.id, versionIn(ctx), readForm(z.object({reason: requiredText(2000)}), ctx.state.body).reason),
   })
   route({
     name: 'reopening',
     by: 'answer',
     form: async () => ({fields: []}),
-    act: (work, {item}, ctx) => reopenItem(work, item.id, versionIn(ctx)),
+    act: (tx, {item}, ctx) => reopenItem(tx, item.id, versionIn(ctx)),
   })
 }

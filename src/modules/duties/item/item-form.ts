@@ -1,6 +1,6 @@
 // A form at the address of an item.
 
-import {type Deps, inWork, type Reader, type Work} from '#core'
+import {type Deps, type Reader, type Tx, transact} from '#core'
 import {type Ctx, callerOf, type FieldDefinition, type FormRoute, type FormValues, formPage, show} from '#web'
 import {itemAddress} from '../duty.ts'
 import {doubted} from '../list/doubt.ts'
@@ -15,7 +15,7 @@ type ItemForm = {
   below?: string
   by: 'answer' | 'keep'
   form(opened: Opened, ctx: Ctx): Promise<{fields: FieldDefinition[]; values?: FormValues}>
-  act(work: Work, opened: Opened, ctx: Ctx): Promise<unknown>
+  act(tx: Tx, opened: Opened, ctx: Ctx): Promise<unknown>
 }
 
 export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm): FormRoute => ({
@@ -37,8 +37,8 @@ export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm
   },
   async submit(ctx) {
     const opened = await openedItem(ctx, deps, by)
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      await act(work, opened, ctx)
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      await act(tx, opened, ctx)
       return itemAddress(opened.item.id)
     })
     return {location, said: {key: 'dutyItem.said'}}

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {duties, evidenceOf, items, itemsOf} from '../duty.store.ts'
@@ -13,62 +13,56 @@ export function whileOpen(duty: DutyTable): DutyTable {
 }
 
 /** Locks an item and, first, its year, so that nothing changes while the year closes. @throws Refusal */
-export async function heldItem(work: Work, id: string, action: 'answer' | 'keep', version: number | null = null) {
-  const seen = await items.one(work.db, work.ability, id)
+export async function heldItem(tx: Tx, id: string, action: 'answer' | 'keep', version: number | null = null) {
+  const seen = await items.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
-  const duty = await duties.locked(work, seen.dutyId, null)
-  const item = await items.held(work, id, action, version)
+  const duty = await duties.locked(tx, seen.dutyId, null)
+  const item = await items.held(tx, id, action, version)
   whileOpen(duty)
   if (item.state === 'dropped') throw conflict('dutyItem.isDropped')
   return item
 }
 
-async function ownerNamed(work: Work, provinceId: string, id: string): Promise<Owner> {
-  const owner = (await possibleOwners(work.db, provinceId, work.today)).find((each) => each.id === id)
+async function ownerNamed(tx: Tx, provinceId: string, id: string): Promise<Owner> {
+  const owner = (await possibleOwners(tx.db, provinceId, tx.today)).find((each) => each.id === id)
   if (!owner) throw invalidField('ownerId', 'dutyItem.ownerUnknown')
   return owner
 }
 
 /** Hands items of one year to somebody. Without `dueOn` they keep their days. */
-export async function assignItems(
-  work: Work,
-  dutyId: string,
-  ids: string[],
-  ownerId: string,
-  dueOn: Day | null = null,
-) {
-  const duty = whileOpen(await duties.held(work, dutyId, 'keep', null))
-  const {name} = await ownerNamed(work, duty.unitId, ownerId)
-  const those = (await itemsOf(work.db, dutyId)).filter(({id}) => ids.includes(id))
+export async function assignItems(tx: Tx, dutyId: string, ids: string[], ownerId: string, dueOn: Day | null = null) {
+  const duty = whileOpen(await duties.held(tx, dutyId, 'keep', null))
+  const {name} = await ownerNamed(tx, duty.unitId, ownerId)
+  const those = (await itemsOf(tx.db, dutyId)).filter(({id}) => ids.includes(id))
   if (those.length < ids.length) throw invalidField('items', 'form.choiceUnknown')
   for (const item of those)
-    await items.change(work, item, {ownerId, dueOn: dueOn ?? item.dueOn}, 'assigned', {after: {owner: name}})
+    await items.change(tx, item, {ownerId, dueOn: dueOn ?? item.dueOn}, 'assigned', {after: {owner: name}})
 }
 
-export async function assignItem(work: Work, id: string, ownerId: string, dueOn: Day | null = null) {
-  await assignItems(work, (await heldItem(work, id, 'keep')).dutyId, [id], ownerId, dueOn)
+export async function assignItem(tx: Tx, id: string, ownerId: string, dueOn: Day | null = null) {
+  await assignItems(tx, (await heldItem(tx, id, 'keep')).dutyId, [id], ownerId, dueOn)
 }
 
 type Own = {title: string; demands: string[]; ownerId: string; dueOn: Day}
 
 /** An item that no list has. Such codes begin with `+`, which those of a list cannot. */
-export async function addItem(work: Work, dutyId: string, {demands, ...given}: Own): Promise<string> {
-  const {unitId, kind} = whileOpen(await duties.held(work, dutyId, 'keep', null))
-  const {name} = await ownerNamed(work, unitId, given.ownerId)
-  const all = await itemsOf(work.db, dutyId)
+export async function addItem(tx: Tx, dutyId: string, {demands, ...given}: Own): Promise<string> {
+  const {unitId, kind} = whileOpen(await duties.held(tx, dutyId, 'keep', null))
+  const {name} = await ownerNamed(tx, unitId, given.ownerId)
+  const all = await itemsOf(tx.db, dutyId)
   if (all.length >= mostItems) throw invalidField('title', 'dutyItem.tooMany', {most: mostItems})
   const number = 1 + Math.max(0, ...all.flatMap(({listed, code}) => (listed ? [] : [Number(code)])))
   const own = {code: `+${number}`, position: mostItems + number, listed: 0, yearsBack: 0, more: '{}', met: '[]'}
   const row = {...given, ...own, dutyId, unitId, kind, demands: JSON.stringify(demands), state: 'open'} as const
-  return items.add(work, null, row, 'added', {after: {owner: name}})
+  return items.add(tx, null, row, 'added', {after: {owner: name}})
 }
 
 /** Of a listed item only the owner and the day are the office's to change. */
-export async function changeItem(work: Work, id: string, version: number, {title, demands, ...given}: Own) {
-  const item = await heldItem(work, id, 'keep', version)
-  const {name} = await ownerNamed(work, item.unitId, given.ownerId)
+export async function changeItem(tx: Tx, id: string, version: number, {title, demands, ...given}: Own) {
+  const item = await heldItem(tx, id, 'keep', version)
+  const {name} = await ownerNamed(tx, item.unitId, given.ownerId)
   const own = item.listed ? {} : reworded(item, {title, demands: JSON.stringify(demands)})
-  await items.change(work, item, {...given, ...own}, 'changed', {after: {owner: name}})
+  await items.change(tx, item, {...given, ...own}, 'changed', {after: {owner: name}})
 }
 
 /** An item that demands something else is open again, with the ticks that still apply. */
@@ -83,8 +77,8 @@ export const reopened = {state: 'open', doneOn: null, recordOn: null, reason: nu
 
 export type Answer = {answer: string | null; met: string[]}
 
-async function whyNotDone(work: Work, item: ItemTable, met: readonly string[]): Promise<Problem[]> {
-  const shown = (await evidenceOf(work.db, 'itemId', item.id)).some(({withdrawnOn}) => withdrawnOn === null)
+async function whyNotDone(tx: Tx, item: ItemTable, met: readonly string[]): Promise<Problem[]> {
+  const shown = (await evidenceOf(tx.db, 'itemId', item.id)).some(({withdrawnOn}) => withdrawnOn === null)
   const unmet = (JSON.parse(item.demands) as string[]).some((demand) => !met.includes(demand))
   return [
     ...(unmet ? [{field: 'met', message: {key: 'dutyItem.unmet'}}] : []),
@@ -93,26 +87,26 @@ async function whyNotDone(work: Work, item: ItemTable, met: readonly string[]): 
 }
 
 /** Whoever finishes an item that has no owner becomes it. @throws Refusal invalid: unmet demands, or no evidence */
-export async function answerItem(work: Work, id: string, version: number | null, given: Answer & {done: boolean}) {
-  const item = await heldItem(work, id, 'answer', version)
+export async function answerItem(tx: Tx, id: string, version: number | null, given: Answer & {done: boolean}) {
+  const item = await heldItem(tx, id, 'answer', version)
   const changes = {answer: given.answer, met: JSON.stringify(given.met)}
-  if (item.recordOn) return items.change(work, item, changes, 'answered')
-  const problems = given.done ? await whyNotDone(work, item, given.met) : []
+  if (item.recordOn) return items.change(tx, item, changes, 'answered')
+  const problems = given.done ? await whyNotDone(tx, item, given.met) : []
   if (problems.length > 0) throw invalid(problems)
   const done = {
     state: 'done',
-    doneOn: item.doneOn ?? work.today,
+    doneOn: item.doneOn ?? tx.today,
     reason: null,
-    ownerId: item.ownerId ?? work.actor.accountId,
+    ownerId: item.ownerId ?? tx.actor.accountId,
   } as const
-  if (given.done) await items.change(work, item, {...changes, ...done}, 'finished')
-  else await items.change(work, item, {...changes, ...(item.state === 'done' && reopened)}, 'answered')
+  if (given.done) await items.change(tx, item, {...changes, ...done}, 'finished')
+  else await items.change(tx, item, {...changes, ...(item.state === 'done' && reopened)}, 'answered')
 }
 
 /** Marks it done with all its demands met, for a kind that has seen to them itself. */
-export async function finishItem(work: Work, id: string, answer?: string): Promise<void> {
-  const item = await heldItem(work, id, 'answer')
-  await answerItem(work, id, null, {answer: answer ?? item.answer, met: JSON.parse(item.demands), done: true})
+export async function finishItem(tx: Tx, id: string, answer?: string): Promise<void> {
+  const item = await heldItem(tx, id, 'answer')
+  await answerItem(tx, id, null, {answer: answer ?? item.answer, met: JSON.parse(item.demands), done: true})
 }
 
 /** @throws Refusal conflict: a record has finished it */
@@ -121,12 +115,12 @@ function whileByHand(item: ItemTable): ItemTable {
   return item
 }
 
-export async function waiveItem(work: Work, id: string, version: number | null, reason: string): Promise<void> {
-  const item = whileByHand(await heldItem(work, id, 'keep', version))
-  await items.change(work, item, {state: 'waived', doneOn: null, reason}, 'waived')
+export async function waiveItem(tx: Tx, id: string, version: number | null, reason: string): Promise<void> {
+  const item = whileByHand(await heldItem(tx, id, 'keep', version))
+  await items.change(tx, item, {state: 'waived', doneOn: null, reason}, 'waived')
 }
 
-export async function reopenItem(work: Work, id: string, version: number | null = null): Promise<void> {
-  const item = whileByHand(await heldItem(work, id, 'answer', version))
-  await items.change(work, item, reopened, 'reopened')
+export async function reopenItem(tx: Tx, id: string, version: number | null = null): Promise<void> {
+  const item = whileByHand(await heldItem(tx, id, 'answer', version))
+  await items.change(tx, item, reopened, 'reopened')
 }

@@ -1,5 +1,5 @@
 import {hash} from 'node:crypto'
-import {type Deps, type Reader, translator, type Work} from '#core'
+import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {filesOfRecords} from '#services/files'
 import type {Upload} from '#web'
@@ -34,8 +34,8 @@ type Checked = {version: number | null; met: string[]}
 /** A program has no preview, and sends no `seen`. */
 type Seen = {seen?: string | null}
 
-async function heldOwn(work: Work, id: string, version: number | null): Promise<ItemTable> {
-  const item = await heldItem(work, id, 'keep', version)
+async function heldOwn(tx: Tx, id: string, version: number | null): Promise<ItemTable> {
+  const item = await heldItem(tx, id, 'keep', version)
   if (item.kind !== 'openness') throw notFound()
   if (item.state === 'waived') throw conflict('openness.problem.waived')
   return item
@@ -43,37 +43,37 @@ async function heldOwn(work: Work, id: string, version: number | null): Promise<
 
 type Edition = {url: string | null; pages: string[]; content: Part[]}
 
-async function putOut(work: Work, item: ItemTable, {url, pages, content}: Edition, met: string[]): Promise<void> {
-  const latest = await latestOf(work.db, item.id)
-  if (latest?.state === 'standing') await disclosures.update(work, latest, {state: 'replaced'})
-  const row = {itemId: item.id, dutyId: item.dutyId, edition: (latest?.edition ?? 0) + 1, publishedOn: work.today, url}
+async function putOut(tx: Tx, item: ItemTable, {url, pages, content}: Edition, met: string[]): Promise<void> {
+  const latest = await latestOf(tx.db, item.id)
+  if (latest?.state === 'standing') await disclosures.update(tx, latest, {state: 'replaced'})
+  const row = {itemId: item.id, dutyId: item.dutyId, edition: (latest?.edition ?? 0) + 1, publishedOn: tx.today, url}
   const kept = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
-  await disclosures.add(work, {...row, ...kept, state: 'standing'}, 'published')
+  await disclosures.add(tx, {...row, ...kept, state: 'standing'}, 'published')
   const done = (JSON.parse(item.demands) as string[]).every((demand) => met.includes(demand))
-  await answerItem(work, item.id, null, {answer: item.answer, met, done})
+  await answerItem(tx, item.id, null, {answer: item.answer, met, done})
 }
 
 /** Keeps a copy of the item's live pages for the public, and makes them its evidence. @throws Refusal */
-export async function publishPages(work: Work, deps: Deps, id: string, {version, met, seen}: Checked & Seen) {
-  const item = await heldOwn(work, id, version)
-  const content = await produce(deps, work.db, item, (await dutyById(work.db, item.dutyId)).fiscalYear)
+export async function publishPages(tx: Tx, deps: Deps, id: string, {version, met, seen}: Checked & Seen) {
+  const item = await heldOwn(tx, id, version)
+  const content = await produce(deps, tx.db, item, (await dutyById(tx.db, item.dutyId)).fiscalYear)
   if (content.length === 0) throw conflict('openness.problem.empty')
   if (seen && !seen.split(' ').includes(markOf(content))) throw conflict('openness.problem.unseen')
-  for (const {name: page, fiscalYear} of content) await addEvidence(work, deps, id, {form: 'page', page, fiscalYear})
-  await putOut(work, item, {url: null, pages: content.map(({name}) => name), content}, met)
+  for (const {name: page, fiscalYear} of content) await addEvidence(tx, deps, id, {form: 'page', page, fiscalYear})
+  await putOut(tx, item, {url: null, pages: content.map(({name}) => name), content}, met)
 }
 
 /** Several that are not public yet, all or none. `checked`: each was found to meet all its demands. */
 export async function publishAll(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   ids: readonly string[],
   {checked, ...seen}: Seen & {checked: boolean},
 ) {
   for (const id of ids) {
-    const item = await heldOwn(work, id, null)
-    if ((await latestOf(work.db, id))?.state === 'standing') throw conflict('openness.problem.isPublic')
-    await publishPages(work, deps, id, {version: null, ...seen, met: JSON.parse(checked ? item.demands : item.met)})
+    const item = await heldOwn(tx, id, null)
+    if ((await latestOf(tx.db, id))?.state === 'standing') throw conflict('openness.problem.isPublic')
+    await publishPages(tx, deps, id, {version: null, ...seen, met: JSON.parse(checked ? item.demands : item.met)})
   }
 }
 
@@ -87,34 +87,34 @@ export async function isPictured(db: Reader, itemId: string, url: string): Promi
 type Linked = Checked & {url: string; uploads: readonly Upload[]}
 
 /** The link is never fetched. Its picture is evidence, and stays inside the office. @throws Refusal */
-export async function publishLink(work: Work, deps: Deps, id: string, {version, met, url, uploads}: Linked) {
-  const item = await heldOwn(work, id, version)
-  if (uploads.length > 0) await addEvidence(work, deps, id, {form: 'link', title: item.title, url, uploads})
-  else if (!(await isPictured(work.db, id, url))) throw invalidField('files', 'openness.problem.noPicture')
-  await putOut(work, item, {url, pages: pagesOf(item).map(({page}) => page), content: []}, met)
+export async function publishLink(tx: Tx, deps: Deps, id: string, {version, met, url, uploads}: Linked) {
+  const item = await heldOwn(tx, id, version)
+  if (uploads.length > 0) await addEvidence(tx, deps, id, {form: 'link', title: item.title, url, uploads})
+  else if (!(await isPictured(tx.db, id, url))) throw invalidField('files', 'openness.problem.noPicture')
+  await putOut(tx, item, {url, pages: pagesOf(item).map(({page}) => page), content: []}, met)
 }
 
 /** Also in a closed year: what should not be public cannot wait for a reopening. @throws Refusal */
-export async function withdrawEdition(work: Work, itemId: string, id: string, reason: string): Promise<void> {
-  const seen = await items.one(work.db, work.ability, itemId)
+export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason: string): Promise<void> {
+  const seen = await items.one(tx.db, tx.ability, itemId)
   if (!seen) throw notFound()
-  const duty = await duties.locked(work, seen.dutyId, null)
-  const item = await items.held(work, itemId, 'keep', null)
-  const row = await disclosures.locked(work, id, null, {itemId})
+  const duty = await duties.locked(tx, seen.dutyId, null)
+  const item = await items.held(tx, itemId, 'keep', null)
+  const row = await disclosures.locked(tx, id, null, {itemId})
   if (row.state !== 'standing') throw conflict('openness.problem.notStanding')
-  await disclosures.change(work, row, {state: 'withdrawn', withdrawnOn: work.today, reason}, 'unpublished')
-  if (!duty.closedOn && item.state === 'done') await items.change(work, item, reopened, 'reopened')
+  await disclosures.change(tx, row, {state: 'withdrawn', withdrawnOn: tx.today, reason}, 'unpublished')
+  if (!duty.closedOn && item.state === 'done') await items.change(tx, item, reopened, 'reopened')
   // a form that was opened before must not publish it again unawares
-  else await items.update(work, item, {})
+  else await items.update(tx, item, {})
 }
 
 type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
 /** `version` is 0 for who saw none. @throws Refusal */
-export async function recordScore(work: Work, itemId: string, version: number, given: Score): Promise<void> {
-  const {dutyId, kind} = await heldItem(work, itemId, 'keep')
+export async function recordScore(tx: Tx, itemId: string, version: number, given: Score): Promise<void> {
+  const {dutyId, kind} = await heldItem(tx, itemId, 'keep')
   if (kind !== 'openness') throw notFound()
-  const [there] = await scoresOf(work.db, 'itemId', itemId)
+  const [there] = await scoresOf(tx.db, 'itemId', itemId)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})
-  await scores.put(work, there, {...given, itemId, dutyId}, 'scored')
+  await scores.put(tx, there, {...given, itemId, dutyId}, 'scored')
 }

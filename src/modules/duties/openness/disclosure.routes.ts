@@ -1,6 +1,6 @@
 // Publishing one item, taking it back, and its score.
 import {z} from 'zod'
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
@@ -34,7 +34,7 @@ type Form = {
   name: string
   below?: string
   form(opened: Opened): Promise<Shown>
-  act(work: Work, opened: Opened, ctx: Ctx, version: number): Promise<void>
+  act(tx: Tx, opened: Opened, ctx: Ctx, version: number): Promise<void>
 }
 
 function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form): void {
@@ -60,8 +60,8 @@ function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form):
     },
     async submit(ctx) {
       const opened = await openedItem(ctx, deps, 'keep', 'openness')
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await act(work, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await act(tx, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
         return itemAddress(opened.item.id)
       })
       return {location, said: {key: `openness.said.${name}`}}
@@ -105,8 +105,8 @@ const publishing: Form = {
     const lacks = lacking.length > 0 ? {tone: 'attention', title: null, text, items: lacking} : null
     return {...checkOf(item), preview: {parts: partsModel(made), lacks, hidden: [seenField([made])]}}
   },
-  act: (work, {deps, item}, {state}, version) =>
-    publishPages(work, deps, item.id, {
+  act: (tx, {deps, item}, {state}, version) =>
+    publishPages(tx, deps, item.id, {
       version,
       ...readForm(checkOf(item).input.extend({seen: optionalText(20)}), state.body),
     }),
@@ -136,12 +136,12 @@ const linking: Form = {
       values: {...values, url: known?.url},
     }
   },
-  async act(work, {deps, item}, {state}, version) {
+  async act(tx, {deps, item}, {state}, version) {
     const uploads = uploadsOf(state.uploads)
-    const pictured = uploads.length > 0 || (await isPictured(work.db, item.id, String(state.body.url).trim()))
+    const pictured = uploads.length > 0 || (await isPictured(tx.db, item.id, String(state.body.url).trim()))
     const none = pictured ? [] : [{field: 'files', message: {key: 'openness.problem.noPicture'}}]
     const given = readForm(checkOf(item).input.extend({url: webAddress()}), state.body, none)
-    await publishLink(work, deps, item.id, {...given, version, uploads})
+    await publishLink(tx, deps, item.id, {...given, version, uploads})
   },
 }
 
@@ -149,9 +149,9 @@ const withdrawing: Form = {
   name: 'withdrawal',
   below: '/:edition',
   form: async () => ({fields: [reasonField]}),
-  act(work, {item}, {state, params}) {
+  act(tx, {item}, {state, params}) {
     const {reason} = readForm(z.object({reason: requiredText(2000)}), state.body)
-    return withdrawEdition(work, item.id, String(params.edition), reason)
+    return withdrawEdition(tx, item.id, String(params.edition), reason)
   },
 }
 
@@ -183,7 +183,7 @@ const scoring: Form = {
       version: row?.version ?? 0,
     }
   },
-  act: (work, {item}, {state}, version) => recordScore(work, item.id, version, readForm(scoreInput, state.body)),
+  act: (tx, {item}, {state}, version) => recordScore(tx, item.id, version, readForm(scoreInput, state.body)),
 }
 
 export function disclosureRoutes(router: Routes, deps: Deps): void {

@@ -1,6 +1,6 @@
 // All items of a year at once: their addresses and scores, and publishing those that are ready.
 import {z} from 'zod'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -37,9 +37,9 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
         seen: optionalText(20_000),
       })
       const {items: codes, ...given} = readForm(input, ctx.state.body)
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        const ids = (await itemsOf(work.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
-        await publishAll(work, deps, ids, given)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        const ids = (await itemsOf(tx.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
+        await publishAll(tx, deps, ids, given)
         return dutyAddress(duty.id)
       })
       return {location, said: {key: 'openness.said.all', values: {count: codes.length}}}

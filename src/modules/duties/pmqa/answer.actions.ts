@@ -1,6 +1,6 @@
 // What is done at one item: its answer, an action for its gap, and both as a new year takes them over.
 
-import {type Deps, translator, type Work} from '#core'
+import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {copyFiles, filesOfRecord} from '#services/files'
 import type {Day} from '#thai'
@@ -43,18 +43,18 @@ export function textProblems(given: Partial<Texts>, done: boolean): Problem[] {
   })
 }
 
-async function evidenceFor(work: Work, deps: Deps, asked: Asked, fiscalYear: number, {field, by}: Claim) {
+async function evidenceFor(tx: Tx, deps: Deps, asked: Asked, fiscalYear: number, {field, by}: Claim) {
   if (by === bare) return ''
   if (asked.evidence.some(({id}) => id === by)) return by
   const live = {form: 'page', page: asked.pages.find((page) => pageChoice(page) === by) ?? '', fiscalYear} as const
-  if (!(await drawLive(deps, work.db, asked.item.unitId, live))) throw invalidField(field, 'pmqa.problem.evidenceGone')
-  return addEvidence(work, deps, asked.item.id, live)
+  if (!(await drawLive(deps, tx.db, asked.item.unitId, live))) throw invalidField(field, 'pmqa.problem.evidenceGone')
+  return addEvidence(tx, deps, asked.item.id, live)
 }
 
 /** An offered live page that is chosen for a check point becomes the item's evidence. @throws Refusal */
-export async function writeAnswer(work: Work, deps: Deps, itemId: string, given: NewAnswer): Promise<void> {
-  const {dutyId, unitId, state} = await heldItem(work, itemId, 'answer')
-  const standing = await standingById(work.db, dutyId)
+export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, given: NewAnswer): Promise<void> {
+  const {dutyId, unitId, state} = await heldItem(tx, itemId, 'answer')
+  const standing = await standingById(tx.db, dutyId)
   const asked = askedIn(standing, itemId)
   if (hasReached(standing.stage, 'reviewed')) throw conflict('pmqa.problem.reviewed')
   if ((asked.answer?.version ?? 0) !== given.version) throw conflict('refusal.changed')
@@ -62,50 +62,49 @@ export async function writeAnswer(work: Work, deps: Deps, itemId: string, given:
   if (problems.length > 0) throw invalid(problems)
   const claims: Claims = {}
   for (const claim of given.claims)
-    claims[claim.point] = await evidenceFor(work, deps, asked, standing.duty.fiscalYear, claim)
+    claims[claim.point] = await evidenceFor(tx, deps, asked, standing.duty.fiscalYear, claim)
   const {approach, deployment, outcome} = given
   const said = {approach, deployment, outcome, ties: JSON.stringify(given.ties), claims: JSON.stringify(claims)}
-  await answers.put(work, asked.answer, {itemId, dutyId, unitId, ...said}, 'pmqa-answered')
-  if (given.done && state !== 'done') await finishItem(work, itemId)
-  if (!given.done && state === 'done') await reopenItem(work, itemId)
+  await answers.put(tx, asked.answer, {itemId, dutyId, unitId, ...said}, 'pmqa-answered')
+  if (given.done && state !== 'done') await finishItem(tx, itemId)
+  if (!given.done && state === 'done') await reopenItem(tx, itemId)
 }
 
 export type Gap = {opportunity: string; action: string; ownerId: string; dueOn: Day}
 
 /** The action is an item of the year, and is followed up as any other. @returns its id. @throws Refusal */
-export async function planGap(work: Work, itemId: string, {opportunity, action, ownerId, dueOn}: Gap): Promise<string> {
-  const {dutyId, code} = await heldItem(work, itemId, 'keep')
-  askedIn(await standingById(work.db, dutyId), itemId)
+export async function planGap(tx: Tx, itemId: string, {opportunity, action, ownerId, dueOn}: Gap): Promise<string> {
+  const {dutyId, code} = await heldItem(tx, itemId, 'keep')
+  askedIn(await standingById(tx.db, dutyId), itemId)
   const demands = [thai('pmqa.closes', {code, opportunity: opportunity.replaceAll('\n', ' ')})]
-  const id = await addItem(work, dutyId, {title: action, demands, ownerId, dueOn})
-  await items.update(work, await items.locked(work, id, null), {more: JSON.stringify({gap: code})})
+  const id = await addItem(tx, dutyId, {title: action, demands, ownerId, dueOn})
+  await items.update(tx, await items.locked(tx, id, null), {more: JSON.stringify({gap: code})})
   return id
 }
 
 /** An action that is not done moves on with its own day and its evidence so far; one that is settled stays behind. */
-async function carryOn(work: Work, {keys}: Deps, from: ItemTable, to: ItemTable, year: number): Promise<void> {
-  if (from.state !== 'open') return items.remove(work, to, 'pmqa-settled')
-  await items.change(work, to, {dueOn: from.dueOn})
+async function carryOn(tx: Tx, {keys}: Deps, from: ItemTable, to: ItemTable, year: number): Promise<void> {
+  if (from.state !== 'open') return items.remove(tx, to, 'pmqa-settled')
+  await items.change(tx, to, {dueOn: from.dueOn})
   for (const {id, form, title, url, page, fiscalYear, onDay, withdrawnOn} of await evidenceOf(
-    work.db,
+    tx.db,
     'itemId',
     from.id,
   )) {
     if (withdrawnOn !== null) continue
     const copy = {form, title, url, page, fiscalYear, onDay, itemId: to.id, dutyId: to.dutyId}
-    const owner = {subject: evidenceSubject, subjectId: await evidence.add(work, copy, 'evidenced'), unitId: to.unitId}
-    await copyFiles(work, keys, await filesOfRecord(work.db, evidenceSubject, id), owner)
+    const owner = {subject: evidenceSubject, subjectId: await evidence.add(tx, copy, 'evidenced'), unitId: to.unitId}
+    await copyFiles(tx, keys, await filesOfRecord(tx.db, evidenceSubject, id), owner)
   }
-  await waiveItem(work, from.id, null, thai('pmqa.carried', {year}))
+  await waiveItem(tx, from.id, null, thai('pmqa.carried', {year}))
 }
 
 /** Last year's profile and answers are drafts: no check point counts before it has this year's evidence. */
-export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pairs, deps) => {
-  const [last] = await standingsOf(work.db, [years.from])
+export const copyYear: NonNullable<WorkOfKind['copy']> = async (tx, years, pairs, deps) => {
+  const [last] = await standingsOf(tx.db, [years.from])
   const ofYear = {dutyId: years.to.id, unitId: years.to.unitId}
   const profile = Object.fromEntries(profileParts.map((part) => [part, last?.assessment?.[part] ?? null]))
-  if (last?.assessment)
-    await assessments.add(work, {...ofYear, ...profile, state: 'profile', staff: '[]'}, 'pmqa-copied')
+  if (last?.assessment) await assessments.add(tx, {...ofYear, ...profile, state: 'profile', staff: '[]'}, 'pmqa-copied')
   const copies = pairs.flatMap(({from, to}) => {
     const answer = last?.asked.find(({item}) => item.id === from.id)?.answer
     if (!answer) return []
@@ -115,6 +114,6 @@ export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pai
     )
     return [{...ofYear, itemId: to.id, approach, deployment, outcome, ties, claims}]
   })
-  await answers.addAll(work, copies, 'pmqa-copied')
-  for (const {from, to} of pairs) if (gapOf(from)) await carryOn(work, deps, from, to, years.to.fiscalYear)
+  await answers.addAll(tx, copies, 'pmqa-copied')
+  for (const {from, to} of pairs) if (gapOf(from)) await carryOn(tx, deps, from, to, years.to.fiscalYear)
 }

@@ -62,7 +62,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
         .map(({point}) => ({point, field: fieldOf(point), by: String(body[fieldOf(point)] ?? '')}))
         .filter(({by}) => by !== '')
       const answer = {...given, ties: [...new Set(given.ties)], claims}
-      return change(ctx, deps, 'answer', (work, id) => writeAnswer(work, deps, id, answer))
+      return change(ctx, deps, 'answer', (tx, id) => writeAnswer(tx, deps, id, answer))
     },
   })
   formRoute(router, {
@@ -78,7 +78,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
         dueOn,
       })
       const given = readForm(input, ctx.state.body)
-      return change(ctx, deps, 'gap', (work, id) => planGap(work, id, given))
+      return change(ctx, deps, 'gap', (tx, id) => planGap(tx, id, given))
     },
   })
   router.get(itemWay(':id', 'print'), async (ctx) => {

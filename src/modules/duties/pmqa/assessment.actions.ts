@@ -1,6 +1,6 @@
 // The way of a year's self-assessment, from its profile to the assessor's score and the province's agreement.
 
-import {type Deps, translator, type Work} from '#core'
+import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
 import {type Ended, propose, withdrawPaper} from '#services/approvals'
@@ -30,10 +30,10 @@ export type Step = keyof typeof takenAt
 export const canTake = (step: Step, stage: Stage): boolean => (takenAt[step] as Stage[]).includes(stage)
 
 /** The year's lock stands for its assessment too. @throws Refusal */
-async function held(work: Work, dutyId: string, step: Step, version: number | null) {
-  const duty = whileOpen(await duties.held(work, dutyId, 'keep', null))
+async function held(tx: Tx, dutyId: string, step: Step, version: number | null) {
+  const duty = whileOpen(await duties.held(tx, dutyId, 'keep', null))
   if (duty.kind !== 'pmqa') throw notFound()
-  const standing = await standingNow(work.db, duty)
+  const standing = await standingNow(tx.db, duty)
   if (!canTake(step, standing.stage)) throw conflict('pmqa.problem.otherStage')
   if (version !== null && (standing.assessment?.version ?? 0) !== version) throw conflict('refusal.changed')
   return standing
@@ -45,80 +45,80 @@ async function begun(...asked: Parameters<typeof held>) {
   return {...standing, row: standing.assessment}
 }
 
-export async function writeProfile(work: Work, dutyId: string, version: number | null, profile: Profile) {
-  const {duty, assessment} = await held(work, dutyId, 'profile', version)
-  const staff = JSON.stringify(await staffOf(work.db, duty.unitId))
-  const row = {...profile, dutyId, unitId: duty.unitId, staff, state: 'drafting', profileUpdatedOn: work.today} as const
-  await assessments.put(work, assessment, row, 'pmqa-profiled')
+export async function writeProfile(tx: Tx, dutyId: string, version: number | null, profile: Profile) {
+  const {duty, assessment} = await held(tx, dutyId, 'profile', version)
+  const staff = JSON.stringify(await staffOf(tx.db, duty.unitId))
+  const row = {...profile, dutyId, unitId: duty.unitId, staff, state: 'drafting', profileUpdatedOn: tx.today} as const
+  await assessments.put(tx, assessment, row, 'pmqa-profiled')
 }
 
 /** `owners`: accounts by the number of a category. */
-export async function handOutCategories(work: Work, dutyId: string, owners: ReadonlyMap<number, string>) {
-  const {asked} = await held(work, dutyId, 'owners', null)
+export async function handOutCategories(tx: Tx, dutyId: string, owners: ReadonlyMap<number, string>) {
+  const {asked} = await held(tx, dutyId, 'owners', null)
   for (const [number, ownerId] of owners) {
     const ids = asked.flatMap(({item, category}) => (category === number ? [item.id] : []))
-    await assignItems(work, dutyId, ids, ownerId)
+    await assignItems(tx, dutyId, ids, ownerId)
   }
 }
 
-function assertBetween(work: Work, field: string, day: Day, earliest: Day | null): void {
-  if (day > work.today) throw invalidField(field, 'pmqa.problem.dayAhead')
+function assertBetween(tx: Tx, field: string, day: Day, earliest: Day | null): void {
+  if (day > tx.today) throw invalidField(field, 'pmqa.problem.dayAhead')
   if (earliest && day < earliest) throw invalidField(field, 'pmqa.problem.dayEarly', {day: earliest})
 }
 
 /** Fixes the scores as the working group reviewed them, and sends them to the governor. @returns the paper's id */
-export async function review(work: Work, deps: Deps, dutyId: string, version: number | null, note: string | null) {
-  const {row, marks, own, asked, wrong} = await begun(work, dutyId, 'review', version)
+export async function review(tx: Tx, deps: Deps, dutyId: string, version: number | null, note: string | null) {
+  const {row, marks, own, asked, wrong} = await begun(tx, dutyId, 'review', version)
   if (wrong.length > 0) throw invalidField('', 'pmqa.wrongList', {places: wrong.join(', ')})
-  for (const {item, complete} of asked) if (complete && item.state === 'open') await finishItem(work, item.id)
-  const reviewed = {state: 'reviewed', reviewedOn: work.today, marks: JSON.stringify(marks)} as const
-  await assessments.change(work, row, reviewed, 'pmqa-reviewed', {after: {overall: formatScore(own.overall)}})
-  return propose(work, deps, {matter: pmqaMatter, subjectId: dutyId, route: null, note})
+  for (const {item, complete} of asked) if (complete && item.state === 'open') await finishItem(tx, item.id)
+  const reviewed = {state: 'reviewed', reviewedOn: tx.today, marks: JSON.stringify(marks)} as const
+  await assessments.change(tx, row, reviewed, 'pmqa-reviewed', {after: {overall: formatScore(own.overall)}})
+  return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, route: null, note})
 }
 
 const draftAgain = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const
 
-export async function decided(work: Work, dutyId: string, {state, on, words}: Ended): Promise<void> {
-  const {assessment: row} = await standingNow(work.db, await duties.locked(work, dutyId, null))
+export async function decided(tx: Tx, dutyId: string, {state, on, words}: Ended): Promise<void> {
+  const {assessment: row} = await standingNow(tx.db, await duties.locked(tx, dutyId, null))
   if (!row) throw notFound()
-  if (state === 'approved') await assessments.change(work, row, {state, approvedOn: on}, 'pmqa-approved')
-  else await assessments.change(work, row, draftAgain, 'pmqa-returned', words ? {reason: words} : {})
+  if (state === 'approved') await assessments.change(tx, row, {state, approvedOn: on}, 'pmqa-approved')
+  else await assessments.change(tx, row, draftAgain, 'pmqa-returned', words ? {reason: words} : {})
 }
 
 /** What was approved stays as an earlier edition. */
-export async function amend(work: Work, dutyId: string, version: number | null, reason: string): Promise<void> {
-  const {row} = await begun(work, dutyId, 'amendment', version)
-  await withdrawPaper(work, dutySubject, dutyId)
-  await assessments.change(work, row, draftAgain, 'pmqa-amended', {reason})
+export async function amend(tx: Tx, dutyId: string, version: number | null, reason: string): Promise<void> {
+  const {row} = await begun(tx, dutyId, 'amendment', version)
+  await withdrawPaper(tx, dutySubject, dutyId)
+  await assessments.change(tx, row, draftAgain, 'pmqa-amended', {reason})
 }
 
-export async function recordSubmission(work: Work, dutyId: string, version: number | null, submittedOn: Day) {
-  const {row} = await begun(work, dutyId, 'submission', version)
-  assertBetween(work, 'submittedOn', submittedOn, row.approvedOn)
-  await assessments.change(work, row, {state: 'submitted', submittedOn}, 'pmqa-submitted')
+export async function recordSubmission(tx: Tx, dutyId: string, version: number | null, submittedOn: Day) {
+  const {row} = await begun(tx, dutyId, 'submission', version)
+  assertBetween(tx, 'submittedOn', submittedOn, row.approvedOn)
+  await assessments.change(tx, row, {state: 'submitted', submittedOn}, 'pmqa-submitted')
 }
 
 /** `scores`: hundredths by code. An item that is left out was confirmed as the office scored it. */
 export type Assessed = {assessedOn: Day; assessorNote: string | null; scores: Record<string, number>}
 
-export async function recordAssessor(work: Work, dutyId: string, version: number | null, given: Assessed) {
-  const {row, marks} = await begun(work, dutyId, 'assessor', version)
+export async function recordAssessor(tx: Tx, dutyId: string, version: number | null, given: Assessed) {
+  const {row, marks} = await begun(tx, dutyId, 'assessor', version)
   const {scores, ...said} = given
-  assertBetween(work, 'assessedOn', said.assessedOn, row.submittedOn)
+  assertBetween(tx, 'assessedOn', said.assessedOn, row.submittedOn)
   const changes = {...said, state: 'assessed', assessorScores: JSON.stringify(scores)} as const
   const overall = formatScore(scoresOf(marks, scores).overall)
-  await assessments.change(work, row, changes, 'pmqa-assessed', {after: {overall}})
+  await assessments.change(tx, row, changes, 'pmqa-assessed', {after: {overall}})
 }
 
 /** The targets of an indicator that can be this score: not those of a percentage. */
 export const scoreRange = (levels: readonly Level[]) => ({above: 100, most: highestScore(levels) / 100})
 
 /** Reports the score that counts as the indicator's result for the year. */
-export async function reportScore(work: Work, dutyId: string, version: number | null, indicatorId: string) {
-  const {row, duty, marks, final, assessed} = await begun(work, dutyId, 'indicator', version)
+export async function reportScore(tx: Tx, dutyId: string, version: number | null, indicatorId: string) {
+  const {row, duty, marks, final, assessed} = await begun(tx, dutyId, 'indicator', version)
   const overall = formatScore(final.overall)
   const note = thai(assessed ? 'pmqa.source.assessor' : 'pmqa.source.own', {year: duty.fiscalYear})
   const result = {hundredths: final.overall, note}
-  const indicator = await reportYearlyResult(work, {...duty, ...scoreRange(marks.levels)}, indicatorId, result)
-  await assessments.change(work, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
+  const indicator = await reportYearlyResult(tx, {...duty, ...scoreRange(marks.levels)}, indicatorId, result)
+  await assessments.change(tx, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
 }

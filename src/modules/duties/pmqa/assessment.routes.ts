@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {invalidField} from '#lib'
 import {optionalDecimal} from '#modules/performance'
 import {showIssued} from '#services/documents'
@@ -49,7 +49,7 @@ type StepForm = {
   values?: FormValues
   lead?: Record<string, string | number>
   told?: string[]
-  act(work: Work, body: Ctx['state']['body'], version: number): Promise<unknown>
+  act(tx: Tx, body: Ctx['state']['body'], version: number): Promise<unknown>
 }
 
 const typedDay = (day: string) => formatDay(day, 'th', 'numeric')
@@ -70,8 +70,8 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
       })),
       values: Object.fromEntries(profileParts.map((name) => [name, assessment?.[name]])),
       lead: {total: staff.reduce((all, {count}) => all + count, 0)},
-      act: (work, body, version) =>
-        writeProfile(work, duty.id, version, readForm(z.object(Object.fromEntries(shape)), body) as Profile),
+      act: (tx, body, version) =>
+        writeProfile(tx, duty.id, version, readForm(z.object(Object.fromEntries(shape)), body) as Profile),
     }
   },
 
@@ -90,14 +90,14 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
         blank: 'pmqa.asItIs',
       })),
       values: Object.fromEntries(all.map(({name, owner}) => [name, owner])),
-      act(work, body) {
+      act(tx, body) {
         const given = readForm(z.object(Object.fromEntries(all.map(({name}) => [name, owner]))), body)
         if (Object.values(given).every((id) => id === null)) throw invalidField('category-1', 'form.choiceRequired')
         const changed = all.flatMap(({name, number, owner}) => {
           const id = given[name]
           return id && id !== owner ? [[number, id] as const] : []
         })
-        return handOutCategories(work, duty.id, new Map(changed))
+        return handOutCategories(tx, duty.id, new Map(changed))
       },
     }
   },
@@ -117,22 +117,22 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
         ...Object.entries(lacks).flatMap(([name, codes]) => (codes ? [t(`pmqa.${name}`, {codes})] : [])),
         ...(doubt ? [doubt.text] : []),
       ],
-      act: (work, body, version) =>
-        review(work, deps, duty.id, version, readForm(z.object({note: optionalText(2000)}), body).note),
+      act: (tx, body, version) =>
+        review(tx, deps, duty.id, version, readForm(z.object({note: optionalText(2000)}), body).note),
     }
   },
 
   amendment: ({duty}) => ({
     fields: [{name: 'reason', kind: 'textarea', label: 'duty.field.reason', max: 2000}],
-    act: (work, body, version) =>
-      amend(work, duty.id, version, readForm(z.object({reason: requiredText(2000)}), body).reason),
+    act: (tx, body, version) =>
+      amend(tx, duty.id, version, readForm(z.object({reason: requiredText(2000)}), body).reason),
   }),
 
   submission: ({deps, duty, assessment}) => ({
     fields: [{name: 'submittedOn', kind: 'date', label: 'duty.field.submittedOn'}],
     values: {submittedOn: typedDay(assessment?.submittedOn ?? deps.clock.today())},
-    act: (work, body, version) =>
-      recordSubmission(work, duty.id, version, readForm(z.object({submittedOn: thaiDate()}), body).submittedOn),
+    act: (tx, body, version) =>
+      recordSubmission(tx, duty.id, version, readForm(z.object({submittedOn: thaiDate()}), body).submittedOn),
   }),
 
   assessor({deps, duty, assessment, marks, own}) {
@@ -155,13 +155,13 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
         assessorNote: assessment?.assessorNote,
         ...Object.fromEntries(all.map(({name, score}) => [name, score === undefined ? '' : formatScore(score)])),
       },
-      act(work, body, version) {
+      act(tx, body, version) {
         const {assessedOn, assessorNote, ...rest} = readForm(input, body)
         const typed = rest as Record<string, number | null>
         const scores = Object.fromEntries(
           all.flatMap(({name, code}) => (typed[name] == null ? [] : [[code, typed[name]]])),
         )
-        return recordAssessor(work, duty.id, version, {assessedOn, assessorNote, scores})
+        return recordAssessor(tx, duty.id, version, {assessedOn, assessorNote, scores})
       },
     }
   },
@@ -179,9 +179,9 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
       values: {indicatorId: chosen?.id},
       lead: {score: formatScore(final.overall)},
       told: all.length === 0 ? [t('pmqa.noIndicator')] : notYet ? [notYet] : [],
-      act: (work, body, version) =>
+      act: (tx, body, version) =>
         reportScore(
-          work,
+          tx,
           duty.id,
           version,
           readForm(z.object({indicatorId: choice(all.map(({id}) => id))}), body).indicatorId,
@@ -205,7 +205,7 @@ const stepRoute = (deps: Deps, step: Step): FormRoute => ({
   },
   async submit(ctx) {
     const [{act}, {body}] = [await forms[step](await opened(ctx, deps, 'keep')), ctx.state]
-    return change(ctx, deps, step, (work) => act(work, body, Number(body.version ?? 0)))
+    return change(ctx, deps, step, (tx) => act(tx, body, Number(body.version ?? 0)))
   },
 })
 

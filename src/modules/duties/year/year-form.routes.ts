@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {
@@ -57,23 +57,22 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
       const {unitId, kinds, latest} = await keptBy(ctx, deps)
       const input = z.object({kind: choice(kinds), fiscalYear: wholeNumber(2560, latest), copy: flag()})
       const given = {...readForm(input, ctx.state.body), unitId}
-      const location = await inWork(deps, callerOf(ctx), async (work) => dutyAddress(await openDuty(work, deps, given)))
+      const location = await transact(deps, callerOf(ctx), async (tx) => dutyAddress(await openDuty(tx, deps, given)))
       return {location, said: {key: 'duty.said.opened'}, created: true}
     },
   })
   formRoute(router, {
     ...shown(deps, 'owners', (opened) => ownersForm(opened)),
     submit: (ctx) =>
-      change(ctx, deps, 'assigned', (work, id) => {
+      change(ctx, deps, 'assigned', (tx, id) => {
         const input = z.object({items: ticked(), ownerId: requiredText(26), dueOn: optionalThaiDate()})
         const {items, ownerId, dueOn} = readForm(input, ctx.state.body)
-        return assignItems(work, id, items, ownerId, dueOn)
+        return assignItems(tx, id, items, ownerId, dueOn)
       }),
   })
   formRoute(router, {
     ...shown(deps, 'list', (opened) => listForm(opened)),
-    submit: (ctx) =>
-      change(ctx, deps, 'relisted', (work, id) => takeOverList(work, deps, id, `${ctx.state.body.seen}`)),
+    submit: (ctx) => change(ctx, deps, 'relisted', (tx, id) => takeOverList(tx, deps, id, `${ctx.state.body.seen}`)),
   })
   formRoute(router, {
     ...shown(deps, 'closing', async ({duty, t}) => ({
@@ -81,7 +80,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
       place: {version: duty.version},
     })),
     submit: (ctx) =>
-      change(ctx, deps, 'closed', (work, id) => closeDuty(work, deps, id, version.parse(ctx.state.body.version))),
+      change(ctx, deps, 'closed', (tx, id) => closeDuty(tx, deps, id, version.parse(ctx.state.body.version))),
   })
   formRoute(router, {
     ...shown(deps, 'reopening', async ({duty}) => ({
@@ -89,9 +88,9 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
       place: {version: duty.version},
     })),
     submit: (ctx) =>
-      change(ctx, deps, 'reopened', (work, id) => {
+      change(ctx, deps, 'reopened', (tx, id) => {
         const given = readForm(z.object({reason: requiredText(2000), version}), ctx.state.body)
-        return reopenDuty(work, id, given.version, given.reason)
+        return reopenDuty(tx, id, given.version, given.reason)
       }),
   })
 }

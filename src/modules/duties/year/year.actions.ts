@@ -1,4 +1,4 @@
-import type {Deps, Reader, Work} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -18,16 +18,16 @@ const unanswered = ({id, unitId, kind}: DutyTable) => ({dutyId: id, unitId, kind
 export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
 
 /** @returns its id. @throws Refusal */
-export async function openDuty(work: Work, deps: Deps, {copy, ...given}: NewDuty): Promise<string> {
+export async function openDuty(tx: Tx, deps: Deps, {copy, ...given}: NewDuty): Promise<string> {
   const {unitId, kind, fiscalYear} = given
-  work.require('keep', dutySubject, given)
-  await lockProvince(work.db, unitId)
-  if (await dutyOfYear(work.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
+  tx.require('keep', dutySubject, given)
+  await lockProvince(tx.db, unitId)
+  if (await dutyOfYear(tx.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
   const list = listFor(deps, kind, fiscalYear)
-  const duty = await dutyById(work.db, await duties.add(work, null, {...given, ...list.head}, 'opened'))
-  const from = copy ? await dutyOfYear(work.db, unitId, kind, fiscalYear - 1) : undefined
-  const before = new Map((from ? await itemsOf(work.db, from.id) : []).map((item) => [item.code, item]))
-  const owners = new Set(from ? (await possibleOwners(work.db, unitId, work.today)).map(({id}) => id) : [])
+  const duty = await dutyById(tx.db, await duties.add(tx, null, {...given, ...list.head}, 'opened'))
+  const from = copy ? await dutyOfYear(tx.db, unitId, kind, fiscalYear - 1) : undefined
+  const before = new Map((from ? await itemsOf(tx.db, from.id) : []).map((item) => [item.code, item]))
+  const owners = new Set(from ? (await possibleOwners(tx.db, unitId, tx.today)).map(({id}) => id) : [])
   const own = [...before.values()]
     .filter(({listed}) => listed === 0)
     .map(({code, position, title, demands, page, yearsBack, more, dueOn}) => ({
@@ -39,33 +39,33 @@ export async function openDuty(work: Work, deps: Deps, {copy, ...given}: NewDuty
     const {ownerId = null, answer = null} = before.get(item.code) ?? {}
     return {...item, ...unanswered(duty), answer, ownerId: owners.has(ownerId ?? '') ? ownerId : null}
   })
-  await items.addAll(work, rows)
+  await items.addAll(tx, rows)
   if (!from) return duty.id
-  const pairs = (await itemsOf(work.db, duty.id)).flatMap((to) => {
+  const pairs = (await itemsOf(tx.db, duty.id)).flatMap((to) => {
     const was = before.get(to.code)
     return was ? [{from: was, to}] : []
   })
-  await works[kind]?.copy?.(work, {from, to: duty}, pairs, deps)
+  await works[kind]?.copy?.(tx, {from, to: duty}, pairs, deps)
   return duty.id
 }
 
 /** Brings an open year up to a list that has changed. Nothing is deleted. `seen`: the hash of the list that was shown. */
-export async function takeOverList(work: Work, deps: Deps, id: string, seen: string): Promise<void> {
-  const duty = whileOpen(await duties.held(work, id, 'keep', null))
+export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string): Promise<void> {
+  const duty = whileOpen(await duties.held(tx, id, 'keep', null))
   const list: List = listFor(deps, duty.kind, duty.fiscalYear)
   if (list.head.listHash !== seen) throw conflict('duty.listChangedAgain')
-  const {added, kept, gone} = differences(await itemsOf(work.db, id), list)
-  await duties.change(work, duty, list.head, 'relisted')
+  const {added, kept, gone} = differences(await itemsOf(tx.db, id), list)
+  await duties.change(tx, duty, list.head, 'relisted')
   await items.addAll(
-    work,
+    tx,
     added.map((item) => ({...item, ...unanswered(duty), listed: 1})),
   )
   for (const {item, listed, otherwise} of kept) {
     const {dueOn: _, ...asked} = listed
-    if (otherwise) await items.change(work, item, {...reworded(item, asked), ...reopened}, 'relisted')
-    else await items.update(work, item, {...asked, ...(item.doneBy !== listed.doneBy && {recordOn: null})})
+    if (otherwise) await items.change(tx, item, {...reworded(item, asked), ...reopened}, 'relisted')
+    else await items.update(tx, item, {...asked, ...(item.doneBy !== listed.doneBy && {recordOn: null})})
   }
-  for (const item of gone) await items.change(work, item, {state: 'dropped'}, 'relisted')
+  for (const item of gone) await items.change(tx, item, {state: 'dropped'}, 'relisted')
 }
 
 const pagesOf = async (db: Reader, dutyId: string) => {
@@ -90,21 +90,21 @@ export async function hindrancesOf(deps: Deps, db: Reader, duty: DutyTable): Pro
 }
 
 /** Its live pages and its summary are kept as they are today. @throws Refusal invalid with all hindrances */
-export async function closeDuty(work: Work, deps: Deps, id: string, version: number | null = null): Promise<void> {
-  const duty = whileOpen(await duties.held(work, id, 'keep', version))
-  const hindrances = await hindrancesOf(deps, work.db, duty)
+export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number | null = null): Promise<void> {
+  const duty = whileOpen(await duties.held(tx, id, 'keep', version))
+  const hindrances = await hindrancesOf(deps, tx.db, duty)
   if (hindrances.length > 0) throw invalid(hindrances.map((message) => ({field: '', message})))
-  await duties.change(work, duty, {closedOn: work.today}, 'closed')
-  await works[duty.kind]?.closing?.(work, deps, duty)
-  for (const row of await pagesOf(work.db, id))
-    if (row.item.state !== 'dropped') await keepIssued(work, deps, evidencePaper, row.id, {on: work.today})
-  await keepIssued(work, deps, yearPaper, id, {on: work.today})
+  await duties.change(tx, duty, {closedOn: tx.today}, 'closed')
+  await works[duty.kind]?.closing?.(tx, deps, duty)
+  for (const row of await pagesOf(tx.db, id))
+    if (row.item.state !== 'dropped') await keepIssued(tx, deps, evidencePaper, row.id, {on: tx.today})
+  await keepIssued(tx, deps, yearPaper, id, {on: tx.today})
 }
 
 /** What was kept stays as an earlier edition. */
-export async function reopenDuty(work: Work, id: string, version: number | null, reason: string): Promise<void> {
-  const duty = await duties.held(work, id, 'keep', version)
+export async function reopenDuty(tx: Tx, id: string, version: number | null, reason: string): Promise<void> {
+  const duty = await duties.held(tx, id, 'keep', version)
   if (duty.destroyedOn) throw notFound()
   if (!duty.closedOn) throw conflict('duty.isOpen')
-  await duties.change(work, duty, {closedOn: null}, 'reopened', {after: {reason}})
+  await duties.change(tx, duty, {closedOn: null}, 'reopened', {after: {reason}})
 }

@@ -43,11 +43,11 @@ export const penaltyCancelled = stepKind({
       closing: 'ทั้งนี้ ให้ลบรายการโทษดังกล่าวออกจากทะเบียนประวัติ',
     }
   },
-  async done(work, at, step) {
+  async done(tx, at, step) {
     const {effect, penaltyStepId} = step.details
     const cancels = ever(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details.orderId ?? null
     const said = {subject: 'ยกเลิกคำสั่งลงโทษ', cites: `มาตรา 105 แห่ง${act}`}
-    return {orderId: await filing.enter(work, at, step, {kind: 'annul-penalty', effect, cancels, ...said})}
+    return {orderId: await filing.enter(tx, at, step, {kind: 'annul-penalty', effect, cancels, ...said})}
   },
 })
 

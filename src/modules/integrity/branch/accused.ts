@@ -61,8 +61,8 @@ export const accusedMoved = stepKind({
     ...answers.filter(({label}) => !label.endsWith('.commander')),
     {label: 'power.commander', value: details.commander},
   ],
-  done: (work, at, {details}) => writePost(work, at, details.post),
-  withdrawn: (work, at, {details}) => writePost(work, at, details.before),
+  done: (tx, at, {details}) => writePost(tx, at, details.post),
+  withdrawn: (tx, at, {details}) => writePost(tx, at, details.before),
 })
 
 export const accusedLeft = stepKind({

@@ -1,6 +1,6 @@
 // All that passes between a docket and the Damrongtham centre.
 
-import type {Deps, Reader, Work} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {attachAll, type CleanedUpload, cleanUploads, filesOfRecords} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
@@ -57,7 +57,7 @@ const pen = ' '.repeat(46)
  * Makes a docket of what the centre hands over. Whoever hands it over gets no duty in it.
  * @returns its id, and for each matter that of its complainant
  */
-export async function takeFromCentre(work: Work, deps: Deps, handing: Handing) {
+export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
   const {unitId, number, centreOn, toldOn, category, named, matters} = handing
   const [first] = matters
   const without = (text: string) => matters.reduce((left, {identity}) => withoutWriter(left, identity), text)
@@ -68,50 +68,50 @@ export async function takeFromCentre(work: Work, deps: Deps, handing: Handing) {
     whenWhere: first.whenWhere && without(first.whenWhere),
   }
   const arrival = {channel: 'damrongtham', sender: thai('docket.channel.damrongtham'), letter: number} as const
-  const receivedOn = centreOn > work.today ? centreOn : work.today
+  const receivedOn = centreOn > tx.today ? centreOn : tx.today
   const anonymous = Number(matters.every(({identity}) => identity === null))
   const entry = {kind: 'complaint' as const, unitId, category, receivedOn, anonymous, ...arrival, ...texts}
-  const {docket, bars} = await beginDocket(work, entry, {named})
+  const {docket, bars} = await beginDocket(tx, entry, {named})
   const others = handing.barred.filter((person) => !bars.some((bar) => stops(bar, person)))
-  for (const person of others) await addBar(work, docket, person, 'named')
-  if (others.length > 0) await guard(work, docket.id)
-  const write = async (step: NewStep) => writeStep(work, atWork(work, deps, await lockDocket(work, docket.id)), step)
-  await write(handOver(docket, {centreOn, toldOn, handedBy: work.actor.name, takenBy: pen}))
+  for (const person of others) await addBar(tx, docket, person, 'named')
+  if (others.length > 0) await guard(tx, docket.id)
+  const write = async (step: NewStep) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, docket.id)), step)
+  await write(handOver(docket, {centreOn, toldOn, handedBy: tx.actor.name, takenBy: pen}))
   const letterHash = letterHashOf(deps.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
   const complainantIds: string[] = []
   for (const matter of matters) {
     const {identity, wantsSecrecy, receiptHash} = matter
-    await freeCode(work, unitId, receiptHash)
+    await freeCode(tx, unitId, receiptHash)
     const sending = {identity, wantsSecrecy, receiptHash, letterHash, namesGovernor: named.includes('governor')}
-    const id = await addComplainant(work, deps.keys, docket, sending)
+    const id = await addComplainant(tx, deps.keys, docket, sending)
     complainantIds.push(id)
     const again = matter.what === first.what ? [] : [`${matter.title}\n${matter.what}`]
     for (const words of [...again, ...matter.added]) await write({kind: 'added', details: {}, words: without(words)})
     // what was told to all stands in each of the joined matters
     for (const words of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
       await write({kind: 'note', details: {}, words: without(words)})
-    await takeFiles(work, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
-    for await (const file of matter.sealedFiles) await sealUnclean(work, deps.keys, id, [{...file, isClean: false}])
+    await takeFiles(tx, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
+    for await (const file of matter.sealedFiles) await sealUnclean(tx, deps.keys, id, [{...file, isClean: false}])
   }
   return {docketId: docket.id, complainantIds}
 }
 
 /** A matter that comes for the second time takes its code along from the earlier docket. */
-async function freeCode(work: Work, unitId: string, receiptHash: string): Promise<void> {
-  const earlier = await complainantByReceipt(work.db, receiptHash)
-  if (earlier) await complainants.change(work, earlier, {receiptHash: null}, 'receipt-replaced', {unitId})
+async function freeCode(tx: Tx, unitId: string, receiptHash: string): Promise<void> {
+  const earlier = await complainantByReceipt(tx.db, receiptHash)
+  if (earlier) await complainants.change(tx, earlier, {receiptHash: null}, 'receipt-replaced', {unitId})
 }
 
 type Place = {docketId: string; unitId: string; complainantId: string}
 
-async function takeFiles(work: Work, {keys}: Deps, place: Place, files: Handed['files']): Promise<void> {
+async function takeFiles(tx: Tx, {keys}: Deps, place: Place, files: Handed['files']): Promise<void> {
   const {docketId, unitId, complainantId} = place
   let count = 0
   for await (const upload of files) {
     const [file] = (await cleanUploads([upload])) as [CleanedUpload]
     count += 1
-    const open = await sealUnclean(work, keys, complainantId, [{...file, name: file.name.replace('1', `${count}`)}])
-    await attachAll(work, open, {subject: docketSubject, subjectId: docketId, unitId, sealWith: keys})
+    const open = await sealUnclean(tx, keys, complainantId, [{...file, name: file.name.replace('1', `${count}`)}])
+    await attachAll(tx, open, {subject: docketSubject, subjectId: docketId, unitId, sealWith: keys})
   }
 }
 
@@ -132,15 +132,15 @@ export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
  * Never whom it accuses, its evidence, its witnesses, its other steps or what is sealed beside the complainant.
  * `barred`: the accounts that may not learn of it.
  */
-export async function partForCentre(work: Work, {keys}: Deps, docketId: string) {
-  const dossier = await lockDocket(work, docketId)
+export async function partForCentre(tx: Tx, {keys}: Deps, docketId: string) {
+  const dossier = await lockDocket(tx, docketId)
   const {docket, steps, bars} = dossier
   const {receivedOn, acknowledgedOn, progressToldOn} = complaintFacts(dossier)
   const added = steps.filter(({kind}) => kind === 'added')
   const ofAdded = added.map(({id}) => id)
   const files = [
-    ...(await filesOfRecords(work.db, docketSubject, [docketId])),
-    ...(await filesOfRecords(work.db, stepSubject, ofAdded)),
+    ...(await filesOfRecords(tx.db, docketSubject, [docketId])),
+    ...(await filesOfRecords(tx.db, stepSubject, ofAdded)),
   ]
   return {
     unitId: docket.unitId,
@@ -151,7 +151,7 @@ export async function partForCentre(work: Work, {keys}: Deps, docketId: string) 
     memorandum: steps.findLast(({kind}) => kind === 'sent-on')?.words ?? null,
     files,
     barred: bars.flatMap(({accountId, liftedReason}) => (liftedReason === null && accountId) || []),
-    complainants: (await complainantsOf(work.db, docketId)).map((row) => ({
+    complainants: (await complainantsOf(tx.db, docketId)).map((row) => ({
       id: row.id,
       identity: identityOf(keys, row),
       wantsSecrecy: row.wantsSecrecy === 1,

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, forbidden, invalidField, type Keys, newId, notFound} from '#lib'
 import {type CleanedUpload, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
@@ -26,7 +26,7 @@ type Sending = {
 }
 
 /** @returns the id of the sending */
-export function addComplainant(work: Work, keys: Keys, docket: DocketTable, sending: Sending): Promise<string> {
+export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending: Sending): Promise<string> {
   const [id, {identity, code}] = [newId(), sending]
   const row = {
     docketId: docket.id,
@@ -36,13 +36,13 @@ export function addComplainant(work: Work, keys: Keys, docket: DocketTable, send
     receiptHash: code === undefined ? (sending.receiptHash ?? null) : receiptHash(keys, code),
     letterHash: sending.letterHash,
   }
-  return complainants.add(work, row, 'complainant-sealed', {unitId: docket.unitId}, id)
+  return complainants.add(tx, row, 'complainant-sealed', {unitId: docket.unitId}, id)
 }
 
 /** Puts on the sealed side what is not clean. @returns the rest, which may go into the docket */
-export async function sealUnclean(work: Work, keys: Keys, complainantId: string, files: readonly CleanedUpload[]) {
+export async function sealUnclean(tx: Tx, keys: Keys, complainantId: string, files: readonly CleanedUpload[]) {
   const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: complainantKeys(keys)}
-  return setUncleanAside(work, files, owner)
+  return setUncleanAside(tx, files, owner)
 }
 
 /** Those who may be named: whoever has a duty in the docket, but not he to whom each opening is told. */
@@ -53,15 +53,15 @@ export const mayGuard = ({duties}: Dossier, namedBy: string | null) => [
 ]
 
 /** @throws Refusal not-found; forbidden; invalid */
-export async function nameCustodian(work: Work, docketId: string, accountId: string): Promise<void> {
-  const dossier = await holdDocket(work, docketId, 'assign')
-  const [, name] = mayGuard(dossier, work.actor.accountId).find(([id]) => id === accountId) ?? []
+export async function nameCustodian(tx: Tx, docketId: string, accountId: string): Promise<void> {
+  const dossier = await holdDocket(tx, docketId, 'assign')
+  const [, name] = mayGuard(dossier, tx.actor.accountId).find(([id]) => id === accountId) ?? []
   if (name === undefined) throw invalidField('accountId', 'form.choiceRequired')
-  const there = await custodianOf(work.db, docketId)
-  await custodians.put(work, there, {docketId, accountId, name}, 'custodian-named', {unitId: dossier.docket.unitId})
+  const there = await custodianOf(tx.db, docketId)
+  await custodians.put(tx, there, {docketId, accountId, name}, 'custodian-named', {unitId: dossier.docket.unitId})
 }
 
-type Asker = Pick<Work, 'actor'> & {db: Parameters<typeof custodianOf>[0]}
+type Asker = Pick<Tx, 'actor'> & {db: Parameters<typeof custodianOf>[0]}
 
 /** Of a docket that is open to him. @throws Refusal forbidden */
 export async function assertCustodian({db, actor}: Asker, docketId: string): Promise<string> {
@@ -71,7 +71,7 @@ export async function assertCustodian({db, actor}: Asker, docketId: string): Pro
 }
 
 /** @throws Refusal forbidden, unless he is the custodian and has just opened the seal */
-export async function assertUnsealed(asker: Asker & Pick<Work, 'now'>, docketId: string): Promise<void> {
+export async function assertUnsealed(asker: Asker & Pick<Tx, 'now'>, docketId: string): Promise<void> {
   const accountId = await assertCustodian(asker, docketId)
   const since = new Date(Date.parse(asker.now) - openMinutes * 60_000).toISOString()
   const openings = await unsealingsOf(asker.db, docketId)
@@ -79,40 +79,40 @@ export async function assertUnsealed(asker: Asker & Pick<Work, 'now'>, docketId:
     throw forbidden('complainant.problem.sealedAgain')
 }
 
-export async function unsealComplainant(work: Work, docketId: string, reason: string): Promise<void> {
-  const {unitId} = (await holdDocket(work, docketId, 'read')).docket
-  const accountId = await assertCustodian(work, docketId)
-  await unsealings.add(work, {docketId, accountId, reason}, 'complainant-opened', {unitId})
+export async function unsealComplainant(tx: Tx, docketId: string, reason: string): Promise<void> {
+  const {unitId} = (await holdDocket(tx, docketId, 'read')).docket
+  const accountId = await assertCustodian(tx, docketId)
+  await unsealings.add(tx, {docketId, accountId, reason}, 'complainant-opened', {unitId})
 }
 
 /** Takes note of the openings that he saw: those up to `latestId`. */
-export async function noteUnsealings(work: Work, docketId: string, latestId: string): Promise<void> {
-  const {unitId} = (await holdDocket(work, docketId, 'assign')).docket
-  for (const row of await unsealingsOf(work.db, docketId))
+export async function noteUnsealings(tx: Tx, docketId: string, latestId: string): Promise<void> {
+  const {unitId} = (await holdDocket(tx, docketId, 'assign')).docket
+  for (const row of await unsealingsOf(tx.db, docketId))
     if (row.notedByName === null && row.id <= latestId)
-      await unsealings.change(work, row, {notedByName: work.actor.name}, 'opening-noted', {unitId})
+      await unsealings.change(tx, row, {notedByName: tx.actor.name}, 'opening-noted', {unitId})
 }
 
 /** The code of a complaint that an officer entered. @throws Refusal conflict: it has one */
-export async function giveCode(work: Work, keys: Keys, docketId: string, id: string): Promise<string> {
-  const {unitId} = (await holdDocket(work, docketId, 'keep')).docket
-  const [row, code] = [await complainants.locked(work, id, null, {docketId}), newReceiptCode()]
+export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
+  const {unitId} = (await holdDocket(tx, docketId, 'keep')).docket
+  const [row, code] = [await complainants.locked(tx, id, null, {docketId}), newReceiptCode()]
   if (row.receiptHash !== null) throw conflict('complainant.problem.hasCode')
-  await complainants.change(work, row, {receiptHash: receiptHash(keys, code)}, 'receipt-given', {unitId})
+  await complainants.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'receipt-given', {unitId})
   return code
 }
 
 /** A new code for somebody who signed; every code that he had for this docket ends. */
-export async function replaceCode(work: Work, keys: Keys, docketId: string, id: string): Promise<string> {
-  const {unitId} = (await holdDocket(work, docketId, 'read')).docket
-  await assertUnsealed(work, docketId)
-  const rows = await complainantsOf(work.db, docketId)
+export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
+  const {unitId} = (await holdDocket(tx, docketId, 'read')).docket
+  await assertUnsealed(tx, docketId)
+  const rows = await complainantsOf(tx.db, docketId)
   const [whose, code] = [rows.find((row) => row.id === id), newReceiptCode()]
   const identity = whose && identityOf(keys, whose)
   if (!identity) throw notFound()
   for (const row of rows.filter((each) => JSON.stringify(identityOf(keys, each)) === JSON.stringify(identity))) {
     const hash = receiptHash(keys, row === whose ? code : newReceiptCode())
-    await complainants.change(work, row, {receiptHash: hash}, 'receipt-replaced', {unitId})
+    await complainants.change(tx, row, {receiptHash: hash}, 'receipt-replaced', {unitId})
   }
   return code
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {fileById, sendFile} from '#services/files'
@@ -47,7 +47,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     path: at('custodian'),
     show: (ctx, given) => showNaming(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'named', (work, id) => act.nameCustodian(work, id, String(ctx.state.body.accountId))),
+      change(ctx, deps, 'named', (tx, id) => act.nameCustodian(tx, id, String(ctx.state.body.accountId))),
   })
   formRoute(router, {
     path: at('opening'),
@@ -58,8 +58,8 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       showForm(ctx, deps, opened, 'opening', [reason], given)
     },
     async submit(ctx) {
-      await change(ctx, deps, '', (work, id) =>
-        act.unsealComplainant(work, id, readForm(reasonInput, ctx.state.body).reason),
+      await change(ctx, deps, '', (tx, id) =>
+        act.unsealComplainant(tx, id, readForm(reasonInput, ctx.state.body).reason),
       )
       const page = await unsealedPage(deps, await openDocket(ctx, deps), wordsFor(ctx))
       show(ctx, deps, 'integrity/complainant/unsealed', page)
@@ -70,10 +70,10 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     path: at('masking'),
     show: async (ctx, given) =>
       showForm(ctx, deps, await openDocket(ctx, deps, 'keep'), 'masking', maskingFields, given),
-    submit: (ctx) => change(ctx, deps, 'masked', (work, id) => maskInDocket(work, deps.keys, id, ctx.state.body)),
+    submit: (ctx) => change(ctx, deps, 'masked', (tx, id) => maskInDocket(tx, deps.keys, id, ctx.state.body)),
   })
   actionRoute(router, at('noted'), (ctx) =>
-    change(ctx, deps, 'noted', (work, id) => act.noteUnsealings(work, id, String(ctx.state.body.latest ?? ''))),
+    change(ctx, deps, 'noted', (tx, id) => act.noteUnsealings(tx, id, String(ctx.state.body.latest ?? ''))),
   )
   router.get(at('files/:file'), (ctx) => sendSealed(ctx as Ctx, deps))
   for (const [below, make] of [
@@ -83,8 +83,8 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     actionRoute(router, at(`:complainant/${below}`), async (ctx) => {
       const {docket} = await openDocket(ctx, deps)
       // not as a string: that would be kept as the address to which the form led
-      const {code} = await inWork(deps, callerOf(ctx), async (work) => ({
-        code: await make(work, deps.keys, docket.id, String(ctx.params.complainant)),
+      const {code} = await transact(deps, callerOf(ctx), async (tx) => ({
+        code: await make(tx, deps.keys, docket.id, String(ctx.params.complainant)),
       }))
       const page = await receiptPage(deps, docket, code, `${ctx.protocol}://${ctx.host}`)
       await showDocument(ctx, deps, 'integrity/complainant/receipt', page, [
@@ -127,9 +127,9 @@ async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {
   const {docket} = await openDocket(ctx, deps)
   const [file, rows] = [await fileById(deps.db, String(ctx.params.file)), await complainantsOf(deps.db, docket.id)]
   if (file?.subject !== complainantSubject || !rows.some(({id}) => id === file.subjectId)) throw notFound()
-  await inWork(deps, ctx.state.caller, async (work) => {
-    await act.assertUnsealed(work, docket.id)
-    dockets.tell(work, docket, 'sealed-file-read', {after: {fileId: file.id}})
+  await transact(deps, ctx.state.caller, async (tx) => {
+    await act.assertUnsealed(tx, docket.id)
+    dockets.tell(tx, docket, 'sealed-file-read', {after: {fileId: file.id}})
   })
   await sendFile(ctx, {...deps, keys: complainantKeys(deps.keys)}, file, true)
 }

@@ -1,6 +1,6 @@
 // Words that tell who wrote a complaint are masked for all who read the docket. The first text goes to the sealed side.
 import {z} from 'zod'
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {type Keys, notFound} from '#lib'
 import {hiderOf, linesOf, longestPhrases, phraseProblems} from '#thai'
 import type {State} from '#web'
@@ -16,11 +16,11 @@ const columns = ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses
 const input = z.object({phrases: requiredText(longestPhrases), reason: requiredText(500)})
 
 /** Other steps and their papers stay as they were signed. @throws Refusal not-found; forbidden; invalid */
-export async function maskInDocket(work: Work, keys: Keys, id: string, body: State['body']): Promise<void> {
-  const {docket} = await holdDocket(work, id, 'keep')
-  const [complainant] = await complainantsOf(work.db, id)
+export async function maskInDocket(tx: Tx, keys: Keys, id: string, body: State['body']): Promise<void> {
+  const {docket} = await holdDocket(tx, id, 'keep')
+  const [complainant] = await complainantsOf(tx.db, id)
   if (!complainant) throw notFound()
-  const rows = (await stepRowsOf(work.db, id)).filter(({kind}) => kind === 'added' || kind === 'note')
+  const rows = (await stepRowsOf(tx.db, id)).filter(({kind}) => kind === 'added' || kind === 'note')
   const texts = [...columns.map((name) => docket[name]), ...rows.map(({words}) => words)].flatMap((text) => text ?? [])
   const {phrases, reason} = readForm(
     alsoBetween(input, (read) => phraseProblems(linesOf(read.phrases), texts)),
@@ -28,7 +28,7 @@ export async function maskInDocket(work: Work, keys: Keys, id: string, body: Sta
   )
   const hide = hiderOf(linesOf(phrases))
   const bytes = Buffer.from(texts.filter((text) => hide(text) !== text).join('\n\n'))
-  await sealUnclean(work, keys, complainant.id, [
+  await sealUnclean(tx, keys, complainant.id, [
     {field: 'phrases', name: thai('complainant.masking.file'), bytes, isClean: false},
   ])
   const more = {unitId: docket.unitId, reason: hide(reason)}
@@ -38,9 +38,9 @@ export async function maskInDocket(work: Work, keys: Keys, id: string, body: Sta
       typeof fact.value === 'string' ? {...fact, value: hide(fact.value)} : fact,
     )
     const changes = {words: row.words && hide(row.words), said: JSON.stringify(facts)}
-    if (changes.words !== row.words || changes.said !== row.said) await steps.change(work, row, changes, 'masked', more)
+    if (changes.words !== row.words || changes.said !== row.said) await steps.change(tx, row, changes, 'masked', more)
   }
   const masked = Object.fromEntries(columns.map((name) => [name, docket[name] && hide(docket[name])]))
   // the mark may be longer than what it stands for
-  await dockets.change(work, docket, {...masked, title: hide(docket.title).slice(0, 255).trim()}, 'masked', more)
+  await dockets.change(tx, docket, {...masked, title: hide(docket.title).slice(0, 255).trim()}, 'masked', more)
 }

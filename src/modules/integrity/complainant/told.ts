@@ -69,6 +69,6 @@ export const added = stepKind({
   files: 'optional',
   details: () => ({}),
   // it may name somebody
-  done: async (work, {docket}) => void (await guard(work, docket.id)),
+  done: async (tx, {docket}) => void (await guard(tx, docket.id)),
   withdrawn: 'any-time',
 })

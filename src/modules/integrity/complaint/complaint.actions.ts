@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {attachAll, type CleanedUpload} from '#services/files'
 import {addComplainant, sealUnclean} from '../complainant/complainant.actions.ts'
 import {docketOfLetter} from '../complainant/complainant.store.ts'
@@ -25,43 +25,43 @@ type Entered = {
  * Begins a docket, or adds to the one with the same letter that he keeps already.
  * @returns its id; null when it is closed to him
  */
-export async function enterComplaint(work: Work, deps: Deps, entered: Entered) {
+export async function enterComplaint(tx: Tx, deps: Deps, entered: Entered) {
   const {unitId, given, accused, files} = entered
-  work.require('enter', docketSubject, {unitId})
+  tx.require('enter', docketSubject, {unitId})
   const ids = accused.map(({officialId}) => officialId).sort()
   const letterHash = letterHashOf(deps.keys, given, given.channel, given.letter, ids)
-  const earlier = await docketOfLetter(work.db, letterHash, work.ability)
-  const dossier = earlier ? await lockDocket(work, earlier) : await begin(work, deps, entered)
+  const earlier = await docketOfLetter(tx.db, letterHash, tx.ability)
+  const dossier = earlier ? await lockDocket(tx, earlier) : await begin(tx, deps, entered)
   const {docket} = dossier
   const {wantsSecrecy, named} = given
   const sending = {identity: writerOf(given), wantsSecrecy, namesGovernor: named.includes('governor'), letterHash}
-  const open = await sealUnclean(work, deps.keys, await addComplainant(work, deps.keys, docket, sending), files)
-  await attachAll(work, open, {subject: docketSubject, subjectId: docket.id, unitId, sealWith: deps.keys})
-  return {id: earlier ?? ((await takeCharge(work, dossier)) ? docket.id : null), isRepeated: earlier !== null}
+  const open = await sealUnclean(tx, deps.keys, await addComplainant(tx, deps.keys, docket, sending), files)
+  await attachAll(tx, open, {subject: docketSubject, subjectId: docket.id, unitId, sealWith: deps.keys})
+  return {id: earlier ?? ((await takeCharge(tx, dossier)) ? docket.id : null), isRepeated: earlier !== null}
 }
 
-async function begin(work: Work, deps: Deps, {unitId, given, accused}: Entered): Promise<Dossier> {
+async function begin(tx: Tx, deps: Deps, {unitId, given, accused}: Entered): Promise<Dossier> {
   const {channel, receivedOn, letter, centreOn, handedBy, related, named} = given
   const isNamedBody = channel === 'damrongtham' || bodies.includes(channel)
   const sender = given.sender ?? (isNamedBody ? thai(`docket.channel.${channel}`) : null)
   const anonymous = Number(given.signed === 'no' && !bodies.includes(channel))
   const entry = {...textsOf(given), unitId, channel, sender, letter, receivedOn, anonymous}
-  let dossier = await beginDocket(work, entry, {accused, named})
+  let dossier = await beginDocket(tx, entry, {accused, named})
   if (centreOn && handedBy) {
-    const record = handOver(dossier.docket, {centreOn, handedBy, takenBy: work.actor.name})
-    dossier = (await writeStep(work, atWork(work, deps, dossier), record)).dossier
+    const record = handOver(dossier.docket, {centreOn, handedBy, takenBy: tx.actor.name})
+    dossier = (await writeStep(tx, atWork(tx, deps, dossier), record)).dossier
   }
   if (related === null) return dossier
   const said = [{label: 'intake.field.related', value: related}]
-  return (await writeStep(work, atWork(work, deps, dossier), {kind: 'note', details: {}, said})).dossier
+  return (await writeStep(tx, atWork(tx, deps, dossier), {kind: 'note', details: {}, said})).dossier
 }
 
 /** Whoever enters a complaint works on it, unless it concerns him. */
-async function takeCharge(work: Work, dossier: Dossier): Promise<boolean> {
-  const {accountId, officialId, name} = work.actor
+async function takeCharge(tx: Tx, dossier: Dossier): Promise<boolean> {
+  const {accountId, officialId, name} = tx.actor
   const self = {accountId, officialId, name}
-  const [why] = await concernsOf(work, dossier, [self])
-  if (!why) await giveDuty(work, dossier, self, 'officer')
-  else if (!isBarred(dossier, self)) await addBar(work, dossier.docket, self, why)
+  const [why] = await concernsOf(tx, dossier, [self])
+  if (!why) await giveDuty(tx, dossier, self, 'officer')
+  else if (!isBarred(dossier, self)) await addBar(tx, dossier.docket, self, why)
   return !why
 }

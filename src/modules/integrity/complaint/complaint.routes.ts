@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {PostHeld} from '#modules/personnel'
@@ -81,8 +81,8 @@ async function submitEntry(ctx: Ctx, deps: Deps): Promise<Done> {
     ...uploadsOf(uploads, 'sealedFiles').map((file) => ({...file, isClean: false})),
   ]
   let said = 'entered'
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const {id, isRepeated} = await enterComplaint(work, deps, {unitId, given, accused, files})
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, given, accused, files})
     said = isRepeated ? 'repeated' : 'entered'
     return id === null ? complaintsAddress : docketAddress(id)
   })

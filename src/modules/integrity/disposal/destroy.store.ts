@@ -1,6 +1,6 @@
 // Of a destroyed docket stay its number and what the statistics count, and the orders of the province's register.
 
-import type {Reader, Work} from '#core'
+import type {Reader, Tx} from '#core'
 import {idsOf} from '#lib'
 import {forgetResults} from '#modules/compliance'
 import {wipe} from '#services/disposal'
@@ -31,7 +31,7 @@ function isOrder({state, paper, details}: StepTable): boolean {
   return state === 'done' && paper !== null && (effect !== undefined || orderId !== undefined)
 }
 
-async function emptySteps({db}: Work, steps: readonly StepTable[]): Promise<void> {
+async function emptySteps({db}: Tx, steps: readonly StepTable[]): Promise<void> {
   const emptied = {words: null, said: '[]', typed: null, decisionId: null, withdrawnReason: null, recordedByName: ''}
   for (const step of steps) {
     const details = JSON.stringify(JSON.parse(step.details), counted)
@@ -42,7 +42,7 @@ async function emptySteps({db}: Work, steps: readonly StepTable[]): Promise<void
 }
 
 /** Bars go on closing the orders, and the committee's items and resolutions, without saying why. */
-async function emptyBars({db}: Work, ids: string[], steps: readonly StepTable[]): Promise<void> {
+async function emptyBars({db}: Tx, ids: string[], steps: readonly StepTable[]): Promise<void> {
   const outlived = steps.filter((step) => isOrder(step) || (step.kind === 'sent-to-committee' && step.state === 'done'))
   await db
     .deleteFrom('docketBar')
@@ -87,17 +87,17 @@ const wordless = {
 }
 
 /** They are locked. */
-export async function destroyDockets(work: Work, ids: string[]): Promise<void> {
-  const {db} = work
+export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
+  const {db} = tx
   const {steps, ...rows} = await rowsOf(db, ids)
   const records = {[docketSubject]: ids, [stepSubject]: idsOf(steps), [complainantSubject]: idsOf(rows.complainants)}
-  await wipe(work, records, idsOf(steps.filter(isOrder)))
+  await wipe(tx, records, idsOf(steps.filter(isOrder)))
   for (const {name} of Object.values(subjects)) await forgetResults(db, name, [...ids, ...idsOf(rows.accused)])
   for (const table of ['unsealing', 'custodian', 'complainant', 'docketDuty'] as const)
     await db.deleteFrom(table).where('docketId', 'in', ids).execute()
-  await emptySteps(work, steps)
-  await emptyBars(work, ids, steps)
+  await emptySteps(tx, steps)
+  await emptyBars(tx, ids, steps)
   await db.deleteFrom('accused').where('docketId', 'in', ids).where('removedReason', 'is not', null).execute()
   await db.updateTable('accused').set(nobody).where('docketId', 'in', ids).execute()
-  for (const docket of rows.dockets) await dockets.update(work, docket, {...wordless, destroyedOn: work.today})
+  for (const docket of rows.dockets) await dockets.update(tx, docket, {...wordless, destroyedOn: tx.today})
 }

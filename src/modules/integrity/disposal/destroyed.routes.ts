@@ -47,7 +47,7 @@ export async function showOrderLeft(ctx: Ctx, deps: Deps): Promise<boolean> {
   const order = left.orders.find(({id}) => id === ctx.params.step)
   if (!order) throw notFound()
   const seen = {after: {step: order.kind}}
-  await recordSeen(deps, ctx.state.caller, async (work) => dockets.tell(work, left.docket, 'viewed', seen))
+  await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, left.docket, 'viewed', seen))
   await showIssued(ctx, deps, stepPaper, order.id)
   return true
 }

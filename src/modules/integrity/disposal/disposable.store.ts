@@ -106,10 +106,10 @@ export const disposableDockets: Disposable = {
       return new Map(ids.map((id) => [id, groupOf(id).flatMap(mattersOf)]))
     },
   },
-  async lock(work, id) {
+  async lock(tx, id) {
     // first the one that others can still join
-    await dockets.locked(work, id, null)
-    for (const joined of (await groups(work.db))(id).slice(1)) await dockets.locked(work, joined, null)
+    await dockets.locked(tx, id, null)
+    for (const joined of (await groups(tx.db))(id).slice(1)) await dockets.locked(tx, joined, null)
   },
-  destroy: async (work, id) => destroyDockets(work, (await groups(work.db))(id)),
+  destroy: async (tx, id) => destroyDockets(tx, (await groups(tx.db))(id)),
 }

@@ -1,4 +1,4 @@
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {type Ctx, callerOf, type Done} from '#web'
 import {knownDocket} from './access.store.ts'
 import {docketAddress} from './docket.ts'
@@ -9,12 +9,12 @@ export async function changeDocket(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (work: Work, id: string) => Promise<unknown>,
+  act: (tx: Tx, id: string) => Promise<unknown>,
 ): Promise<Done> {
   const {id} = (await openDocket(ctx, deps)).docket
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, id)
-    return (await knownDocket(work.db, work.ability, id)) ? docketAddress(id) : '/'
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, id)
+    return (await knownDocket(tx.db, tx.ability, id)) ? docketAddress(id) : '/'
   })
   return {location, said: {key: location === '/' ? 'docket.said.shutOut' : said}}
 }

@@ -1,4 +1,4 @@
-import type {Given, Work} from '#core'
+import type {Given, Tx} from '#core'
 import type {PostHeld} from '#modules/personnel'
 import {accusedRows, dockets} from './docket.store.ts'
 import {type Desk, newReference} from './docket.ts'
@@ -21,25 +21,25 @@ export type NewAccused = Pick<PostHeld, 'name'> & Partial<PostHeld>
  * `named`: offices that its sender says it concerns.
  */
 export async function beginDocket(
-  work: Work,
+  tx: Tx,
   entry: Entry,
   {accused = [], named = []}: {accused?: readonly NewAccused[]; named?: readonly Desk[]} = {},
 ): Promise<Dossier> {
   const row = {...entry, reference: newReference(entry.receivedOn), state: 'received', desk: 'hr-head'} as const
-  const id = await dockets.add(work, row, 'received')
-  for (const person of accused) await writeAccused(work, {...row, id} as DocketTable, person)
-  return guard(work, id, named)
+  const id = await dockets.add(tx, row, 'received')
+  for (const person of accused) await writeAccused(tx, {...row, id} as DocketTable, person)
+  return guard(tx, id, named)
 }
 
-async function writeAccused(work: Work, docket: DocketTable, person: NewAccused): Promise<void> {
+async function writeAccused(tx: Tx, docket: DocketTable, person: NewAccused): Promise<void> {
   const {status: _, ...held} = person
-  const accountId = person.officialId ? await accountOfOfficial(work.db, person.officialId) : null
-  await accusedRows.add(work, {...held, accountId, docketId: docket.id}, 'accused', {unitId: docket.unitId})
-  await addBar(work, docket, {officialId: person.officialId ?? null, accountId, name: person.name}, 'accused')
+  const accountId = person.officialId ? await accountOfOfficial(tx.db, person.officialId) : null
+  await accusedRows.add(tx, {...held, accountId, docketId: docket.id}, 'accused', {unitId: docket.unitId})
+  await addBar(tx, docket, {officialId: person.officialId ?? null, accountId, name: person.name}, 'accused')
 }
 
-export async function addAccused(work: Work, {docket}: Dossier, person: NewAccused): Promise<Dossier> {
-  await writeAccused(work, docket, person)
-  await restand(work, docket.id)
-  return guard(work, docket.id)
+export async function addAccused(tx: Tx, {docket}: Dossier, person: NewAccused): Promise<Dossier> {
+  await writeAccused(tx, docket, person)
+  await restand(tx, docket.id)
+  return guard(tx, docket.id)
 }

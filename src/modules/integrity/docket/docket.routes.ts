@@ -21,7 +21,7 @@ async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {
   const {docket} = opened
   const {caller, lang} = ctx.state
   const t = wordsFor(ctx)
-  await recordSeen(deps, caller, async (work) => dockets.tell(work, docket, 'viewed'))
+  await recordSeen(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
   const rows = await stepRowsOf(deps.db, docket.id)
   const ids = rows.map(({id}) => id)
   const [files, stepFiles, sections, panels, history, people] = await Promise.all([

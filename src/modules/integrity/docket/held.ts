@@ -1,6 +1,6 @@
 // A docket for a page and for a change: the only two ways to one.
 
-import {type Deps, differs, type Work} from '#core'
+import {type Deps, differs, type Tx} from '#core'
 import {forbidden, notFound} from '#lib'
 import type {Ctx} from '#web'
 import {type Action, type Allowed, knownDocket} from './access.store.ts'
@@ -10,11 +10,7 @@ import {standingOf} from './standing.ts'
 
 export type Opened = Dossier & {allowed: Allowed}
 
-async function open(
-  {db, ability}: {db: Deps['db'] | Work['db']; ability: Work['ability']},
-  id: string,
-  action: Action,
-) {
+async function open({db, ability}: {db: Deps['db'] | Tx['db']; ability: Tx['ability']}, id: string, action: Action) {
   const known = await knownDocket(db, ability, id)
   if (!known) throw notFound()
   if (action !== 'read' && !known.allowed[action]) throw forbidden()
@@ -28,23 +24,23 @@ export async function openDocket(ctx: Ctx, {db}: Deps, action: Action = 'read'):
 }
 
 /** Locks a docket, so that its changes take turns. @throws Refusal not-found; forbidden */
-export async function holdDocket(work: Work, id: string, action: Action): Promise<Opened> {
-  const dossier = await lockDocket(work, id)
-  return {...dossier, allowed: (await open(work, id, action)).allowed}
+export async function holdDocket(tx: Tx, id: string, action: Action): Promise<Opened> {
+  const dossier = await lockDocket(tx, id)
+  return {...dossier, allowed: (await open(tx, id, action)).allowed}
 }
 
 /** The same for what the program does by itself, or for somebody who was let in otherwise. @throws Refusal not-found */
-export async function lockDocket(work: Work, id: string): Promise<Dossier> {
-  const docket = await dockets.locked(work, id, null)
+export async function lockDocket(tx: Tx, id: string): Promise<Dossier> {
+  const docket = await dockets.locked(tx, id, null)
   if (docket.destroyedOn !== null) throw notFound()
-  return dossierOf(work.db, docket)
+  return dossierOf(tx.db, docket)
 }
 
 /** Brings a docket to where its steps and accused now put it. @returns it as it is afterwards */
-export async function restand(work: Work, id: string): Promise<Dossier> {
-  const dossier = await lockDocket(work, id)
+export async function restand(tx: Tx, id: string): Promise<Dossier> {
+  const dossier = await lockDocket(tx, id)
   const standing = standingOf(dossier)
   if (!differs(dossier.docket, standing)) return dossier
-  await dockets.change(work, dossier.docket, standing, 'moved')
+  await dockets.change(tx, dossier.docket, standing, 'moved')
   return {...dossier, docket: {...dossier.docket, ...standing, version: dossier.docket.version + 1}}
 }

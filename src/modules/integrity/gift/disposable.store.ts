@@ -24,9 +24,9 @@ export const disposableGifts = deletedWhole('gift', {
     const days = state === 'closed' ? [decidedOn, settledOn] : [await withdrawnOn(db, id)]
     return days.reduce<string>((last, day) => (day && day > last ? day : last), reportedOn)
   },
-  async clear(work, {id, unitId, state, receivedOn}) {
-    await wipe(work, {[giftSubject]: [id]})
-    await forgetResults(work.db, judgedGifts.subject.name, [id])
+  async clear(tx, {id, unitId, state, receivedOn}) {
+    await wipe(tx, {[giftSubject]: [id]})
+    await forgetResults(tx.db, judgedGifts.subject.name, [id])
     return {unitId, fiscalYear: state === 'withdrawn' ? null : fiscalYearOf(receivedOn)}
   },
 })

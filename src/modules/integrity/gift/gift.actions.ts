@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, hasRole, type Work} from '#core'
+import {type Deps, hasRole, type Tx} from '#core'
 import {conflict, notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
@@ -15,14 +15,14 @@ import {type GiftLaw, giftLaw} from './law.ts'
 import {filesField, readReport} from './report.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
 
-const attach = (work: Work, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, {uploads}: Sent) =>
-  attachAll(work, uploadsOf(uploads), {subject: giftSubject, subjectId: id, unitId})
+const attach = (tx: Tx, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, {uploads}: Sent) =>
+  attachAll(tx, uploadsOf(uploads), {subject: giftSubject, subjectId: id, unitId})
 
 /** @returns its id. @throws Refusal forbidden, invalid */
-export async function reportGift(work: Work, deps: Deps, sent: Sent): Promise<string> {
-  const {db, actor, today} = work
+export async function reportGift(tx: Tx, deps: Deps, sent: Sent): Promise<string> {
+  const {db, actor, today} = tx
   const [accountId, {officialId}] = [actor.accountId ?? '', actor]
-  work.require('report', giftSubject, {accountId, officialId})
+  tx.require('report', giftSubject, {accountId, officialId})
   const given = await readReport(db, sent.body, today)
   const [held] = await postsHeldOn(db, officialId ? [officialId] : [], today)
   const unitId = held ? await provinceOfUnit(db, held.agencyId) : await provinceUnit(db)
@@ -35,8 +35,8 @@ export async function reportGift(work: Work, deps: Deps, sent: Sent): Promise<st
     ofGovernor: Number(ofGovernor),
   }
   const row = {unitId, accountId, officialId, ...reporter, ...given, reportedOn: today, state: 'reported'} as const
-  const id = await gifts.add(work, 'report', row, 'reported')
-  await attach(work, {id, unitId}, sent)
+  const id = await gifts.add(tx, 'report', row, 'reported')
+  await attach(tx, {id, unitId}, sent)
   return id
 }
 
@@ -44,11 +44,11 @@ export async function reportGift(work: Work, deps: Deps, sent: Sent): Promise<st
 export const isChangeable = ({state, sentUpOn, outcome}: GiftTable): boolean =>
   state === 'reported' && sentUpOn === null && outcome === null
 
-export async function correctGift(work: Work, id: string, sent: Sent): Promise<void> {
-  const gift = await gifts.held(work, id, 'report', versionSent(sent))
+export async function correctGift(tx: Tx, id: string, sent: Sent): Promise<void> {
+  const gift = await gifts.held(tx, id, 'report', versionSent(sent))
   if (!isChangeable(gift)) throw conflict('gift.problem.movedOn')
-  await gifts.change(work, gift, await readReport(work.db, sent.body, gift.reportedOn))
-  await attach(work, gift, sent)
+  await gifts.change(tx, gift, await readReport(tx.db, sent.body, gift.reportedOn))
+  await attach(tx, gift, sent)
 }
 
 export const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
@@ -72,9 +72,9 @@ function rulingProblems(gift: GiftTable, law: GiftLaw, ruling?: GiftOutcome): Pr
 
 type Ruling = Pick<GiftTable, 'ruling' | 'rulingWords' | 'decidedOn' | 'decidedByName'>
 
-function rule(work: Work, gift: GiftTable, ruling: Ruling, verb: string): Promise<void> {
+function rule(tx: Tx, gift: GiftTable, ruling: Ruling, verb: string): Promise<void> {
   const kept = ruling.ruling === 'kept' && ({outcome: 'kept', settledOn: ruling.decidedOn} as const)
-  return gifts.change(work, gift, {...ruling, ...kept, state: kept || gift.outcome ? 'closed' : 'decided'}, verb)
+  return gifts.change(tx, gift, {...ruling, ...kept, state: kept || gift.outcome ? 'closed' : 'decided'}, verb)
 }
 
 const field = fieldsIn('gift')
@@ -99,13 +99,13 @@ const forms = {
     action: 'decide',
     isOpen: ({state}) => state === 'reported',
     fields: rulingFields,
-    async act(work, gift, {body}, deps) {
-      const law = await giftLaw(deps, work.db)
+    async act(tx, gift, {body}, deps) {
+      const law = await giftLaw(deps, tx.db)
       const given = readForm(
         alsoBetween(z.object(ruled), ({ruling}) => rulingProblems(gift, law, ruling)),
         body,
       )
-      await rule(work, gift, {...given, decidedOn: work.today, decidedByName: work.actor.name}, 'decided')
+      await rule(tx, gift, {...given, decidedOn: tx.today, decidedByName: tx.actor.name}, 'decided')
     },
   },
   sending: {
@@ -118,11 +118,11 @@ const forms = {
       field('sentUpOn', 'date'),
       filesField,
     ],
-    async act(work, gift, sent) {
+    async act(tx, gift, sent) {
       const fields = z.object({sentUpTo: requiredText(240), sentUpLetter: requiredText(120), sentUpOn: thaiDate()})
-      const schema = alsoBetween(fields, ({sentUpOn}) => dayProblems('sentUpOn', sentUpOn, work.today, gift.reportedOn))
-      await gifts.change(work, gift, readForm(schema, sent.body), 'sent-up')
-      await attach(work, gift, sent)
+      const schema = alsoBetween(fields, ({sentUpOn}) => dayProblems('sentUpOn', sentUpOn, tx.today, gift.reportedOn))
+      await gifts.change(tx, gift, readForm(schema, sent.body), 'sent-up')
+      await attach(tx, gift, sent)
     },
   },
   'paper-decision': {
@@ -134,17 +134,17 @@ const forms = {
       field('decidedOn', 'date'),
       filesField,
     ],
-    async act(work, gift, sent, deps) {
-      const law = await giftLaw(deps, work.db)
+    async act(tx, gift, sent, deps) {
+      const law = await giftLaw(deps, tx.db)
       const fields = z.object({...ruled, decidedByName: requiredText(240), decidedOn: thaiDate()})
       const isHe = (name: string) => isCalled(name, gift.reporter) || name === gift.reporter || name === gift.post
       const schema = alsoBetween(fields, ({ruling, decidedByName, decidedOn}) => [
         ...rulingProblems(gift, law, ruling),
         ...(decidedByName && isHe(decidedByName) ? [problemAt('decidedByName', 'gift.problem.ownGift')] : []),
-        ...dayProblems('decidedOn', decidedOn, work.today, gift.sentUpOn ?? gift.reportedOn),
+        ...dayProblems('decidedOn', decidedOn, tx.today, gift.sentUpOn ?? gift.reportedOn),
       ])
-      await rule(work, gift, readForm(schema, sent.body), 'decided-on-paper')
-      await attach(work, gift, sent)
+      await rule(tx, gift, readForm(schema, sent.body), 'decided-on-paper')
+      await attach(tx, gift, sent)
     },
   },
   settlement: {
@@ -164,7 +164,7 @@ const forms = {
       }),
       filesField,
     ],
-    async act(work, gift, sent) {
+    async act(tx, gift, sent) {
       const fields = z.object({
         outcome: choice(['returned', 'handed-over']),
         settledOn: thaiDate(),
@@ -174,28 +174,22 @@ const forms = {
         ...(outcome && !settlementsOf(gift).includes(outcome)
           ? [problemAt('outcome', 'gift.ordered.handed-over')]
           : []),
-        ...dayProblems('settledOn', settledOn, work.today, gift.receivedOn),
+        ...dayProblems('settledOn', settledOn, tx.today, gift.receivedOn),
         ...(outcome === 'handed-over' && settledWords === null
           ? [problemAt('settledWords', 'gift.help.settledWords')]
           : []),
       ])
       const state = gift.state === 'decided' ? 'closed' : gift.state
-      await gifts.change(work, gift, {...readForm(schema, sent.body), state}, 'settled')
-      await attach(work, gift, sent)
+      await gifts.change(tx, gift, {...readForm(schema, sent.body), state}, 'settled')
+      await attach(tx, gift, sent)
     },
   },
   withdrawal: {
     action: 'report',
     isOpen: isChangeable,
     fields: () => [field('reason', 'textarea', {max: 1000})],
-    act: (work, gift, {body}) =>
-      gifts.change(
-        work,
-        gift,
-        {state: 'withdrawn'},
-        'withdrawn',
-        readForm(z.object({reason: requiredText(1000)}), body),
-      ),
+    act: (tx, gift, {body}) =>
+      gifts.change(tx, gift, {state: 'withdrawn'}, 'withdrawn', readForm(z.object({reason: requiredText(1000)}), body)),
   },
 } satisfies Record<string, RecordForm<GiftTable, 'Gift'>>
 

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {officeNames, postOf} from '#services/approvals'
@@ -29,8 +29,8 @@ export function giftRoutes(router: Routes, deps: Deps): void {
     path: `${giftsAddress}/new`,
     show: (ctx, given) => showReport(ctx, deps, null, given),
     async submit(ctx) {
-      const location = await inWork(deps, callerOf(ctx), async (work) =>
-        giftAddress(await reportGift(work, deps, ctx.state)),
+      const location = await transact(deps, callerOf(ctx), async (tx) =>
+        giftAddress(await reportGift(tx, deps, ctx.state)),
       )
       return {location, said: {key: 'gift.said.reported'}, created: true}
     },
@@ -42,8 +42,8 @@ export function giftRoutes(router: Routes, deps: Deps): void {
     show: async (ctx, given) => showReport(ctx, deps, await rowAsked(giftForms, ctx, deps), given),
     async submit(ctx) {
       const id = String(ctx.params.id)
-      const location = await inWork(deps, callerOf(ctx), (work) =>
-        correctGift(work, id, ctx.state).then(() => giftAddress(id)),
+      const location = await transact(deps, callerOf(ctx), (tx) =>
+        correctGift(tx, id, ctx.state).then(() => giftAddress(id)),
       )
       return {location, said: {key: 'gift.said.corrected'}}
     },

@@ -1,6 +1,6 @@
 // The No Gift Policy of a year: HR proposes its words, and the governor's signature declares it.
 import {z} from 'zod'
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {type Ended, propose} from '#services/approvals'
@@ -25,29 +25,29 @@ export const yearsOpen = (today: Day): string[] => [0, 1].map((ahead) => String(
  * One that came back is proposed again with the new words.
  * @returns the id of the paper. @throws Refusal forbidden, invalid; conflict: one of that year is on its way
  */
-export async function proposePolicy(work: Work, deps: Deps, unitId: string, body: Sent['body']): Promise<string> {
-  work.require('propose', policySubject, {unitId})
+export async function proposePolicy(tx: Tx, deps: Deps, unitId: string, body: Sent['body']): Promise<string> {
+  tx.require('propose', policySubject, {unitId})
   const schema = z.object({
-    fiscalYear: choice(yearsOpen(work.today)),
+    fiscalYear: choice(yearsOpen(tx.today)),
     words: requiredText(8000),
     route: optionalText(60),
   })
   const {route, words, ...read} = readForm(schema, body)
   const fiscalYear = Number(read.fiscalYear)
-  await lockProvince(work.db, unitId)
-  const open = (await policiesOf(work.db, unitId)).find(
+  await lockProvince(tx.db, unitId)
+  const open = (await policiesOf(tx.db, unitId)).find(
     (each) => each.fiscalYear === fiscalYear && each.state !== 'declared',
   )
   if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
-  const subjectId = await policies.put(work, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
-  return propose(work, deps, {matter: policyMatter, subjectId, route, note: null})
+  const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
+  return propose(tx, deps, {matter: policyMatter, subjectId, route, note: null})
 }
 
-export async function policyEnded(work: Work, id: string, {state, on, signature = []}: Ended): Promise<void> {
-  const policy = await policies.locked(work, id, null)
-  if (state !== 'approved') return policies.change(work, policy, {state: 'draft'}, 'returned')
+export async function policyEnded(tx: Tx, id: string, {state, on, signature = []}: Ended): Promise<void> {
+  const policy = await policies.locked(tx, id, null)
+  if (state !== 'approved') return policies.change(tx, policy, {state: 'draft'}, 'returned')
   await policies.change(
-    work,
+    tx,
     policy,
     {state: 'declared', declaredOn: on, signature: JSON.stringify(signature)},
     'declared',

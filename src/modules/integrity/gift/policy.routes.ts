@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {decisionAddress, openDecision} from '#services/approvals'
@@ -20,8 +20,8 @@ export function policyRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const unitId = (await provinceUnit(deps.db)) ?? ''
-      const location = await inWork(deps, callerOf(ctx), async (work) =>
-        decisionAddress(await proposePolicy(work, deps, unitId, ctx.state.body)),
+      const location = await transact(deps, callerOf(ctx), async (tx) =>
+        decisionAddress(await proposePolicy(tx, deps, unitId, ctx.state.body)),
       )
       return {location, said: {key: 'giftPolicy.said'}, created: true}
     },

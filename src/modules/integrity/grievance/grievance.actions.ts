@@ -1,4 +1,4 @@
-import {type Ability, can, type Deps, type Reader, type Work} from '#core'
+import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {invalid, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {PostHeld} from '#modules/personnel'
@@ -40,8 +40,8 @@ const somebody = ({officialId = null, name}: Pick<PostHeld, 'name'> & {officialI
 })
 
 /** Begins the docket of a grievance, closed to both its sides. @returns its id @throws Refusal not-found; invalid */
-export async function fileGrievance(work: Work, deps: Deps, body: State['body'], uploads: readonly Upload[]) {
-  const {where, asks} = await grievanceForm(work)
+export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], uploads: readonly Upload[]) {
+  const {where, asks} = await grievanceForm(tx)
   const {answers, problems} = await readAsks(asks, body)
   const given = answers as ask.Answers<typeof asks>
   const {aggrieved, title, what, causeKnownOn, receivedOn} = given
@@ -51,12 +51,12 @@ export async function fileGrievance(work: Work, deps: Deps, body: State['body'],
   if (meant && 'key' in meant && meant.key !== 'docket.problem.notInRegister')
     problems.push({field: 'superior', message: meant})
   if (held && held.officialId === aggrieved?.officialId) refuse('superior', 'grievance.problem.himself')
-  if (receivedOn > work.today) refuse('receivedOn', 'docket.problem.notYet')
+  if (receivedOn > tx.today) refuse('receivedOn', 'docket.problem.notYet')
   if (causeKnownOn > receivedOn) refuse('causeKnownOn', 'grievance.problem.knownLater')
   if (problems.length > 0) throw invalid(problems)
 
   const superior = somebody(held ?? {name: given.superior})
-  const watchers = await watchersOn(work.db, work.today)
+  const watchers = await watchersOn(tx.db, tx.today)
   const cause = watchers.some((one) => one.holds.includes('governor') && isSame(one, superior))
     ? 'governor'
     : given.cause
@@ -71,22 +71,22 @@ export async function fileGrievance(work: Work, deps: Deps, body: State['body'],
   } as const
   const against = held ? withPost(held).slice(0, 240) : given.superior
   const {docket} = await beginDocket(
-    work,
+    tx,
     {...entry, unitId: where.provinceId, against},
     {named: cause === 'governor' ? ['governor'] : []},
   )
-  await addBar(work, docket, superior, 'named')
-  await addBar(work, docket, somebody(aggrieved), 'recused')
-  const dossier = await guard(work, docket.id)
-  const {accountId, officialId, name} = work.actor
+  await addBar(tx, docket, superior, 'named')
+  await addBar(tx, docket, somebody(aggrieved), 'recused')
+  const dossier = await guard(tx, docket.id)
+  const {accountId, officialId, name} = tx.actor
   const isFree = !isBarred(dossier, {accountId, officialId, name})
-  if (isFree && !can(work.ability, 'keep', docketSubject, dossier.docket))
-    await giveDuty(work, dossier, {accountId, officialId, name}, 'officer')
+  if (isFree && !can(tx.ability, 'keep', docketSubject, dossier.docket))
+    await giveDuty(tx, dossier, {accountId, officialId, name}, 'officer')
 
   const timely = await inTime(
-    work,
+    tx,
     causeKnownOn,
-    (await numbersOn({deps, db: work.db}, causeKnownOn)).grievance,
+    (await numbersOn({deps, db: tx.db}, causeKnownOn)).grievance,
     receivedOn,
   )
   const said = [
@@ -101,7 +101,7 @@ export async function fileGrievance(work: Work, deps: Deps, body: State['body'],
     ...timely,
     aggrieved: {officialId: aggrieved.officialId, name: withPost(aggrieved)},
   }
-  await writeStep(work, atWork(work, deps, dossier), {
+  await writeStep(tx, atWork(tx, deps, dossier), {
     kind: 'grievance-filed',
     onDay: receivedOn,
     details,

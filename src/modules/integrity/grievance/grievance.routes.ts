@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
 import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -12,8 +12,8 @@ export function grievanceRoutes(router: Routes, deps: Deps): void {
     path: newGrievanceAddress,
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        const {id, isFree} = await fileGrievance(work, deps, ctx.state.body, uploadsOf(ctx.state.uploads))
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        const {id, isFree} = await fileGrievance(tx, deps, ctx.state.body, uploadsOf(ctx.state.uploads))
         return isFree ? docketAddress(id) : '/'
       })
       return {location, said: {key: location === '/' ? 'grievance.passedOn' : 'grievance.filed'}, created: true}

@@ -133,7 +133,7 @@ export const inquiryOrdered = stepKind({
       ...coSigner(together),
     }
   },
-  done: (work, at) => followMembers(work, at),
+  done: (tx, at) => followMembers(tx, at),
 })
 
 export const membersChanged = stepKind({
@@ -190,5 +190,5 @@ export const membersChanged = stepKind({
     closing: 'ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป การเปลี่ยนแปลงนี้ไม่กระทบถึงการสอบสวนที่ได้ดำเนินการไปแล้ว',
     ...coSigner(sitting(at).order.details.together),
   }),
-  done: (work, at) => followMembers(work, at),
+  done: (tx, at) => followMembers(tx, at),
 })

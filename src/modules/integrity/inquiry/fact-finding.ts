@@ -63,7 +63,7 @@ export const factFindingOrdered = stepKind({
       closing: 'ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป',
     }
   },
-  done: (work, at) => followMembers(work, at),
+  done: (tx, at) => followMembers(tx, at),
 })
 
 export const factFindingReported = stepKind({

@@ -1,4 +1,4 @@
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {lockDocket} from '../docket/held.ts'
 import {atWork} from '../step/step-write.ts'
@@ -9,7 +9,7 @@ import {followMembers} from './follow.ts'
 export const followNightly: JobRunner = async (deps, {caller, signal}) => {
   for (const id of await docketsWithMembers(deps.db)) {
     if (signal.aborted) return null
-    await inWork(deps, caller, async (work) => followMembers(work, atWork(work, deps, await lockDocket(work, id))))
+    await transact(deps, caller, async (tx) => followMembers(tx, atWork(tx, deps, await lockDocket(tx, id))))
   }
   return {}
 }

@@ -1,6 +1,6 @@
 // What follows for members from orders, objections and the calendar: who is out, and to whom the docket is open.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {addDays} from '#thai'
 import type {Details, Member} from '../docket/details.ts'
 import type {Dossier, Said} from '../docket/dossier.ts'
@@ -18,34 +18,27 @@ export const outSaid = ({name}: Member, why: Out['why']): Said => [
   {label: 'inquiry.member-out.why', value: {key: `inquiry.why.${why}`}},
 ]
 
-const writeOut = async (work: Work, at: At, member: Member, out: Omit<Out, 'memberKey'>, onDay = work.today) => {
+const writeOut = async (tx: Tx, at: At, member: Member, out: Omit<Out, 'memberKey'>, onDay = tx.today) => {
   const step = {
     kind: 'member-out',
     onDay,
     details: {memberKey: member.key, ...out},
     said: outSaid(member, out.why),
   } as const
-  return {...at, ...(await writeStep(work, {...at, who: null}, step)).dossier}
+  return {...at, ...(await writeStep(tx, {...at, who: null}, step)).dossier}
 }
 
 /** Writes down who is out because an objection was not decided in time, or the records say that he cannot sit. */
-async function putOut(work: Work, from: At): Promise<At> {
+async function putOut(tx: Tx, from: At): Promise<At> {
   let at = {...from, who: null} as At
   for (const {step, member, state} of sittingOf(at) ? objectionsOf(at, at.today) : []) {
     const isWritten = within(at, 'member-out').some(({details}) => details.memberKey === member?.key)
     if (state !== 'lapsed' || !member || isWritten) continue
-    at = await writeOut(
-      work,
-      at,
-      member,
-      {why: 'undecided', objectionStepId: step.id},
-      addDays(step.details.decideBy, 1),
-    )
+    at = await writeOut(tx, at, member, {why: 'undecided', objectionStepId: step.id}, addDays(step.details.decideBy, 1))
   }
   for (const {member, why} of await unfitAmong(at, [...factFindersOf(at), ...(sittingOf(at)?.members ?? [])])) {
     // a complainant can name anybody: the officer lifts that bar, or takes the member out
-    if (why !== 'named')
-      at = await writeOut(work, at, member, {why: why === 'left' ? why : 'kin', objectionStepId: null})
+    if (why !== 'named') at = await writeOut(tx, at, member, {why: why === 'left' ? why : 'kin', objectionStepId: null})
   }
   return at
 }
@@ -54,9 +47,9 @@ const everNamed = (dossier: Dossier): Member[] =>
   within(dossier, 'fact-finding-ordered', 'inquiry-ordered', 'members-changed').flatMap(({details}) => details.members)
 
 /** Closes the docket to a member for good. Where he kept it, it goes to the next desk. */
-export async function recuse(work: Work, at: At, member: Member): Promise<At> {
-  if (!isBarred(at, asSomebody(member))) await addBar(work, at.docket, asSomebody(member), 'recused')
-  return {...at, ...(await guard(work, at.docket.id))}
+export async function recuse(tx: Tx, at: At, member: Member): Promise<At> {
+  if (!isBarred(at, asSomebody(member))) await addBar(tx, at.docket, asSomebody(member), 'recused')
+  return {...at, ...(await guard(tx, at.docket.id))}
 }
 
 export const memberByKey = (dossier: Dossier, key: string): Member | undefined =>
@@ -70,15 +63,15 @@ function entitled(at: At): Member[] {
 }
 
 /** Call it after whatever changes who sits or rests. A duty that no order gave is left alone. */
-export async function followMembers(work: Work, from: At): Promise<void> {
-  let at = await putOut(work, from)
+export async function followMembers(tx: Tx, from: At): Promise<void> {
+  let at = await putOut(tx, from)
   for (const {details} of within({steps: at.steps.slice(from.steps.length)}, 'member-out'))
-    if (details.why !== 'left') at = await recuse(work, at, memberByKey(at, details.memberKey) as Member)
+    if (details.why !== 'left') at = await recuse(tx, at, memberByKey(at, details.memberKey) as Member)
   const wanted = entitled(at).filter((member) => member.officialId !== null && !isBarred(at, asSomebody(member)))
   for (const duty of at.duties) {
     const isHe = (member: Member) => isSame(duty, asSomebody(member))
-    if (duty.duty === 'investigator' && everNamed(at).some(isHe) && !wanted.some(isHe)) await endDuty(work, at, duty)
+    if (duty.duty === 'investigator' && everNamed(at).some(isHe) && !wanted.some(isHe)) await endDuty(tx, at, duty)
   }
   for (const member of new Map(wanted.map((each) => [each.officialId, each])).values())
-    await giveDuty(work, at, {officialId: member.officialId, name: member.name}, 'investigator')
+    await giveDuty(tx, at, {officialId: member.officialId, name: member.name}, 'investigator')
 }

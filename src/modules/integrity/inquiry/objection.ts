@@ -73,8 +73,8 @@ export const objection = stepKind({
       signers: [[`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
     }
   },
-  done: (work, at) => followMembers(work, at),
-  withdrawn: (work, at) => followMembers(work, at),
+  done: (tx, at) => followMembers(tx, at),
+  withdrawn: (tx, at) => followMembers(tx, at),
 })
 
 export function openObjections(now: Now): Objection[] {
@@ -174,9 +174,9 @@ export const objectionDecided = stepKind({
       closing: 'ให้แจ้งผู้คัดค้าน ผู้ถูกคัดค้าน และประธานกรรมการทราบโดยเร็ว',
     }
   },
-  async done(work, at, {details}) {
+  async done(tx, at, {details}) {
     const {member} = objectionById(at, details.objectionStepId)
-    await followMembers(work, details.upheld && member ? await recuse(work, at, member) : at)
+    await followMembers(tx, details.upheld && member ? await recuse(tx, at, member) : at)
   },
 })
 
@@ -197,9 +197,9 @@ export const memberOut = stepKind({
   }),
   details: (_at, {member, why}) => ({memberKey: member, why, objectionStepId: null}),
   says: (at, {details}) => outSaid(memberByKey(at, details.memberKey) as Member, details.why),
-  async done(work, at, {details}) {
+  async done(tx, at, {details}) {
     const member = memberByKey(at, details.memberKey) as Member
-    await followMembers(work, details.why === 'kin' ? await recuse(work, at, member) : at)
+    await followMembers(tx, details.why === 'kin' ? await recuse(tx, at, member) : at)
   },
   withdrawn: 'never',
 })

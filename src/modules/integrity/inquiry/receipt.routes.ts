@@ -22,7 +22,7 @@ async function showReceipt(ctx: Ctx, deps: Deps): Promise<void> {
   const who = whoOf(orderServed, opened, queryOf(ctx).accused ?? null)
   const at = {...opened, who, today: deps.clock.today(), deps, db, ability: caller.ability}
   if (!sittingOf(at)) throw notFound()
-  await recordSeen(deps, caller, async (work) => dockets.tell(work, docket, 'viewed'))
+  await recordSeen(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
   const {office} = await officeNames(deps, db, docket.unitId)
   await showDocument(ctx, deps, stepPaper.view, blankSheet(docket, {...(await receiptOf(at)), office}))
 }

@@ -52,5 +52,5 @@ export const inquiryResumed = stepKind({
       closing: 'ทั้งนี้ ให้ดำเนินการให้แล้วเสร็จโดยเร็ว แล้วเสนอรายงานพร้อมพยานหลักฐานที่ได้มาเพื่อพิจารณาต่อไป',
     }
   },
-  done: (work, at) => followMembers(work, at),
+  done: (tx, at) => followMembers(tx, at),
 })

@@ -49,10 +49,10 @@ export const disposableInterests = deletedWhole('interest', {
     return row.givenUpOn > row.declaredOn ? row.givenUpOn : row.declaredOn
   },
   words: async ({officialId}, db) => [...(await interests.names(db, [officialId], 'th')).values()],
-  async clear(work, row) {
+  async clear(tx, row) {
     const {unitId, officialId} = row
-    await wipePayloads(work, await eventsOf(work.db, row))
-    work.record({type: 'trail.record.destroyed', subject: interestSubject, subjectId: officialId, unitId})
+    await wipePayloads(tx, await eventsOf(tx.db, row))
+    tx.record({type: 'trail.record.destroyed', subject: interestSubject, subjectId: officialId, unitId})
     return {unitId, fiscalYear: null}
   },
 })

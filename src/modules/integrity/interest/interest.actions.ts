@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Ability, can, type Reader, type Work} from '#core'
+import {type Ability, can, type Reader, type Tx} from '#core'
 import {notFound} from '#lib'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
 import {attachAll, uploadsOf} from '#services/files'
@@ -30,17 +30,17 @@ export async function holderOf(db: Reader, ability: Ability, officialId: string,
   return holder
 }
 
-export async function declareInterest(work: Work, of: string, body: Sent['body']): Promise<string> {
-  const {officialId, unitId} = await holderOf(work.db, work.ability, of, work.today)
-  work.require('declare', interestSubject, {officialId, unitId})
+export async function declareInterest(tx: Tx, of: string, body: Sent['body']): Promise<string> {
+  const {officialId, unitId} = await holderOf(tx.db, tx.ability, of, tx.today)
+  tx.require('declare', interestSubject, {officialId, unitId})
   const schema = z.object({
     nature: choice(natures),
     heldBy: choice(holders),
     party: requiredText(240),
-    agencyId: optionalChoice((await agencyOptions(work.db)).map(({value}) => value)),
+    agencyId: optionalChoice((await agencyOptions(tx.db)).map(({value}) => value)),
     words: optionalText(1000),
   })
-  return interests.add(work, 'declare', {...readForm(schema, body), officialId, unitId, declaredOn: work.today})
+  return interests.add(tx, 'declare', {...readForm(schema, body), officialId, unitId, declaredOn: tx.today})
 }
 
 export const interestForms: RecordForms<InterestTable, 'Interest'> = {
@@ -59,11 +59,11 @@ export const interestForms: RecordForms<InterestTable, 'Interest'> = {
         fieldsIn('interest')('givenUpOn', 'date'),
         fieldsIn('interest')('reason', 'textarea', {max: 1000}),
       ],
-      async act(work, row, {body}) {
+      async act(tx, row, {body}) {
         const fields = z.object({givenUpOn: thaiDate(), reason: requiredText(1000)})
-        const schema = alsoBetween(fields, (given) => dayProblems('givenUpOn', given.givenUpOn, work.today))
+        const schema = alsoBetween(fields, (given) => dayProblems('givenUpOn', given.givenUpOn, tx.today))
         const {givenUpOn, reason} = readForm(schema, body)
-        await interests.change(work, row, {givenUpOn}, 'given-up', {reason})
+        await interests.change(tx, row, {givenUpOn}, 'given-up', {reason})
       },
     },
   },
@@ -71,8 +71,8 @@ export const interestForms: RecordForms<InterestTable, 'Interest'> = {
 
 const field = fieldsIn('postChange')
 
-const attach = (work: Work, {id, unitId}: PostChangeTable, {uploads}: Sent) =>
-  attachAll(work, uploadsOf(uploads), {subject: postChangeSubject, subjectId: id, unitId})
+const attach = (tx: Tx, {id, unitId}: PostChangeTable, {uploads}: Sent) =>
+  attachAll(tx, uploadsOf(uploads), {subject: postChangeSubject, subjectId: id, unitId})
 
 const partiesHeld = async (db: Reader, {officialId}: PostChangeTable): Promise<string[]> =>
   (await ownInterests(db, [officialId])).filter(({givenUpOn}) => givenUpOn === null).map(({party}) => party)
@@ -86,8 +86,8 @@ const restating = (
   action: 'waive',
   isOpen: (change) => change.state === from && change.naccToldOn === null,
   fields: () => [fieldsIn('gift')('reason', 'textarea', {max: 1000})],
-  act: (work, change, {body}) =>
-    postChanges.change(work, change, {state}, verb, readForm(z.object({reason: requiredText(1000)}), body)),
+  act: (tx, change, {body}) =>
+    postChanges.change(tx, change, {state}, verb, readForm(z.object({reason: requiredText(1000)}), body)),
 })
 
 export const postChangeForms: RecordForms<PostChangeTable, 'PostChange'> = {
@@ -116,11 +116,11 @@ export const postChangeForms: RecordForms<PostChangeTable, 'PostChange'> = {
           filesField,
         ]
       },
-      async act(work, change, sent) {
+      async act(tx, change, sent) {
         readForm(z.object({affirmed: flag().refine(Boolean, 'postChange.affirm.needed')}), sent.body)
-        const after = {parties: await partiesHeld(work.db, change)}
-        await postChanges.change(work, change, {declaredOn: work.today}, 'declared', {after})
-        await attach(work, change, sent)
+        const after = {parties: await partiesHeld(tx.db, change)}
+        await postChanges.change(tx, change, {declaredOn: tx.today}, 'declared', {after})
+        await attach(tx, change, sent)
       },
     },
     notice: {
@@ -128,13 +128,13 @@ export const postChangeForms: RecordForms<PostChangeTable, 'PostChange'> = {
       isOpen: ({state, naccToldOn}) => state === 'standing' && naccToldOn === null,
       today: 'naccToldOn',
       fields: () => [field('naccLetter', 'text', {max: 120}), field('naccToldOn', 'date'), filesField],
-      async act(work, change, sent) {
+      async act(tx, change, sent) {
         const fields = z.object({naccLetter: requiredText(120), naccToldOn: thaiDate()})
         const schema = alsoBetween(fields, ({naccToldOn}) =>
-          dayProblems('naccToldOn', naccToldOn, work.today, change.orderedOn),
+          dayProblems('naccToldOn', naccToldOn, tx.today, change.orderedOn),
         )
-        await postChanges.change(work, change, readForm(schema, sent.body), 'notified')
-        await attach(work, change, sent)
+        await postChanges.change(tx, change, readForm(schema, sent.body), 'notified')
+        await attach(tx, change, sent)
       },
     },
     waiver: restating('standing', 'waived', 'waived'),

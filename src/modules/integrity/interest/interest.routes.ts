@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {deletedById, showDeleted} from '#services/disposal'
@@ -42,8 +42,8 @@ export function interestRoutes(router: Routes, deps: Deps): void {
     path: `${interestsOfAddress(':id')}/new`,
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await declareInterest(work, String(ctx.params.id), ctx.state.body)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await declareInterest(tx, String(ctx.params.id), ctx.state.body)
         return backOf(ctx)
       })
       return {location, said: {key: 'interest.said'}, created: true}

@@ -1,6 +1,6 @@
 // Follows the orders: when one takes effect, whoever takes or leaves a listed post by it is noted.
 
-import {differs, inBatches, type Recorded, type Work} from '#core'
+import {differs, inBatches, type Recorded, type Tx} from '#core'
 import {emptiesPost, leftService, type PostHeld, postsHeldOn} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {addDays} from '#thai'
@@ -13,28 +13,28 @@ type Found = Pick<PostChangeTable, 'officialId' | 'name' | 'postTaken' | 'postLe
 
 const changesEffect = /\.(issued|applied|cancelled|corrected|heading-changed|line-\w+)$/
 
-export async function followOrders(work: Work, events: readonly Recorded[]): Promise<void> {
+export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const ids = new Set(events.filter(({type}) => changesEffect.test(type)).map(({subjectId}) => subjectId))
   if (ids.size === 0) return
-  for (const order of await ordersApplied(work.db, [...ids])) {
+  for (const order of await ordersApplied(tx.db, [...ids])) {
     const {id: orderId, unitId, effectiveOn} = order
-    const found = order.state === 'applied' ? await changesBy(work, order) : []
-    const known = await postChangesOfOrder(work.db, orderId)
+    const found = order.state === 'applied' ? await changesBy(tx, order) : []
+    const known = await postChangesOfOrder(tx.db, orderId)
     for (const row of known)
       if (row.state !== 'void' && !found.some(({officialId}) => officialId === row.officialId))
-        await postChanges.change(work, row, {state: 'void'}, 'voided')
+        await postChanges.change(tx, row, {state: 'void'}, 'voided')
     for (const change of found) {
       const row = known.find(({officialId}) => officialId === change.officialId)
       const state = row?.state === 'waived' ? row.state : 'standing'
       const now = {...change, orderedOn: order.orderedOn ?? effectiveOn, effectiveOn, state} as const
-      if (!row) await postChanges.add(work, null, {...now, unitId, orderId})
-      else if (differs(row, now)) await postChanges.change(work, row, now)
+      if (!row) await postChanges.add(tx, null, {...now, unitId, orderId})
+      else if (differs(row, now)) await postChanges.change(tx, row, now)
     }
   }
-  await work.flush()
+  await tx.flush()
 }
 
-async function changesBy({db, today}: Work, {id, effectiveOn}: Order): Promise<Found[]> {
+async function changesBy({db, today}: Tx, {id, effectiveOn}: Order): Promise<Found[]> {
   const lines = (await linesOfOrder(db, id)).filter(emptiesPost)
   if (lines.length === 0) return []
   const listed = await readSetting(db, 'integrity.declaringPosts', today)

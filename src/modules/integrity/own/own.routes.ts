@@ -46,8 +46,8 @@ const papersOf = ({db}: Deps, served: readonly Served[]) =>
 async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
   const served = await servedOf(ctx, deps)
   if (served.length > 0)
-    await recordSeen(deps, ctx.state.caller, async (work) => {
-      for (const {docket} of served) dockets.tell(work, docket, 'viewed')
+    await recordSeen(deps, ctx.state.caller, async (tx) => {
+      for (const {docket} of served) dockets.tell(tx, docket, 'viewed')
     })
   show(ctx, deps, 'integrity/own/index', ownPage(served, await papersOf(deps, served), wordsFor(ctx)))
 }
@@ -59,6 +59,6 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
     .find(({step}) => step.id === id)
   if (!found || !(await papersOf(deps, served)).has(id)) throw notFound()
   const after = {step: found.step.kind}
-  await recordSeen(deps, ctx.state.caller, async (work) => dockets.tell(work, found.docket, 'viewed', {after}))
+  await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, found.docket, 'viewed', {after}))
   await showIssued(ctx, deps, stepPaper, id, {back: ownAddress})
 }

@@ -81,5 +81,5 @@ export const discharged = stepKind({
         .join(' '),
     }
   },
-  done: (work, at, step) => filing.release(work, at, step),
+  done: (tx, at, step) => filing.release(tx, at, step),
 })

@@ -1,6 +1,6 @@
 // What the orders of a docket do to the personnel file. The register learns of them when they are signed.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import type {Problem} from '#lib'
 import {type Discipline, type DisciplinePlan, orderDiscipline, planDiscipline} from '#modules/personnel'
 import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
@@ -137,18 +137,18 @@ type Entered = Order & Pick<Parameters<typeof orderDiscipline>[2], 'subject' | '
  * Enters a signed order in the register and gives its paper that number. For somebody who has no file here it only
  * takes the number. @returns the order's id in the register
  */
-export async function enter(work: Work, at: At, {id, onDay}: Step, entered: Entered): Promise<string | null> {
+export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered): Promise<string | null> {
   const {kind, cut = null, effect, ...said} = entered
   const provinceId = at.docket.unitId
-  const row = await steps.locked(work, id, null)
+  const row = await steps.locked(tx, id, null)
   const discipline = disciplineOf(at, onDay, {kind, cut, effect})
   const signature = JSON.parse(row.signature ?? '[]') as string[]
-  const order = discipline && (await orderDiscipline(work, at.deps, {...discipline, ...said, provinceId, signature}))
+  const order = discipline && (await orderDiscipline(tx, at.deps, {...discipline, ...said, provinceId, signature}))
   const holder = {subject: stepSubject, subjectId: id, label: said.subject, on: onDay}
   const letter =
     order?.written ??
-    writtenNumber(await takeNumber(work, at.deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder))
-  await steps.change(work, row, {letter}, 'step-numbered', {unitId: provinceId})
+    writtenNumber(await takeNumber(tx, at.deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder))
+  await steps.change(tx, row, {letter}, 'step-numbered', {unitId: provinceId})
   return order?.id ?? null
 }
 
@@ -159,7 +159,7 @@ export const returnSaid = ({returns}: Effect) => ({
 })
 
 /** The `done` of a decision that ends a suspension beside what it decides. */
-export async function release(work: Work, at: At, step: Step<'discharged' | 'grounds-decided'>): Promise<void> {
+export async function release(tx: Tx, at: At, step: Step<'discharged' | 'grounds-decided'>): Promise<void> {
   const {effect} = step.details
-  if (effect) await enter(work, at, step, {kind: 'bring-back', effect, ...returnSaid(effect)})
+  if (effect) await enter(tx, at, step, {kind: 'bring-back', effect, ...returnSaid(effect)})
 }

@@ -207,10 +207,10 @@ export const penaltyOrdered = stepKind({
     return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
   },
   paper: penaltyPaper,
-  async done(work, at, step) {
+  async done(tx, at, step) {
     const {details} = step
     const replaced = ever(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)
-    const orderId = await filing.enter(work, at, step, {
+    const orderId = await filing.enter(tx, at, step, {
       ...orderOf(details),
       subject: `ลงโทษ${penaltyWords(details)}`,
       cites: `${powerCited(at, details.serious, lastRuling(at) !== undefined)} แห่ง${act} เพราะกระทำ${offenceWords(details)}`,

@@ -52,9 +52,9 @@ export const suspended = stepKind({
       closing: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${act}`,
     }
   },
-  async done(work, at, step) {
+  async done(tx, at, step) {
     const said = {subject: titleOf(step.details.removed), cites: `มาตรา 101 แห่ง${act}`}
-    return {orderId: await filing.enter(work, at, step, {...orderOf(step.details), ...said})}
+    return {orderId: await filing.enter(tx, at, step, {...orderOf(step.details), ...said})}
   },
 })
 
@@ -97,10 +97,10 @@ export const broughtBack = stepKind({
     blocks: say.paragraphs(words),
     closing: `${say.byVirtueOf('มาตรา 101', [])} จึง${filing.returnWords(at, effect)}`,
   }),
-  async done(work, at, step) {
+  async done(tx, at, step) {
     const {effect} = step.details
     if (!effect) return
-    const orderId = await filing.enter(work, at, step, {kind: 'bring-back', effect, ...filing.returnSaid(effect)})
+    const orderId = await filing.enter(tx, at, step, {kind: 'bring-back', effect, ...filing.returnSaid(effect)})
     return {orderId, backOn: effect.from ?? step.onDay}
   },
 })

@@ -1,6 +1,6 @@
 // The facts of a post on which the power depends, as the officer states them.
 
-import {differs, type Work} from '#core'
+import {differs, type Tx} from '#core'
 import type {Problem} from '#lib'
 import {levelsOf, type PostHeld, personnelTypes, positionTypes} from '#modules/personnel'
 import type {Post} from '../docket/details.ts'
@@ -55,9 +55,8 @@ export function postGiven(given: ask.Answers<ReturnType<typeof postAsks>>, known
 }
 
 /** Papers name him by the post that he has now. The step keeps the one before. */
-export async function writePost(work: Work, {docket, who}: At, post: Post | undefined): Promise<void> {
-  if (who && post && differs(who, post))
-    await accusedRows.change(work, who, post, 'post-stated', {unitId: docket.unitId})
+export async function writePost(tx: Tx, {docket, who}: At, post: Post | undefined): Promise<void> {
+  if (who && post && differs(who, post)) await accusedRows.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
 }
 
 /** What stops the governor from proceeding against him. */
@@ -84,6 +83,6 @@ export const postStated = stepKind({
     const before = postOf(who as AccusedTable)
     return {before, post: postGiven(given, [before], refuse)}
   },
-  done: (work, at, {details}) => writePost(work, at, details.post),
-  withdrawn: (work, at, {details}) => writePost(work, at, details.before),
+  done: (tx, at, {details}) => writePost(tx, at, details.post),
+  withdrawn: (tx, at, {details}) => writePost(tx, at, details.before),
 })

@@ -1,6 +1,6 @@
 // What a complainant does himself, without an account.
 
-import type {Deps, Reader, Work} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
@@ -20,18 +20,18 @@ import type {DocketTable} from '../docket/tables.ts'
 import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
 
 /** Begins a docket, unless an open one began with the same letter. Either way he gets a code of his own. */
-export async function sendLetter(work: Work, {keys, clock}: Deps, letter: Letter): Promise<{code: string}> {
-  const [unitId, letterHash, identity] = [await provinceUnit(work.db), letterHashOf(keys, letter), writerOf(letter)]
+export async function sendLetter(tx: Tx, {keys, clock}: Deps, letter: Letter): Promise<{code: string}> {
+  const [unitId, letterHash, identity] = [await provinceUnit(tx.db), letterHashOf(keys, letter), writerOf(letter)]
   if (unitId === null) throw notFound()
   const {named, wantsSecrecy} = letter
-  const earlier = await docketOfLetter(work.db, letterHash)
+  const earlier = await docketOfLetter(tx.db, letterHash)
   const entry = {...textsOf(letter), unitId, channel: 'web', anonymous: Number(identity === null)} as const
   const {docket} = earlier
-    ? await lockDocket(work, earlier)
-    : await beginDocket(work, {...entry, receivedOn: await receivedNow(work.db, clock)}, {named})
+    ? await lockDocket(tx, earlier)
+    : await beginDocket(tx, {...entry, receivedOn: await receivedNow(tx.db, clock)}, {named})
   const namesGovernor = named.includes('governor') || namesPost(docket.against, 'governor')
   const code = newReceiptCode()
-  await addComplainant(work, keys, docket, {identity, wantsSecrecy, namesGovernor, letterHash, code})
+  await addComplainant(tx, keys, docket, {identity, wantsSecrecy, namesGovernor, letterHash, code})
   return {code}
 }
 
@@ -49,23 +49,23 @@ export async function docketsOnWay(db: Reader, docketId: string): Promise<Docket
 type Addition = {words?: string; named?: readonly Desk[]; files?: readonly CleanedUpload[]}
 
 /** Adds to the docket in which the matter is dealt with now, and to his own, which may be parted again. @throws Refusal conflict: it has ended */
-export async function addToComplaint(work: Work, deps: Deps, sender: ComplainantTable, addition: Addition) {
+export async function addToComplaint(tx: Tx, deps: Deps, sender: ComplainantTable, addition: Addition) {
   const {words, named = [], files = []} = addition
-  const {id} = (await docketsOnWay(work.db, sender.docketId)).at(-1) as DocketTable
-  const dossier = await lockDocket(work, id)
+  const {id} = (await docketsOnWay(tx.db, sender.docketId)).at(-1) as DocketTable
+  const dossier = await lockDocket(tx, id)
   if (isEnd(dossier.docket.state)) throw conflict('publicReport.problem.ended')
-  const uploads = await sealUnclean(work, deps.keys, sender.id, files)
+  const uploads = await sealUnclean(tx, deps.keys, sender.id, files)
   const sealed = files.length - uploads.length
   const step: NewStep<'added'> = {
     kind: 'added',
     details: {},
-    onDay: await receivedNow(work.db, deps.clock),
+    onDay: await receivedNow(tx.db, deps.clock),
     words: words === undefined ? null : withoutWriter(words, identityOf(deps.keys, sender)),
     said: sealed > 0 ? [{label: 'complainant.added.sealed', value: String(sealed)}] : [],
     uploads,
   }
   for (const docketId of new Set([id, sender.docketId])) {
-    await writeStep(work, atWork(work, deps, await lockDocket(work, docketId)), step)
-    await guard(work, docketId, named)
+    await writeStep(tx, atWork(tx, deps, await lockDocket(tx, docketId)), step)
+    await guard(tx, docketId, named)
   }
 }

@@ -23,7 +23,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     },
     async readLetter({state: {body}}) {
       const letter = readForm(letterInput, body, signatureProblems(body))
-      return (work) => sendLetter(work, deps, letter)
+      return (tx) => sendLetter(tx, deps, letter)
     },
     senderOf: complainantByReceipt,
     async showProgress(ctx, following, sent) {
@@ -33,12 +33,12 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     forms: {
       words({state}, sender) {
         const addition = readForm(wordsInput, state.body)
-        return {keep: (work) => addToComplaint(work, deps, sender, addition), said: {key: 'door.said.words'}}
+        return {keep: (tx) => addToComplaint(tx, deps, sender, addition), said: {key: 'door.said.words'}}
       },
     },
     files({state}, sender, sent) {
       const {files, said} = secretFiles(state.body, sent)
-      return {keep: (work) => addToComplaint(work, deps, sender, {files}), said}
+      return {keep: (tx) => addToComplaint(tx, deps, sender, {files}), said}
     },
   })
 }

@@ -46,9 +46,9 @@ export const memberAdmission = peopleForm({
     const {name, accountName} = await named(at)
     return {reason: ask.text(240, {values: {name, account: accountName}})}
   },
-  async act(work, at, {reason}) {
+  async act(tx, at, {reason}) {
     const {id, name} = await named(at)
     const said = [{label: 'dockets.memberAdmission.title', value: name}]
-    await writeStep(work, at, {kind: 'note', details: {admits: id}, words: reason, said})
+    await writeStep(tx, at, {kind: 'note', details: {admits: id}, words: reason, said})
   },
 })

@@ -54,7 +54,7 @@ function indexOf(dossier: Dossier, rows: readonly StepTable[], files: readonly {
 async function showCover(ctx: Ctx, deps: Deps): Promise<void> {
   const [opened, {db}, today] = [await openDocket(ctx, deps), deps, deps.clock.today()]
   const {docket} = opened
-  await recordSeen(deps, ctx.state.caller, async (work) => dockets.tell(work, docket, 'viewed'))
+  await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
   const rows = await stepRowsOf(db, docket.id)
   const ids = rows.map(({id}) => id)
   const [own, files] = await Promise.all([

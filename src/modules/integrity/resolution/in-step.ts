@@ -1,6 +1,6 @@
 // Keeps a docket and its matters in the province's อ.ก.พ. in step, within the work that changes either.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {addParties, type Matter, mattersOf, peopleReached, type Reached, takeBack} from '#modules/committee'
 import {renewAbilities} from '#services/accounts'
 import {bars, steps} from '../docket/docket.store.ts'
@@ -13,103 +13,103 @@ import type {BarTable} from '../docket/tables.ts'
 import {atWork, writeStep} from '../step/step-write.ts'
 import {answerIn, answerTo} from './resolution.ts'
 
-export async function keepInStep(work: Work, deps: Deps, ids: readonly string[]): Promise<void> {
+export async function keepInStep(tx: Tx, deps: Deps, ids: readonly string[]): Promise<void> {
   for (const id of ids) {
-    const sent = ever({...(await lockDocket(work, id)), who: null}, 'sent-to-committee')
+    const sent = ever({...(await lockDocket(tx, id)), who: null}, 'sent-to-committee')
     for (const step of sent) {
-      const matter = async () => (await mattersOf(work.db, stepSubject, [step.id]))[0] as Matter
+      const matter = async () => (await mattersOf(tx.db, stepSubject, [step.id]))[0] as Matter
       if (!(await matter())) continue
-      await takeBackIfOver(work, step, await matter())
-      await noteAnswer(work, deps, step, await matter())
-      await keepApart(work, id, await matter())
-      await barWhoLeft(work, id, await matter())
+      await takeBackIfOver(tx, step, await matter())
+      await noteAnswer(tx, deps, step, await matter())
+      await keepApart(tx, id, await matter())
+      await barWhoLeft(tx, id, await matter())
     }
   }
-  await renewAbilities(work)
-  await work.flush()
+  await renewAbilities(tx)
+  await tx.flush()
 }
 
-async function whoseOf(work: Work, {docketId, accusedId}: Step) {
-  const dossier = await lockDocket(work, docketId)
+async function whoseOf(tx: Tx, {docketId, accusedId}: Step) {
+  const dossier = await lockDocket(tx, docketId)
   return {...dossier, who: {id: accusedId ?? ''}}
 }
 
 /** The accused died or was entered by mistake, or the matter came back to a later agenda after it was withdrawn. */
-async function takeBackIfOver(work: Work, sent: Step, matter: Matter): Promise<void> {
-  const whose = await whoseOf(work, sent)
+async function takeBackIfOver(tx: Tx, sent: Step, matter: Matter): Promise<void> {
+  const whose = await whoseOf(tx, sent)
   const isAccused = whose.accused.some(({id}) => id === sent.accusedId)
   const waits = isAccused && stateOf(whose) === 'before-committee' && last(whose, 'sent-to-committee')?.id === sent.id
-  if (!waits) await takeBack(work, matter)
+  if (!waits) await takeBack(tx, matter)
 }
 
 /** A resolution that is corrected before the order must be read anew; after it, the docket only learns of it. */
-async function noteAnswer(work: Work, deps: Deps, sent: Step, matter: Matter): Promise<void> {
-  const [whose, answer] = [await whoseOf(work, sent), answerIn(matter)]
+async function noteAnswer(tx: Tx, deps: Deps, sent: Step, matter: Matter): Promise<void> {
+  const [whose, answer] = [await whoseOf(tx, sent), answerIn(matter)]
   const known = answerTo(whose, sent)
   if (!answer || (known?.details.outcome === answer.outcome && known.words === answer.words)) return
-  const at = atWork(work, deps, whose, sent.accusedId)
+  const at = atWork(tx, deps, whose, sent.accusedId)
   if (!at.who) return
   const isOpen = (known ? ['report', 'before-committee', 'resolved'] : ['before-committee']).includes(stateOf(whose))
   const late = !isOpen || last(whose, 'sent-to-committee')?.id !== sent.id
   const read = last(whose, 'resolved')
   if (read && !late) {
     const withdrawn = {state: 'withdrawn', withdrawnReason: 'เลขานุการแก้ไขบันทึกมติของที่ประชุม'} as const
-    await steps.change(work, await steps.locked(work, read.id, null), withdrawn, 'step-withdrawn', {
+    await steps.change(tx, await steps.locked(tx, read.id, null), withdrawn, 'step-withdrawn', {
       unitId: whose.docket.unitId,
     })
   }
   const {outcome, resolutionId, letter, words, onDay} = answer
   const said = [{label: `verdict.${known ? 'corrected' : 'outcomeLabel'}`, value: {key: `verdict.outcome.${outcome}`}}]
   const details = {sentStepId: sent.id, outcome, resolutionId, late}
-  await writeStep(work, at, {kind: 'committee-answered', details, said, letter, words, onDay: onDay ?? work.today})
+  await writeStep(tx, at, {kind: 'committee-answered', details, said, letter, words, onDay: onDay ?? tx.today})
 }
 
-async function barAll(work: Work, dossier: Dossier, people: [Reached, BarTable['why']][]): Promise<void> {
+async function barAll(tx: Tx, dossier: Dossier, people: [Reached, BarTable['why']][]): Promise<void> {
   const fresh = people.filter(
     ([person], at) =>
       (person.accountId ?? person.officialId) !== null &&
       !dossier.bars.some((bar) => stops(bar, person)) &&
       !people.slice(0, at).some(([other]) => isSame(other, person)),
   )
-  for (const [person, why] of fresh) await addBar(work, dossier.docket, person, why)
-  if (fresh.length > 0) await guard(work, dossier.docket.id)
+  for (const [person, why] of fresh) await addBar(tx, dossier.docket, person, why)
+  if (fresh.length > 0) await guard(tx, dossier.docket.id)
 }
 
 /** Bars the members and secretaries whom the docket concerns, and makes them leave the room. */
-async function keepApart(work: Work, id: string, matter: Matter): Promise<void> {
-  const people = await peopleReached(work, matter)
-  await readmit(work, await lockDocket(work, id), people)
-  const dossier = await lockDocket(work, id)
-  const whys = await concernsOf(work, dossier, people)
+async function keepApart(tx: Tx, id: string, matter: Matter): Promise<void> {
+  const people = await peopleReached(tx, matter)
+  await readmit(tx, await lockDocket(tx, id), people)
+  const dossier = await lockDocket(tx, id)
+  const whys = await concernsOf(tx, dossier, people)
   const concerned = people.flatMap((person, at): [Reached, BarTable['why']][] => (whys[at] ? [[person, whys[at]]] : []))
-  await barAll(work, dossier, concerned)
+  await barAll(tx, dossier, concerned)
   // the meeting finds the accused's relatives by itself, and names their ground
-  const byKinship = await concernsOf(work, {...dossier, bars: []}, people)
+  const byKinship = await concernsOf(tx, {...dossier, bars: []}, people)
   const others = people.filter(
     ({out, back}, at) => whys[at] && out === null && (byKinship[at] !== 'kin' || back.length > 0),
   )
-  await addParties(work, matter, [...dossier.accused, ...others])
+  await addParties(tx, matter, [...dossier.accused, ...others])
 }
 
 /** A bar that came of a recusal, at the same instant, ends with it. */
-async function readmit(work: Work, {bars: all, docket}: Dossier, people: readonly Reached[]): Promise<void> {
+async function readmit(tx: Tx, {bars: all, docket}: Dossier, people: readonly Reached[]): Promise<void> {
   for (const bar of all.filter(({why, liftedReason}) => why === 'recused' && liftedReason === null))
     if (people.some((one) => isSame(one, bar) && one.out === null && one.back.includes(bar.recordedAt)))
-      await bars.change(work, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {unitId: docket.unitId})
+      await bars.change(tx, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {unitId: docket.unitId})
 }
 
 /** Whoever must leave the room may not know of the docket by another office either, unless its keeper let him back. */
-async function barWhoLeft(work: Work, id: string, matter: Matter): Promise<void> {
-  const dossier = await lockDocket(work, id)
+async function barWhoLeft(tx: Tx, id: string, matter: Matter): Promise<void> {
+  const dossier = await lockDocket(tx, id)
   const wasLetBack = (person: Reached) =>
     dossier.bars.some(
       (bar) => isSame(bar, person) && bar.recordedAt >= (person.out ?? '') && !person.back.includes(bar.recordedAt),
     )
-  const left = (await peopleReached(work, matter)).filter(
+  const left = (await peopleReached(tx, matter)).filter(
     (person) => person.out !== null && !isBarred(dossier, person) && !wasLetBack(person),
   )
   await barAll(
-    work,
+    tx,
     dossier,
     left.map((person) => [person, 'recused']),
   )

@@ -36,7 +36,7 @@ async function openFile(ctx: Ctx, deps: Deps) {
   if (!who || why || unsure) throw notFound()
   const seen = (step?: string) => {
     const after = {name: who.name, meeting: `${item.number}/${item.year}`, ...(step && {step})}
-    return recordSeen(deps, caller, async (work) => dockets.tell(work, docket, 'viewed', {after}))
+    return recordSeen(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed', {after}))
   }
   return {item, who, steps: fileOf({...dossier, who}), docket, seen}
 }

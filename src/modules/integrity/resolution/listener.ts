@@ -18,9 +18,9 @@ export const matterListener = (deps: Deps): Listener => ({
     'Account',
     'OfficialFamily',
   ],
-  async listen(work, events) {
+  async listen(tx, events) {
     const changes = events.filter(({type}) => !idle.test(type))
-    const ids = changes.length === 0 ? [] : await docketsTouched(work.db, changes)
-    if (ids.length > 0) await (await import('./in-step.ts')).keepInStep(work, deps, ids)
+    const ids = changes.length === 0 ? [] : await docketsTouched(tx.db, changes)
+    if (ids.length > 0) await (await import('./in-step.ts')).keepInStep(tx, deps, ids)
   },
 })

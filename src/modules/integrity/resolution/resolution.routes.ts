@@ -23,10 +23,10 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     path: `${stepAddress(':id', ':step')}/placing`,
     show: (ctx, given) => showPlacing(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'placed', async (work, id) => {
-        const offer = await unattendedOffer(work, await holdDocket(work, id, 'keep'), ctx.params.step)
+      change(ctx, deps, 'placed', async (tx, id) => {
+        const offer = await unattendedOffer(tx, await holdDocket(tx, id, 'keep'), ctx.params.step)
         const {meetingId} = readForm(z.object({meetingId: requiredText(26)}), ctx.state.body)
-        await placePastSecretary(work, offer.id, meetingId)
+        await placePastSecretary(tx, offer.id, meetingId)
       }),
   })
 }

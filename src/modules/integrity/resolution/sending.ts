@@ -95,8 +95,8 @@ export const sentToCommittee = stepKind({
       closing: `จึงเรียนมาเพื่อโปรดนำเสนอ ${name} พิจารณาตามมาตรา 97 แห่ง${act} ต่อไป`,
     }
   },
-  async done(work, at, {id, details}) {
+  async done(tx, at, {id, details}) {
     const committee = details.to === 'province' && (await committeeAt(at))
-    if (committee) await offerSecret(work, committee, {...matter, subjectId: id})
+    if (committee) await offerSecret(tx, committee, {...matter, subjectId: id})
   },
 })

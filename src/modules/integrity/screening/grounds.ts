@@ -66,7 +66,7 @@ export const groundsDecided = stepKind({
     answers.filter(({label}) =>
       label.endsWith('.corruption') ? details.corruption : details.effect || !label.startsWith('penalty.'),
     ),
-  done: (work, at, step) => filing.release(work, at, step),
+  done: (tx, at, step) => filing.release(tx, at, step),
   paper(at, {details: {grounds, corruption, effect}, words}) {
     const {docket, who} = at
     // only an order ends a suspension, and he is handed it

@@ -57,10 +57,10 @@ export const joined = stepKind({
   },
   // the step stays when it is withdrawn, and is then read by people who may not know of the other docket
   says: () => [],
-  async done(work, {deps, docket}, {details}) {
-    if ((await lockDocket(work, details.docketId)).docket.joinedToId !== null) throw conflict('docket.problem.notNow')
-    for (const id of await idsJoinedTo(work.db, docket.id))
-      await writeStep(work, atWork(work, deps, await lockDocket(work, id)), {kind: 'joined', details})
+  async done(tx, {deps, docket}, {details}) {
+    if ((await lockDocket(tx, details.docketId)).docket.joinedToId !== null) throw conflict('docket.problem.notNow')
+    for (const id of await idsJoinedTo(tx.db, docket.id))
+      await writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details})
   },
   withdrawn: async () => {},
 })

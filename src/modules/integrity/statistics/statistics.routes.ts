@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {type WrittenCell, workbookPieces} from '#lib/sheets'
 import {showDocument} from '#services/documents'
@@ -109,8 +109,8 @@ async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
   const cases = await readYear(deps.db, among, asked.year, endOfTime)
   const sheet = ministrySheet(cases)
   const bytes = await workbookOf('ลับ', {...sheet, widths: sheet.headings.map(() => 22)})
-  await inWork(deps, caller, async (work) => {
-    for (const docket of cases) dockets.tell(work, docket, 'exported')
+  await transact(deps, caller, async (tx) => {
+    for (const docket of cases) dockets.tell(tx, docket, 'exported')
   })
   sendWorkbook(ctx, `(ลับ) การดำเนินการทางวินัย ปีงบประมาณ ${asked.year}`, bytes)
 }

@@ -1,6 +1,6 @@
 // An order of a docket whose number is typed shares the province's register with all other orders.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import type {Problem} from '#lib'
 import {keepTypedOrderNumber, orderRegister, typedNumberProblem} from '#services/registers'
 import {stepSubject} from '../docket/docket.ts'
@@ -13,7 +13,7 @@ export async function orderNumberProblems({db, docket, today}: Where, text: stri
   return message ? [{field: 'letter', message}] : []
 }
 
-export function keepOrderNumber(work: Work, {deps, docket, today}: Where, stepId: string, text: string) {
+export function keepOrderNumber(tx: Tx, {deps, docket, today}: Where, stepId: string, text: string) {
   const holder = {subject: stepSubject, subjectId: stepId, label: 'คำสั่ง (ลับ)', on: today}
-  return keepTypedOrderNumber(work, deps, {provinceId: docket.unitId, text}, holder)
+  return keepTypedOrderNumber(tx, deps, {provinceId: docket.unitId, text}, holder)
 }

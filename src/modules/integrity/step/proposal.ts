@@ -1,6 +1,6 @@
 // A step that needs a signature goes up as any other paper does.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, Refusal} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {type Ended, heading, type PaperKind, text} from '#services/approvals'
@@ -51,24 +51,24 @@ export const proposedStep: PaperKind = {
 }
 
 /** @throws Refusal conflict: what was proposed is not possible any more, so it can only be sent back */
-async function ended(work: Work, id: string, {state, on, words, signature}: Ended, deps: Deps): Promise<void> {
-  const dossier = await lockDocket(work, (await stepById(work.db, id))?.docketId ?? '')
+async function ended(tx: Tx, id: string, {state, on, words, signature}: Ended, deps: Deps): Promise<void> {
+  const dossier = await lockDocket(tx, (await stepById(tx.db, id))?.docketId ?? '')
   const {id: docketId, unitId} = dossier.docket
-  const row = await steps.locked(work, id, null)
-  await renewAbilities(work)
+  const row = await steps.locked(tx, id, null)
+  await renewAbilities(tx)
   if (state !== 'approved') {
-    await steps.change(work, row, {state: 'returned', withdrawnReason: words}, 'step-returned', {unitId})
-    await freeOutsideNumber(work, stepSubject, id)
-    await restand(work, docketId)
+    await steps.change(tx, row, {state: 'returned', withdrawnReason: words}, 'step-returned', {unitId})
+    await freeOutsideNumber(tx, stepSubject, id)
+    await restand(tx, docketId)
     return
   }
   const kind = kindOf(row.kind)
-  const at = atWork(work, deps, dossier, row.accusedId)
+  const at = atWork(tx, deps, dossier, row.accusedId)
   const step = {...dossier.proposed.find((each) => each.id === id), onDay: on} as Step
   if ((row.accusedId !== null && !at.who) || !kind?.when(at)) throw conflict('docket.problem.overtaken')
   const [problem] = (await kind.problems?.(at, step)) ?? []
   if (problem) throw new Refusal('conflict', problem.message)
   const signed = {state: 'done', place: nextPlace(dossier), onDay: on, signature: JSON.stringify(signature)} as const
-  await steps.change(work, row, signed, 'step-signed', {unitId})
-  await follow(work, deps, await restand(work, docketId), id)
+  await steps.change(tx, row, signed, 'step-signed', {unitId})
+  await follow(tx, deps, await restand(tx, docketId), id)
 }

@@ -1,6 +1,6 @@
 // Writes a step, whoever takes it: a person through its form, or the program by itself.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {officeNames} from '#services/approvals'
 import {keepIssued} from '#services/documents'
 import {attachAll} from '#services/files'
@@ -14,13 +14,13 @@ import {restand} from '../docket/held.ts'
 import {type KeptPaper, stepPaper} from './paper.ts'
 import type {At, Draft, StepPaper} from './step.ts'
 
-export const atWork = (work: Work, deps: Deps, dossier: Dossier, accusedId: string | null = null): At => ({
+export const atWork = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): At => ({
   ...dossier,
   who: dossier.accused.find(({id}) => id === accusedId) ?? null,
-  today: work.today,
+  today: tx.today,
   deps,
-  db: work.db,
-  ability: work.ability,
+  db: tx.db,
+  ability: tx.ability,
 })
 
 export const nextPlace = ({steps}: Dossier): number => (steps.at(-1)?.place ?? 0) + 1
@@ -35,11 +35,11 @@ export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'de
   }
 
 /** Writes a step into a locked docket and moves the docket on. @returns its id, and the docket afterwards */
-export async function writeStep<K extends StepName>(work: Work, at: At, step: NewStep<K>) {
-  const {kind, onDay = work.today, letter = null, words = null, said = [], paper, uploads = [], typed} = step
+export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewStep<K>) {
+  const {kind, onDay = tx.today, letter = null, words = null, said = [], paper, uploads = [], typed} = step
   const {deps, docket, who} = at
   const {unitId} = docket
-  const kept: KeptPaper | undefined = paper && {...paper, office: (await officeNames(deps, work.db, unitId)).office}
+  const kept: KeptPaper | undefined = paper && {...paper, office: (await officeNames(deps, tx.db, unitId)).office}
   const row = {
     docketId: docket.id,
     accusedId: who?.id ?? null,
@@ -54,9 +54,9 @@ export async function writeStep<K extends StepName>(work: Work, at: At, step: Ne
       ? {state: 'proposed' as const, typed: JSON.stringify(typed)}
       : {state: 'done' as const, place: nextPlace(at)}),
   }
-  const id = await steps.add(work, row, typed ? 'step-proposed' : 'step-recorded', {unitId})
-  await attachAll(work, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: deps.keys})
-  if (paper && !typed) await keepIssued(work, deps, stepPaper, id, {on: onDay})
-  if (kind === 'added') await guard(work, docket.id)
-  return {id, dossier: await restand(work, docket.id)}
+  const id = await steps.add(tx, row, typed ? 'step-proposed' : 'step-recorded', {unitId})
+  await attachAll(tx, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: deps.keys})
+  if (paper && !typed) await keepIssued(tx, deps, stepPaper, id, {on: onDay})
+  if (kind === 'added') await guard(tx, docket.id)
+  return {id, dossier: await restand(tx, docket.id)}
 }

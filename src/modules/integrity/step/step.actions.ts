@@ -1,4 +1,4 @@
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
@@ -47,45 +47,41 @@ type Taken = {
  * Takes a step from its form: records it, or submits it for a signature. @returns its id
  * @throws Refusal not-found; forbidden; conflict: not now; invalid
  */
-export async function takeStep(work: Work, deps: Deps, taken: Taken): Promise<string> {
+export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string> {
   const {docketId, accusedId = null, body, uploads = []} = taken
   const kind = kindOf(taken.kind)
   if (!kind?.by) throw notFound()
-  const dossier = await holdDocket(work, docketId, kind.by)
-  const at = atWork(work, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
+  const dossier = await holdDocket(tx, docketId, kind.by)
+  const at = atWork(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
   if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
   const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
   const {draft, given, said, typed} = await readStep(kind, at, body, uploads)
   const paper = await kind.paper?.(at, draft, given)
   const step = {...draft, said, paper, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
-  const {id, dossier: after} = await writeStep(
-    work,
-    atWork(work, deps, dossier, kind.whose?.(draft) ?? at.who?.id),
-    step,
-  )
-  if (kind.isOrder && draft.letter) await keepOrderNumber(work, at, id, draft.letter)
-  if (kind.signed) await submit(work, deps, kind, id, at)
-  else await follow(work, deps, after, id)
+  const {id, dossier: after} = await writeStep(tx, atWork(tx, deps, dossier, kind.whose?.(draft) ?? at.who?.id), step)
+  if (kind.isOrder && draft.letter) await keepOrderNumber(tx, at, id, draft.letter)
+  if (kind.signed) await submit(tx, deps, kind, id, at)
+  else await follow(tx, deps, after, id)
   return id
 }
 
-async function submit(work: Work, deps: Deps, kind: StepKind, id: string, {docket, who}: At): Promise<void> {
+async function submit(tx: Tx, deps: Deps, kind: StepKind, id: string, {docket, who}: At): Promise<void> {
   // whoever took an office since must not get the paper if it concerns him
-  const route = await routeFor(work, kind, await guard(work, docket.id))
-  for (const earlier of await stepRowsOf(work.db, docket.id))
+  const route = await routeFor(tx, kind, await guard(tx, docket.id))
+  for (const earlier of await stepRowsOf(tx.db, docket.id))
     if (earlier.state === 'returned' && earlier.kind === kind.kind && earlier.accusedId === (who?.id ?? null))
-      await withdrawReturned(work, stepSubject, earlier.id)
-  const decisionId = await propose(work, deps, {matter: disciplineMatter, subjectId: id, route, note: null})
-  await steps.change(work, await steps.locked(work, id, null), {decisionId}, 'step-submitted', {unitId: docket.unitId})
-  await renewAbilities(work)
+      await withdrawReturned(tx, stepSubject, earlier.id)
+  const decisionId = await propose(tx, deps, {matter: disciplineMatter, subjectId: id, route, note: null})
+  await steps.change(tx, await steps.locked(tx, id, null), {decisionId}, 'step-submitted', {unitId: docket.unitId})
+  await renewAbilities(tx)
 }
 
 /** @throws Refusal conflict: the docket concerns the governor, and nobody below him can sign this */
-async function routeFor(work: Work, {signed}: StepKind, dossier: Dossier): Promise<string> {
-  const watchers = await watchersOn(work.db, work.today)
+async function routeFor(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<string> {
+  const watchers = await watchersOn(tx.db, tx.today)
   if (!watchers.some((one) => one.holds.includes('governor') && isBarred(dossier, one))) return 'governor'
-  const free = watchers.filter((one) => !isBarred(dossier, one) && one.accountId !== work.actor.accountId)
+  const free = watchers.filter((one) => !isBarred(dossier, one) && one.accountId !== tx.actor.accountId)
   const office = (['deputy-governor', 'head-of-office'] as const).find((each) =>
     free.some(({holds}) => holds.includes(each)),
   )
@@ -94,12 +90,12 @@ async function routeFor(work: Work, {signed}: StepKind, dossier: Dossier): Promi
 }
 
 /** Does what follows from a step that now counts. */
-export async function follow(work: Work, deps: Deps, dossier: Dossier, id: string): Promise<void> {
+export async function follow(tx: Tx, deps: Deps, dossier: Dossier, id: string): Promise<void> {
   const step = dossier.steps.find((each) => each.id === id) as Step
-  const more = await kindOf(step.kind)?.done?.(work, atWork(work, deps, dossier, step.accusedId), step)
+  const more = await kindOf(step.kind)?.done?.(tx, atWork(tx, deps, dossier, step.accusedId), step)
   if (!more) return
   const details = JSON.stringify({...step.details, ...more})
-  await steps.change(work, await steps.locked(work, id, null), {details}, 'step-carried-out', {
+  await steps.change(tx, await steps.locked(tx, id, null), {details}, 'step-carried-out', {
     unitId: dossier.docket.unitId,
   })
 }
@@ -113,29 +109,29 @@ export function mayWithdraw({steps}: Dossier, {id, kind: name}: Pick<Step, 'id' 
 }
 
 /** A step that was recorded by mistake no longer counts. It stays in the docket. @throws Refusal conflict */
-export async function withdrawStep(work: Work, deps: Deps, docketId: string, id: string, reason: string) {
-  const row = await steps.locked(work, id, null, {docketId})
+export async function withdrawStep(tx: Tx, deps: Deps, docketId: string, id: string, reason: string) {
+  const row = await steps.locked(tx, id, null, {docketId})
   const kind = kindOf(row.kind)
-  const dossier = await holdDocket(work, docketId, kind?.by ?? 'keep')
+  const dossier = await holdDocket(tx, docketId, kind?.by ?? 'keep')
   const step = dossier.steps.find((each) => each.id === id)
   if (!step || !mayWithdraw(dossier, step)) throw conflict('docket.problem.stays')
   const {unitId} = dossier.docket
-  await steps.change(work, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
-  const after = await restand(work, docketId)
-  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(work, atWork(work, deps, after, row.accusedId), step)
+  await steps.change(tx, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
+  const after = await restand(tx, docketId)
+  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(tx, atWork(tx, deps, after, row.accusedId), step)
 }
 
 /** A paper gets its number from the register of secret papers, often after it was signed. */
-export async function numberStep(work: Work, deps: Deps, docketId: string, id: string, letter: string) {
-  const at = atWork(work, deps, await holdDocket(work, docketId, 'keep'))
-  const row = await steps.locked(work, id, null, {docketId, state: 'done'})
+export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: string, letter: string) {
+  const at = atWork(tx, deps, await holdDocket(tx, docketId, 'keep'))
+  const row = await steps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
   if (row.letter !== null) throw conflict('docket.problem.numbered')
   if (kindOf(row.kind)?.isOrder) {
     const problems = await orderNumberProblems(at, letter)
     if (problems.length > 0) throw invalid(problems)
-    await keepOrderNumber(work, at, id, letter)
+    await keepOrderNumber(tx, at, id, letter)
   }
-  await steps.change(work, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
-  await keepIssued(work, deps, stepPaper, id, {on: work.today})
+  await steps.change(tx, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
+  await keepIssued(tx, deps, stepPaper, id, {on: tx.today})
 }

@@ -45,9 +45,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
         uploads: uploadsOf(ctx.state.uploads),
       }
       const said = kindOf(kind)?.signed ? 'proposed' : 'recorded'
-      return changeDocket(ctx, deps, `docket.said.${said}`, (work, docketId) =>
-        takeStep(work, deps, {...taken, docketId}),
-      )
+      return changeDocket(ctx, deps, `docket.said.${said}`, (tx, docketId) => takeStep(tx, deps, {...taken, docketId}))
     },
   })
   router.get(`${one}/paper`, (ctx) => showPaper(ctx as Ctx, deps))
@@ -59,9 +57,9 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       path: `${one}/${name}`,
       show: (ctx, given) => showChange(ctx, deps, name, field, given),
       submit: (ctx) =>
-        changeDocket(ctx, deps, `docket.said.${name}`, (work, id) => {
+        changeDocket(ctx, deps, `docket.said.${name}`, (tx, id) => {
           const typed = readForm(z.object({[field.name]: requiredText(field.max)}), ctx.state.body)
-          return act(work, deps, id, String(ctx.params.step), String(typed[field.name]))
+          return act(tx, deps, id, String(ctx.params.step), String(typed[field.name]))
         }),
     })
 }
@@ -124,7 +122,7 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const step = await stepIn(deps, opened, ctx.params.step)
   if (step.paper === null) throw notFound()
   const seen = {unitId: opened.docket.unitId, after: {step: step.kind}}
-  await recordSeen(deps, ctx.state.caller, async (work) => steps.tell(work, step, 'viewed', seen))
+  await recordSeen(deps, ctx.state.caller, async (tx) => steps.tell(tx, step, 'viewed', seen))
   const since = step.state === 'withdrawn' ? [{text: wordsFor(ctx)('docket.paperWithdrawn'), href: null}] : []
   await showIssued(ctx, deps, stepPaper, step.id, {since})
 }

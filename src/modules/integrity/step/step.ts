@@ -1,5 +1,5 @@
 // A kind of step says when it can be taken, what its form asks, which paper it makes and what follows from it.
-import type {Ability, Deps, Reader, Work} from '#core'
+import type {Ability, Deps, Reader, Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import type {PaperDocument} from '#services/approvals'
 import type {Day} from '#thai'
@@ -74,12 +74,12 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   paper?(at: At, draft: Draft<K>, given: Answers<A> & Shared): StepPaper | Promise<StepPaper>
   /** What follows when it counts; `at` holds the step already. @returns details that are known only then */
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
-  done?(work: Work, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>
+  done?(tx: Tx, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>
   /**
    * A step is withdrawn only while it is the last, and never after a signature or when something followed from it.
    * `any-time`: nothing rests on it.
    */
-  withdrawn?: 'any-time' | 'never' | ((work: Work, at: At, step: Step<K>) => Promise<void>)
+  withdrawn?: 'any-time' | 'never' | ((tx: Tx, at: At, step: Step<K>) => Promise<void>)
 }
 
 export const stepKind = <K extends StepName, A extends Asks = Record<never, never>>(kind: StepKind<K, A>): StepKind =>

@@ -1,4 +1,4 @@
-import {can, type Deps, type Work} from '#core'
+import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {fullName} from '#thai'
@@ -7,41 +7,41 @@ import {agreements, assertFirst, officialParty} from './agreement.store.ts'
 import {agreementKinds, isPersonal, type NewAgreement} from './agreement.ts'
 import {makerOf, receiverOf} from './parties.ts'
 
-export const recordedBy = (work: Work) => ({recordedAt: work.now, recordedByName: work.actor.name, version: 1})
+export const recordedBy = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name, version: 1})
 
 /** The official who gives a personal agreement. @throws Refusal invalid at `official` */
-async function personOf(work: Work, {unitId, official}: NewAgreement) {
-  const own = work.actor.officialId
-  if (official === null && own !== null) return officialParty(work.db, own)
+async function personOf(tx: Tx, {unitId, official}: NewAgreement) {
+  const own = tx.actor.officialId
+  if (official === null && own !== null) return officialParty(tx.db, own)
   if (official === null) throw invalidField('official', 'form.required')
   const [first, ...others] = unitId
-    ? ((await officialsCalled(work.db, await provinceOfUnit(work.db, unitId), [official])).get(official) ?? [])
+    ? ((await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), [official])).get(official) ?? [])
     : []
   if (!first) throw invalidField('official', 'agreement.problem.nobodyCalled', {name: official})
   if (others.length > 0) throw invalidField('official', 'agreement.problem.severalCalled', {name: official})
-  return officialParty(work.db, first.id)
+  return officialParty(tx.db, first.id)
 }
 
 /**
  * Drafts an agreement with the scale and periods of its framework.
  * @returns its id @throws Refusal invalid, forbidden; conflict: this side already has one
  */
-export async function draftAgreement(work: Work, deps: Deps, given: NewAgreement): Promise<string> {
+export async function draftAgreement(tx: Tx, deps: Deps, given: NewAgreement): Promise<string> {
   const kind = agreementKinds.find(({value}) => value === given.kind)
   if (!kind) throw invalidField('kind', 'form.choiceUnknown')
   const {framework, level} = kind
-  const person = isPersonal(level) ? await personOf(work, given) : null
+  const person = isPersonal(level) ? await personOf(tx, given) : null
   const unitId = person?.unitId ?? given.unitId
   if (!unitId) throw invalidField('unitId', 'form.choiceRequired')
   const side = {framework, level, fiscalYear: given.fiscalYear, unitId, officialId: person?.id ?? null}
-  if (!can(work.ability, 'draft', 'Agreement', side))
+  if (!can(tx.ability, 'draft', 'Agreement', side))
     throw invalidField(person ? 'official' : 'unitId', 'agreement.problem.notYours')
-  const {scale, periods} = frameworkOf(framework, given.fiscalYear, work.today)
-  const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await makerOf(deps, work.db, side)
-  const receiver = await receiverOf(deps, work.db, side)
-  await assertFirst(work.db, side)
+  const {scale, periods} = frameworkOf(framework, given.fiscalYear, tx.today)
+  const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await makerOf(deps, tx.db, side)
+  const receiver = await receiverOf(deps, tx.db, side)
+  await assertFirst(tx.db, side)
   return agreements.add(
-    work,
+    tx,
     'draft',
     {
       ...side,
@@ -59,8 +59,8 @@ export async function draftAgreement(work: Work, deps: Deps, given: NewAgreement
 }
 
 /** Cancels a draft, or an agreement that the other side never signed. */
-export async function cancelAgreement(work: Work, id: string, {reason, version}: {reason: string; version: number}) {
-  const row = await agreements.held(work, id, 'draft', version)
+export async function cancelAgreement(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
+  const row = await agreements.held(tx, id, 'draft', version)
   if (row.state !== 'draft' && row.state !== 'half-signed') throw conflict('agreement.problem.notADraft')
-  await agreements.change(work, row, {state: 'cancelled'}, 'cancelled', {reason})
+  await agreements.change(tx, row, {state: 'cancelled'}, 'cancelled', {reason})
 }

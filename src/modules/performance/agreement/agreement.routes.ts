@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {signedSides} from '#services/approvals'
@@ -81,8 +81,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'draft', 'Agreement')) throw forbidden()
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    agreementAddress(await draftAgreement(work, deps, readForm(newAgreement, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    agreementAddress(await draftAgreement(tx, deps, readForm(newAgreement, ctx.state.body))),
   )
   return {location, said: {key: 'agreement.said.drafted'}, created: true}
 }

@@ -1,6 +1,6 @@
 // Puts a change into effect once both sides have signed it.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import type {Day} from '#thai'
 import {indicatorsOf, insertIndicators, overwriteIndicator} from '../indicator/indicator.store.ts'
 import {isDropped, targetsOf} from '../indicator/indicator.ts'
@@ -18,44 +18,44 @@ import {editionAfter, editionOf} from './change.ts'
  * again, but reports that were already sent stay as they are.
  */
 export async function changeSigned(
-  work: Work,
+  tx: Tx,
   row: AgreementTable,
   change: AgreementChangeTable,
   signed: {makerSignedOn: Day | null; signedOn: Day; decisionId: string | null},
 ): Promise<void> {
-  const before = await indicatorsOf(work.db, row.id)
+  const before = await indicatorsOf(tx.db, row.id)
   const {scale, periods, indicators} = editionAfter(change)
-  await overwriteIndicators(work, before, indicators)
-  const kept = [...new Set([...periods, ...(await begunPeriods(work.db, row.id))])].sort((a, b) => a - b)
+  await overwriteIndicators(tx, before, indicators)
+  const kept = [...new Set([...periods, ...(await begunPeriods(tx.db, row.id))])].sort((a, b) => a - b)
   const agreed = {...row, scale, periods: JSON.stringify(kept), edition: change.edition}
-  await scoreAnew(work, agreed, indicators)
-  await settleReports(work, agreed)
+  await scoreAnew(tx, agreed, indicators)
+  await settleReports(tx, agreed)
   const oldEdition = JSON.stringify(editionOf(row, before))
-  const said = await changes.update(work, change, {...signed, state: 'signed', oldEdition})
-  await agreements.change(work, row, {scale, periods: agreed.periods, edition: change.edition}, 'change-signed', said)
+  const said = await changes.update(tx, change, {...signed, state: 'signed', oldEdition})
+  await agreements.change(tx, row, {scale, periods: agreed.periods, edition: change.edition}, 'change-signed', said)
 }
 
-async function overwriteIndicators(work: Work, before: readonly IndicatorTable[], agreed: readonly IndicatorTable[]) {
+async function overwriteIndicators(tx: Tx, before: readonly IndicatorTable[], agreed: readonly IndicatorTable[]) {
   const after = new Map(agreed.map((each) => [each.id, each]))
   for (const old of before) {
     const own = after.get(old.id)
     const next = own ? {...own, parentId: old.parentId} : {...old, weight: 0, number: after.size + old.number}
-    if (!isDropped(old) || own) await overwriteIndicator(work.db, {...next, version: old.version + 1})
+    if (!isDropped(old) || own) await overwriteIndicator(tx.db, {...next, version: old.version + 1})
   }
   const known = new Set(before.map(({id}) => id))
   await insertIndicators(
-    work.db,
+    tx.db,
     agreed.filter(({id}) => !known.has(id)),
   )
 }
 
-async function scoreAnew(work: Work, {id, scale}: AgreementTable, indicators: readonly IndicatorTable[]) {
+async function scoreAnew(tx: Tx, {id, scale}: AgreementTable, indicators: readonly IndicatorTable[]) {
   const known = new Map(indicators.map((each) => [each.id, each]))
-  for (const result of await resultsOf(work.db, id)) {
+  for (const result of await resultsOf(tx.db, id)) {
     const indicator = known.get(result.indicatorId)
     if (!indicator) continue
     const {direction} = indicator
     const score = scoreOf({scale, direction, targets: targetsOf(indicator), value: result.value})
-    if (score !== result.score) await results.update(work, result, {score})
+    if (score !== result.score) await results.update(tx, result, {score})
   }
 }

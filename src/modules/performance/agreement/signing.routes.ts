@@ -1,6 +1,6 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
-import {type Action, type Deps, inWork, type Work} from '#core'
+import {type Action, type Deps, type Tx, transact} from '#core'
 import {decisionAddress} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {actionRoute, type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
@@ -49,7 +49,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const {draft} = await drafted(ctx, deps)
       const given = draft.change ? readForm(changeTerms, ctx.state.body) : readForm(agreementTerms, ctx.state.body)
-      return change(ctx, deps, 'settled', (work, id) => settleTerms(work, id, given))
+      return change(ctx, deps, 'settled', (tx, id) => settleTerms(tx, id, given))
     },
   })
   form(
@@ -63,18 +63,17 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     'change',
     'draft',
     (row, given, reader) => reasonPage(row, 'change', given, reader),
-    (ctx) =>
-      change(ctx, deps, 'changing', (work, id) => beginChange(work, id, readForm(changeBeginning, ctx.state.body))),
+    (ctx) => change(ctx, deps, 'changing', (tx, id) => beginChange(tx, id, readForm(changeBeginning, ctx.state.body))),
   )
   form(
     'cancellation',
     'draft',
     (row, given, reader) => reasonPage(row, 'cancellation', given, reader),
     (ctx) =>
-      change(ctx, deps, 'cancelled', (work, id) => cancelAgreement(work, id, readForm(cancellation, ctx.state.body))),
+      change(ctx, deps, 'cancelled', (tx, id) => cancelAgreement(tx, id, readForm(cancellation, ctx.state.body))),
   )
   actionRoute(router, `${one}/change/withdrawal`, (ctx) =>
-    change(ctx, deps, 'withdrawn', (work, id) => withdrawChange(work, id, readForm(changeWithdrawal, ctx.state.body))),
+    change(ctx, deps, 'withdrawn', (tx, id) => withdrawChange(tx, id, readForm(changeWithdrawal, ctx.state.body))),
   )
 }
 
@@ -86,23 +85,23 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const given = isAnothers(row, ctx.state.caller.actor.officialId)
     ? readForm(penned, ctx.state.body)
     : {...readForm(agreementProposal, ctx.state.body), signedOn: null}
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await keepScans(work, row, ctx)
-    return decisionAddress(await proposeAgreement(work, deps, row.id, given))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await keepScans(tx, row, ctx)
+    return decisionAddress(await proposeAgreement(tx, deps, row.id, given))
   })
   return {location, said: {key: 'agreement.said.proposed'}}
 }
 
 async function submitOutside(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await agreementTo(ctx, deps, 'propose')
-  return change(ctx, deps, 'signed', async (work, id) => {
-    await recordOutsideSignature(work, id, readForm(outsideSignature, ctx.state.body))
-    await keepScans(work, row, ctx)
+  return change(ctx, deps, 'signed', async (tx, id) => {
+    await recordOutsideSignature(tx, id, readForm(outsideSignature, ctx.state.body))
+    await keepScans(tx, row, ctx)
   })
 }
 
 /** Stores the scans of a paper signature that came with the form. */
-async function keepScans(work: Work, {id, unitId}: NamedAgreement, ctx: Ctx): Promise<void> {
+async function keepScans(tx: Tx, {id, unitId}: NamedAgreement, ctx: Ctx): Promise<void> {
   for (const {field, name, bytes} of ctx.state.uploads)
-    await storeFile(work, {name, bytes, subject: agreementSubject, subjectId: id, unitId, field})
+    await storeFile(tx, {name, bytes, subject: agreementSubject, subjectId: id, unitId, field})
 }

@@ -1,5 +1,5 @@
 // Sets the parties, scale and periods of a draft, which is either a new agreement or a change of a signed one.
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import type {Scale} from '../framework/framework.ts'
 import {draftFor, keepDraft} from '../indicator/draft.actions.ts'
 import {targetsOf} from '../indicator/indicator.ts'
@@ -14,18 +14,18 @@ import type {AgreementTerms, ChangeTerms} from './agreement.ts'
  * reported are kept.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function settleTerms(work: Work, id: string, given: AgreementTerms | ChangeTerms): Promise<void> {
-  const draft = await draftFor(work, id)
+export async function settleTerms(tx: Tx, id: string, given: AgreementTerms | ChangeTerms): Promise<void> {
+  const draft = await draftFor(tx, id)
   const {agreement, change, indicators} = draft
   assertUnchanged(change ?? agreement, given.version)
-  const wanted = [...new Set([...given.periods.map(Number), ...(await begunPeriods(work.db, id))])]
+  const wanted = [...new Set([...given.periods.map(Number), ...(await begunPeriods(tx.db, id))])]
   const periods = JSON.stringify(wanted.sort((a, b) => a - b))
   const {scale} = given
   const terms = {...('makerName' in given && !change ? partiesOf(given) : {}), scale, periods}
-  if (!change) await agreements.update(work, agreement, terms)
+  if (!change) await agreements.update(tx, agreement, terms)
   const rows = scale === agreement.scale ? indicators : indicators.map((row) => onScale(row, agreement.scale, scale))
-  await keepDraft(work, {...draft, agreement: {...agreement, ...terms}}, rows)
-  agreements.tell(work, agreement, 'terms-settled', agreements.changed(agreement, terms))
+  await keepDraft(tx, {...draft, agreement: {...agreement, ...terms}}, rows)
+  agreements.tell(tx, agreement, 'terms-settled', agreements.changed(agreement, terms))
 }
 
 const partiesOf = ({makerName, makerPost, receiverName, receiverPost}: AgreementTerms) => ({

@@ -1,7 +1,7 @@
 // What happens after a form is scored: superiors review it, and the official is told, acknowledges the result or files
 // a grievance.
 
-import type {Action, Work} from '#core'
+import type {Action, Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
 import {roundKept} from '../round/round.actions.ts'
@@ -22,15 +22,15 @@ import type {AppraisalTable} from './tables.ts'
 
 /** @throws Refusal not-found; forbidden; conflict: `version` is not the current one */
 async function formHeld(
-  work: Work,
+  tx: Tx,
   id: string,
   action: Action<'Appraisal'>,
   version: number | null,
 ): Promise<AppraisalTable> {
-  if (!(await forms.one(work.db, work.ability, id))) throw notFound()
+  if (!(await forms.one(tx.db, tx.ability, id))) throw notFound()
   // what somebody may do depends on the state, so whoever sent an old form is told of the change first
-  const form = await forms.locked(work, id, version)
-  work.require(action, appraisalSubject, form)
+  const form = await forms.locked(tx, id, version)
+  tx.require(action, appraisalSubject, form)
   return form
 }
 
@@ -38,26 +38,26 @@ async function formHeld(
  * A superior agrees with the scores, or disagrees and says why. The form then goes to the next superior, if there is
  * one.
  */
-export async function reviewForm(work: Work, id: string, given: Review): Promise<void> {
-  const form = await formHeld(work, id, 'review', given.version)
-  await takeReview(work, form, {...given, on: work.today, onPaper: false})
+export async function reviewForm(tx: Tx, id: string, given: Review): Promise<void> {
+  const form = await formHeld(tx, id, 'review', given.version)
+  await takeReview(tx, form, {...given, on: tx.today, onPaper: false})
 }
 
 /** HR records a review that was signed on the printed form. @throws Refusal invalid at `on` */
-export async function recordReviewOnPaper(work: Work, id: string, given: ReviewOnPaper): Promise<void> {
-  const form = await formHeld(work, id, 'transcribe', given.version)
-  if (given.on > work.today) throw invalidField('on', 'appraisal.problem.notYet')
-  const round = await roundById(work.db, form.roundId)
+export async function recordReviewOnPaper(tx: Tx, id: string, given: ReviewOnPaper): Promise<void> {
+  const form = await formHeld(tx, id, 'transcribe', given.version)
+  if (given.on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
+  const round = await roundById(tx.db, form.roundId)
   if (round && given.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
-  await takeReview(work, form, {...given, onPaper: true})
+  await takeReview(tx, form, {...given, onPaper: true})
 }
 
 type Taken = Omit<ReviewOnPaper, 'version'> & {onPaper: boolean}
 
-async function takeReview(work: Work, form: AppraisalTable, {agrees, reason, on, onPaper}: Taken): Promise<void> {
+async function takeReview(tx: Tx, form: AppraisalTable, {agrees, reason, on, onPaper}: Taken): Promise<void> {
   const step = form.state === 'scored' ? 'reviewer' : 'upper'
   const hasUpper = form.upperId !== null || form.upperOffice !== null
-  await forms.update(work, form, {state: step === 'reviewer' && hasUpper ? 'forwarded' : 'reviewed'})
+  await forms.update(tx, form, {state: step === 'reviewer' && hasUpper ? 'forwarded' : 'reviewed'})
   const review = {
     appraisalId: form.id,
     step,
@@ -67,7 +67,7 @@ async function takeReview(work: Work, form: AppraisalTable, {agrees, reason, on,
     onPaper: onPaper ? 1 : 0,
   } as const
   const verb = `${agrees ? 'agreed-to' : 'differed-from'}${onPaper ? '-on-paper' : ''}`
-  await reviews.add(work, review, verb, {unitId: form.unitId, ...(reason && {reason})})
+  await reviews.add(tx, review, verb, {unitId: form.unitId, ...(reason && {reason})})
 }
 
 /**
@@ -76,75 +76,75 @@ async function takeReview(work: Work, form: AppraisalTable, {agrees, reason, on,
  * @returns how many were told @throws Refusal conflict: nothing is reviewed, or the screening committee objects to a
  * list and nobody has decided yet
  */
-export async function tellResults(work: Work, roundId: string): Promise<number> {
-  const round = await roundKept(work, roundId, 'open', 'told')
-  if (await hasOpenList(work.db, roundId)) throw conflict('calibration.problem.listOpen')
-  const count = await tellReviewed(work.db, roundId, work.today)
+export async function tellResults(tx: Tx, roundId: string): Promise<number> {
+  const round = await roundKept(tx, roundId, 'open', 'told')
+  if (await hasOpenList(tx.db, roundId)) throw conflict('calibration.problem.listOpen')
+  const count = await tellReviewed(tx.db, roundId, tx.today)
   if (count === 0) {
-    const objected = await formsObjectedTo(work.db, roundId)
+    const objected = await formsObjectedTo(tx.db, roundId)
     if (objected > 0) throw new Refusal('conflict', {key: 'calibration.problem.formsOpen', values: {count: objected}})
     throw conflict('appraisalRound.problem.noneReviewed')
   }
-  const state = (await someUntold(work.db, roundId)) ? 'open' : 'told'
-  await rounds.change(work, round, {state, toldOn: round.toldOn ?? work.today}, 'results-told', {after: {count}})
-  await fileResults(work, round)
+  const state = (await someUntold(tx.db, roundId)) ? 'open' : 'told'
+  await rounds.change(tx, round, {state, toldOn: round.toldOn ?? tx.today}, 'results-told', {after: {count}})
+  await fileResults(tx, round)
   return count
 }
 
-export async function acknowledge(work: Work, id: string, version: number): Promise<void> {
-  const form = await formHeld(work, id, 'acknowledge', version)
-  await forms.change(work, form, {state: 'acknowledged', acknowledgedOn: work.today}, 'acknowledged')
+export async function acknowledge(tx: Tx, id: string, version: number): Promise<void> {
+  const form = await formHeld(tx, id, 'acknowledge', version)
+  await forms.change(tx, form, {state: 'acknowledged', acknowledgedOn: tx.today}, 'acknowledged')
 }
 
 /**
  * Records that the official signed the printed result, or refused to, and who witnessed the refusal. @throws Refusal
  * invalid at `on`
  */
-export async function recordToldOnPaper(work: Work, id: string, given: ToldOnPaper): Promise<void> {
-  const form = await formHeld(work, id, 'witness', given.version)
+export async function recordToldOnPaper(tx: Tx, id: string, given: ToldOnPaper): Promise<void> {
+  const form = await formHeld(tx, id, 'witness', given.version)
   const {signed, on, witness, reason} = given
-  if (on > work.today) throw invalidField('on', 'appraisal.problem.notYet')
+  if (on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   if (form.toldOn !== null && on < form.toldOn)
     throw invalidField('on', 'appraisal.problem.beforeTold', {day: form.toldOn})
   const refusal = signed ? {} : {refusalWitness: witness, refusalReason: reason}
   const verb = signed ? 'acknowledged-on-paper' : 'acknowledgement-refused'
-  await forms.change(work, form, {state: 'acknowledged', acknowledgedOn: on, ...refusal}, verb)
+  await forms.change(tx, form, {state: 'acknowledged', acknowledgedOn: on, ...refusal}, verb)
 }
 
 /**
  * Adds something the official is to learn; official and assessor both may. @throws Refusal forbidden: the result has
  * been told
  */
-export async function planDevelopment(work: Work, id: string, given: Development): Promise<void> {
-  const {unitId} = await formHeld(work, id, 'develop', null)
-  await developments.add(work, {appraisalId: id, ...given}, 'development-planned', {unitId})
+export async function planDevelopment(tx: Tx, id: string, given: Development): Promise<void> {
+  const {unitId} = await formHeld(tx, id, 'develop', null)
+  await developments.add(tx, {appraisalId: id, ...given}, 'development-planned', {unitId})
 }
 
-export async function dropDevelopment(work: Work, id: string, entryId: string): Promise<void> {
-  const {unitId} = await formHeld(work, id, 'develop', null)
-  const entry = (await developmentOf(work.db, id)).find((each) => each.id === entryId)
+export async function dropDevelopment(tx: Tx, id: string, entryId: string): Promise<void> {
+  const {unitId} = await formHeld(tx, id, 'develop', null)
+  const entry = (await developmentOf(tx.db, id)).find((each) => each.id === entryId)
   if (!entry) throw notFound()
-  await developments.remove(work, entry, 'development-dropped', {unitId})
+  await developments.remove(tx, entry, 'development-dropped', {unitId})
 }
 
 /** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
-export async function fileGrievance(work: Work, id: string, given: GrievanceTyped): Promise<void> {
-  const form = await formHeld(work, id, 'grieve', null)
-  if (given.filedOn > work.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
+export async function fileGrievance(tx: Tx, id: string, given: GrievanceTyped): Promise<void> {
+  const form = await formHeld(tx, id, 'grieve', null)
+  if (given.filedOn > tx.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
   if (form.toldOn !== null && given.filedOn < form.toldOn)
     throw invalidField('filedOn', 'appraisal.problem.beforeTold', {day: form.toldOn})
   const {officialId, unitId} = form
-  await grievances.add(work, null, {appraisalId: id, officialId, unitId, ...given}, 'filed')
+  await grievances.add(tx, null, {appraisalId: id, officialId, unitId, ...given}, 'filed')
 }
 
 /** Records how a grievance was decided. @throws Refusal invalid at `decidedOn`; conflict: already decided */
-export async function recordOutcome(work: Work, id: string, grievanceId: string, given: Outcome): Promise<void> {
+export async function recordOutcome(tx: Tx, id: string, grievanceId: string, given: Outcome): Promise<void> {
   const {version, ...outcome} = given
-  const row = await grievances.held(work, grievanceId, 'keep', version)
+  const row = await grievances.held(tx, grievanceId, 'keep', version)
   if (row.appraisalId !== id) throw notFound()
   if (row.decidedOn !== null) throw conflict('refusal.changed')
-  if (outcome.decidedOn > work.today) throw invalidField('decidedOn', 'appraisal.problem.notYet')
+  if (outcome.decidedOn > tx.today) throw invalidField('decidedOn', 'appraisal.problem.notYet')
   if (outcome.decidedOn < row.filedOn)
     throw invalidField('decidedOn', 'appraisal.problem.beforeFiled', {day: row.filedOn})
-  await grievances.change(work, row, outcome, 'decided')
+  await grievances.change(tx, row, outcome, 'decided')
 }

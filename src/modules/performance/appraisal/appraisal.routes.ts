@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, inWork} from '#core'
+import {type Action, can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -75,8 +75,8 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, agreementAddress, async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'review', appraisalSubject)) throw forbidden()
     const seen = seenForms(queryOf(ctx).forms ?? '')
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      for (const {id, version} of seen) await reviewAppraisal(work, id, {agrees: true, reason: null, version})
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      for (const {id, version} of seen) await reviewAppraisal(tx, id, {agrees: true, reason: null, version})
       return reviewsAddress
     })
     return {location, said: {key: 'appraisal.said.agreedToAll', values: {count: seen.length}}}
@@ -90,27 +90,27 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
     path: `${one}/review`,
     show: (ctx, given) => showOwn(ctx, deps, 'review', given, reviewPage),
     submit: (ctx) =>
-      change(ctx, deps, 'reviewed', (work, id) => reviewAppraisal(work, id, readForm(reviewForm, ctx.state.body))),
+      change(ctx, deps, 'reviewed', (tx, id) => reviewAppraisal(tx, id, readForm(reviewForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/review/paper`,
     show: (ctx, given) => showOwn(ctx, deps, 'transcribe', given, reviewOnPaperPage),
     submit: (ctx) =>
-      change(ctx, deps, 'reviewed', (work, id) =>
-        recordReviewOnPaper(work, id, readForm(reviewOnPaperForm, ctx.state.body)),
+      change(ctx, deps, 'reviewed', (tx, id) =>
+        recordReviewOnPaper(tx, id, readForm(reviewOnPaperForm, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/acknowledgement`, (ctx) =>
-    change(ctx, deps, 'acknowledged', (work, id) =>
-      acknowledge(work, id, readForm(acknowledgement, ctx.state.body).version),
+    change(ctx, deps, 'acknowledged', (tx, id) =>
+      acknowledge(tx, id, readForm(acknowledgement, ctx.state.body).version),
     ),
   )
   formRoute(router, {
     path: `${one}/paper`,
     show: (ctx, given) => showOwn(ctx, deps, 'witness', given, toldOnPaperPage),
     submit: (ctx) =>
-      change(ctx, deps, 'toldOnPaper', (work, id) =>
-        recordToldOnPaper(work, id, readForm(toldOnPaperForm, ctx.state.body)),
+      change(ctx, deps, 'toldOnPaper', (tx, id) =>
+        recordToldOnPaper(tx, id, readForm(toldOnPaperForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -118,24 +118,24 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
     action: `${one}/development`,
     show: (ctx, given) => showOwn(ctx, deps, 'develop', given, developmentPage),
     submit: (ctx) =>
-      change(ctx, deps, 'planned', (work, id) => planDevelopment(work, id, readForm(developmentForm, ctx.state.body))),
+      change(ctx, deps, 'planned', (tx, id) => planDevelopment(tx, id, readForm(developmentForm, ctx.state.body))),
   })
   actionRoute(router, `${one}/development/:entry/removal`, (ctx) =>
-    change(ctx, deps, 'dropped', (work, id) => dropDevelopment(work, id, String(ctx.params.entry))),
+    change(ctx, deps, 'dropped', (tx, id) => dropDevelopment(tx, id, String(ctx.params.entry))),
   )
   formRoute(router, {
     path: `${one}/grievances/new`,
     action: `${one}/grievances`,
     show: (ctx, given) => showOwn(ctx, deps, 'grieve', given, grievancePage),
     submit: (ctx) =>
-      change(ctx, deps, 'grieved', (work, id) => fileGrievance(work, id, readForm(grievanceForm, ctx.state.body))),
+      change(ctx, deps, 'grieved', (tx, id) => fileGrievance(tx, id, readForm(grievanceForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/grievances/:grievance`,
     show: (ctx, given) => showOutcome(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'decided', (work, id) =>
-        recordOutcome(work, id, String(ctx.params.grievance), readForm(outcomeForm, ctx.state.body)),
+      change(ctx, deps, 'decided', (tx, id) =>
+        recordOutcome(tx, id, String(ctx.params.grievance), readForm(outcomeForm, ctx.state.body)),
       ),
   })
 }

@@ -1,6 +1,6 @@
 // Adds the results of a round to the personnel files of officials who have been told.
 
-import {translator, type Work} from '#core'
+import {type Tx, translator} from '#core'
 import {recordAppraisalResults} from '#modules/personnel'
 import {formatDecimal} from '../decimal.ts'
 import {roundName} from '../round/round.ts'
@@ -10,11 +10,11 @@ import type {AppraisalRoundTable} from './tables.ts'
 const thai = translator('th')
 
 /** Adds each result that has been told to the official's file once, and corrects it there if it has changed. */
-export async function fileResults(work: Work, round: AppraisalRoundTable): Promise<void> {
+export async function fileResults(tx: Tx, round: AppraisalRoundTable): Promise<void> {
   const name = roundName(round, {t: thai})
-  const forms = await toldForms(work.db, round.id)
+  const forms = await toldForms(tx.db, round.id)
   await recordAppraisalResults(
-    work,
+    tx,
     forms.map(({officialId, unitId, grade, score}) => ({
       officialId,
       unitId,

@@ -1,6 +1,6 @@
 // Makes the forms of a round for everybody in it, and each night adapts them to changes in the register.
 
-import {inWork, type Work} from '#core'
+import {type Tx, transact} from '#core'
 import {legsBetween} from '#modules/personnel'
 import {type JobRunner, planJob} from '#services/jobs'
 import {roundKept} from '../round/round.actions.ts'
@@ -26,24 +26,24 @@ import {inCircles, type Superior} from './superiors.ts'
 import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 /** Plans the job that makes the forms of an announced round. @returns the job's address */
-export async function planForms(work: Work, roundId: string): Promise<string> {
-  const round = await roundKept(work, roundId, 'announced', 'open')
+export async function planForms(tx: Tx, roundId: string): Promise<string> {
+  const round = await roundKept(tx, roundId, 'announced', 'open')
   const slot = `${makeFormsJob} ${round.id}`
   const payload = {roundId: round.id}
-  const id = await planJob(work.db, {kind: makeFormsJob, payload, accountId: work.actor.accountId, slot})
-  rounds.tell(work, round, 'forms-requested')
+  const id = await planJob(tx.db, {kind: makeFormsJob, payload, accountId: tx.actor.accountId, slot})
+  rounds.tell(tx, round, 'forms-requested')
   return `/jobs/${id}`
 }
 
 export const makeForms: JobRunner = (deps, run) =>
-  inWork(deps, run.caller, async (work) => {
-    const round = await roundKept(work, String(run.payload.roundId), 'announced', 'open')
-    const {made, changed} = await followRegister(work, round, (done) => run.progress(done))
-    if (round.state === 'announced') await rounds.update(work, round, {state: 'open', openedAt: work.now})
-    rounds.tell(work, round, 'forms-made', {after: {made, changed}})
+  transact(deps, run.caller, async (tx) => {
+    const round = await roundKept(tx, String(run.payload.roundId), 'announced', 'open')
+    const {made, changed} = await followRegister(tx, round, (done) => run.progress(done))
+    if (round.state === 'announced') await rounds.update(tx, round, {state: 'open', openedAt: tx.now})
+    rounds.tell(tx, round, 'forms-made', {after: {made, changed}})
     const said = {key: 'appraisalRound.said.forms', values: {made, changed}}
     const result = {location: roundAddress(round.id), said}
-    await run.conclude(work, result)
+    await run.conclude(tx, result)
     return result
   })
 
@@ -52,11 +52,11 @@ export const followOfficials: JobRunner = async (deps, {caller, signal}) => {
   const total = {made: 0, changed: 0}
   for (const {id} of await openRounds(deps.db)) {
     if (signal.aborted) return null
-    await inWork(deps, caller, async (work) => {
-      const round = await rounds.locked(work, id, null)
+    await transact(deps, caller, async (tx) => {
+      const round = await rounds.locked(tx, id, null)
       if (round.state !== 'open') return
-      const {made, changed} = await followRegister(work, round)
-      if (made + changed > 0) rounds.tell(work, round, 'forms-followed', {after: {made, changed}})
+      const {made, changed} = await followRegister(tx, round)
+      if (made + changed > 0) rounds.tell(tx, round, 'forms-followed', {after: {made, changed}})
       total.made += made
       total.changed += changed
     })
@@ -68,19 +68,19 @@ type Followed = {made: number; changed: number}
 
 /** Makes missing forms, and corrects the shares of existing ones as long as nobody has scored them. */
 async function followRegister(
-  work: Work,
+  tx: Tx,
   round: AppraisalRoundTable,
   progress: (done: number) => void = () => {},
 ): Promise<Followed> {
-  const house = await houseDuring(work.db, round.unitId, round)
-  const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(work.db, round))
+  const house = await houseDuring(tx.db, round.unitId, round)
+  const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(tx.db, round))
   const legs = await legsBetween(
-    work.db,
+    tx.db,
     {personnelType: round.staffKind, unitIds, directing: false},
     round.startsOn,
     round.endsOn,
   )
-  const people = await peopleIn(work.db, unitIds, round.staffKind)
+  const people = await peopleIn(tx.db, unitIds, round.staffKind)
   progress(0.2)
   const worked = new Map(people.map(({id}) => [id, sharesOf(house, id, legs.get(id) ?? [])]))
   openCircles(worked)
@@ -88,13 +88,13 @@ async function followRegister(
     round,
     house,
     competencies: competenciesIn(round),
-    indicators: await ownedIndicators(work.db, round.fiscalYear),
-    now: work.now,
-    by: work.actor.name,
+    indicators: await ownedIndicators(tx.db, round.fiscalYear),
+    now: tx.now,
+    by: tx.actor.name,
   }
-  const known = new Map((await formsOfRound(work.db, round.id)).map((form) => [form.officialId, form]))
-  const stored = Map.groupBy(await sharesOfRound(work.db, round.id), ({appraisalId}) => appraisalId)
-  const isElsewhere = await appraisedElsewhere(work.db, round)
+  const known = new Map((await formsOfRound(tx.db, round.id)).map((form) => [form.officialId, form]))
+  const stored = Map.groupBy(await sharesOfRound(tx.db, round.id), ({appraisalId}) => appraisalId)
+  const isElsewhere = await appraisedElsewhere(tx.db, round)
   const fresh: NewForms = {forms: [], shares: [], items: []}
   const add = (parts: ReturnType<typeof newShare>[]) => {
     fresh.shares.push(...parts.map(({row}) => row))
@@ -105,7 +105,7 @@ async function followRegister(
     const wanted = worked.get(person.id) ?? []
     const form = known.get(person.id)
     if (form) {
-      const parts = await followOne(work, making, {person, form, stored: stored.get(form.id) ?? [], wanted})
+      const parts = await followOne(tx, making, {person, form, stored: stored.get(form.id) ?? [], wanted})
       if (parts === null) continue
       changed += 1
       add(parts)
@@ -117,7 +117,7 @@ async function followRegister(
     add(made.parts)
   }
   progress(0.5)
-  await insertForms(work.db, fresh)
+  await insertForms(tx.db, fresh)
   return {made: fresh.forms.length, changed}
 }
 
@@ -136,7 +136,7 @@ const assignedTo = ({assigned, assessorId, assessorOffice}: AppraisalShareTable)
 }
 
 /** Brings one form in line with the register. @returns the shares to add, or null if nothing changed */
-async function followOne(work: Work, making: Making, {person, form, stored, wanted}: One) {
+async function followOne(tx: Tx, making: Making, {person, form, stored, wanted}: One) {
   const last = wanted.at(-1)
   if (form.state !== 'under-way' || !last) return null
   const left = [...stored]
@@ -156,15 +156,15 @@ async function followOne(work: Work, making: Making, {person, form, stored, want
   })
   const added = pairs.filter(({row}) => row === null)
   if (changes.length + added.length + left.length === 0) return null
-  for (const {row, next} of changes) await shares.update(work, row, next)
+  for (const {row, next} of changes) await shares.update(tx, row, next)
   await dropShares(
-    work.db,
+    tx.db,
     left.map(({id}) => id),
   )
   const lastRow = pairs.at(-1)?.row ?? null
   const places = placesOf(making.house, person.id, last, lastRow && assignedTo(lastRow))
   const {positionTitle, positionLevel} = person
-  await forms.update(work, form, {...places, unitId: last.unitId, positionTitle, positionLevel})
+  await forms.update(tx, form, {...places, unitId: last.unitId, positionTitle, positionLevel})
   const highest = Math.max(0, ...stored.map(({number}) => number))
   return added.map(({share}, at) => newShare(making, person, form.id, share, highest + at + 1))
 }

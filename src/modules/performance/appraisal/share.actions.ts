@@ -1,5 +1,5 @@
 // Settles the indicators of a share, and records how the official and the assessor rate them.
-import {type Action, assertUnchanged, can, type More, type Work} from '#core'
+import {type Action, assertUnchanged, can, type More, type Tx} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
 import {formatWeight} from '../decimal.ts'
 import {roundById} from '../round/round.store.ts'
@@ -24,23 +24,23 @@ type Held = {form: AppraisalTable; share: AppraisalShareTable; items: AppraisalI
 
 /** @throws Refusal not-found; forbidden; conflict: somebody else changed it, or it is already scored */
 async function shareHeld(
-  work: Work,
+  tx: Tx,
   {appraisalId, shareId}: Place,
   version: number,
   ...actions: Action<'AppraisalShare'>[]
 ): Promise<Held> {
-  if (!(await visibleShare(work.db, work.ability, appraisalId, shareId))) throw notFound()
-  const form = await forms.locked(work, appraisalId, null)
-  const share = (await sharesOfForm(work.db, appraisalId)).find(({id}) => id === shareId)
+  if (!(await visibleShare(tx.db, tx.ability, appraisalId, shareId))) throw notFound()
+  const form = await forms.locked(tx, appraisalId, null)
+  const share = (await sharesOfForm(tx.db, appraisalId)).find(({id}) => id === shareId)
   if (!share) throw notFound()
-  if (!actions.some((action) => can(work.ability, action, shareSubject, share))) throw forbidden()
+  if (!actions.some((action) => can(tx.ability, action, shareSubject, share))) throw forbidden()
   assertUnchanged(share, version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
-  return {form, share, items: await itemsOfShares(work.db, [shareId])}
+  return {form, share, items: await itemsOfShares(tx.db, [shareId])}
 }
 
 /** Whether HR is recording what the assessor signed on the printed form. The trail says so. */
-const isFromPaper = ({ability}: Work, share: AppraisalShareTable) =>
+const isFromPaper = ({ability}: Tx, share: AppraisalShareTable) =>
   !can(ability, 'assess', shareSubject, share) && can(ability, 'transcribe', shareSubject, share)
 
 /**
@@ -48,14 +48,10 @@ const isFromPaper = ({ability}: Work, share: AppraisalShareTable) =>
  * that only the assessor can. Indicators that keep their name keep their levels and notes. @throws Refusal conflict:
  * already settled
  */
-export async function agreeIndicators(
-  work: Work,
-  place: Place,
-  {indicators, agreed, version}: Indicators,
-): Promise<void> {
-  const {form, share, items} = await shareHeld(work, place, version, 'assess', 'transcribe', 'self-assess')
-  const fromPaper = isFromPaper(work, share)
-  const assesses = fromPaper || can(work.ability, 'assess', shareSubject, share)
+export async function agreeIndicators(tx: Tx, place: Place, {indicators, agreed, version}: Indicators): Promise<void> {
+  const {form, share, items} = await shareHeld(tx, place, version, 'assess', 'transcribe', 'self-assess')
+  const fromPaper = isFromPaper(tx, share)
+  const assesses = fromPaper || can(tx.ability, 'assess', shareSubject, share)
   if (!assesses && share.state !== 'agreeing') throw conflict('appraisal.problem.settled')
   const old = items.filter(({kind}) => kind === 'result')
   const rows = indicators.map((indicator, at): AppraisalItemTable => {
@@ -75,16 +71,16 @@ export async function agreeIndicators(
   })
   if (old.length > 0)
     await deleteItems(
-      work.db,
+      tx.db,
       old.map(({id}) => id),
     )
-  await insertItems(work.db, rows)
+  await insertItems(tx.db, rows)
   const state = share.state === 'agreeing' && agreed && assesses ? 'under-way' : share.state
   const said = (all: readonly Pick<AppraisalItemTable, 'name' | 'target' | 'weight'>[]) =>
     all.map(({name, target, weight}) => `${name}${target ? `: ${target}` : ''} (${formatWeight(weight)}%)`).join(', ')
   const [before, after] = [said(old), said(rows)]
   const verb = state === share.state ? 'indicators-written' : `indicators-agreed${fromPaper ? '-on-paper' : ''}`
-  await shares.change(work, share, {state}, verb, {
+  await shares.change(tx, share, {state}, verb, {
     ...aboutForm(form),
     ...(before !== after && {before: {indicators: before}, after: {indicators: after}}),
   })
@@ -94,77 +90,73 @@ export async function agreeIndicators(
 const aboutForm = ({unitId}: AppraisalTable) => ({subject: appraisalSubject, unitId})
 
 /** Records how the official rates their own work. @throws Refusal conflict: the indicators are not settled yet */
-export async function assessOneself(work: Work, place: Place, given: Levels): Promise<void> {
-  const {form, share} = await shareHeld(work, place, given.version, 'self-assess')
+export async function assessOneself(tx: Tx, place: Place, given: Levels): Promise<void> {
+  const {form, share} = await shareHeld(tx, place, given.version, 'self-assess')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
-  for (const {id, level} of given.levels) await updateItem(work.db, id, {selfScore: level})
-  const own = {selfComment: given.comment, selfAssessedAt: given.finished ? work.now : null}
-  await shares.change(work, share, own, given.finished ? 'self-assessed' : 'self-assessment-written', aboutForm(form))
+  for (const {id, level} of given.levels) await updateItem(tx.db, id, {selfScore: level})
+  const own = {selfComment: given.comment, selfAssessedAt: given.finished ? tx.now : null}
+  await shares.change(tx, share, own, given.finished ? 'self-assessed' : 'self-assessment-written', aboutForm(form))
 }
 
 /**
  * Records the assessor's levels. `finished` closes the share; when the last share of a form is closed, the form goes to
  * the reviewer. @throws Refusal conflict: indicators not settled, or the time of the share is not over
  */
-export async function scoreShare(work: Work, place: Place, given: Levels): Promise<void> {
-  const {form, share, items} = await shareHeld(work, place, given.version, 'assess', 'transcribe')
+export async function scoreShare(tx: Tx, place: Place, given: Levels): Promise<void> {
+  const {form, share, items} = await shareHeld(tx, place, given.version, 'assess', 'transcribe')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
-  if (given.finished && share.endsOn > work.today) throw conflict('appraisal.problem.notOver')
+  if (given.finished && share.endsOn > tx.today) throw conflict('appraisal.problem.notOver')
   const levels = new Map(given.levels.map(({id, ...said}) => [id, said]))
-  for (const [id, {level, note}] of levels) await updateItem(work.db, id, {score: level, note})
+  for (const [id, {level, note}] of levels) await updateItem(tx.db, id, {score: level, note})
   const scored = items.map((item) => ({...item, score: levels.get(item.id)?.level ?? null}))
   const scores = {
     resultsScore: partScore(scored.filter(({kind}) => kind === 'result')),
     behaviourScore: partScore(scored.filter(({kind}) => kind === 'competency')),
   }
-  const fromPaper = isFromPaper(work, share)
-  const ended = {scoredAt: work.now, scoredByName: work.actor.name, onPaper: fromPaper ? 1 : 0}
+  const fromPaper = isFromPaper(tx, share)
+  const ended = {scoredAt: tx.now, scoredByName: tx.actor.name, onPaper: fromPaper ? 1 : 0}
   const changes = {...scores, comment: given.comment, ...(given.finished ? {state: 'scored' as const, ...ended} : {})}
   const verb = given.finished ? `share-scored${fromPaper ? '-on-paper' : ''}` : 'scores-written'
   const after = {from: share.startsOn, to: share.endsOn, ...shares.fieldsOf(scores)}
-  await shares.change(work, share, changes, verb, {unitId: form.unitId, after})
-  if (given.finished) await settleForm(work, form)
+  await shares.change(tx, share, changes, verb, {unitId: form.unitId, after})
+  if (given.finished) await settleForm(tx, form)
 }
 
 /** Once every share is scored, the form gets its score and grade and goes to the superior above the assessor. */
-async function settleForm(work: Work, form: AppraisalTable): Promise<void> {
-  const all = await sharesOfForm(work.db, form.id)
+async function settleForm(tx: Tx, form: AppraisalTable): Promise<void> {
+  const all = await sharesOfForm(tx.db, form.id)
   const scores = scoresOf(all, form)
-  const round = await roundById(work.db, form.roundId)
+  const round = await roundById(tx.db, form.roundId)
   if (all.some(({state}) => state !== 'scored') || scores.score === null || !round) return
   const grade = gradeOf(scores.score, bandsOf(round))
   const hasReviewer = form.reviewerId !== null || form.reviewerOffice !== null
   const state = hasReviewer ? 'scored' : 'reviewed'
-  await results.change(work, form, {...scores, grade, scoredAt: work.now, state}, 'scored')
+  await results.change(tx, form, {...scores, grade, scoredAt: tx.now, state}, 'scored')
 }
 
 /**
  * Reopens a scored share, as long as nobody above the assessor has reviewed the form. HR may reopen only what it
  * recorded itself. @throws Refusal conflict
  */
-export async function reopenShare(work: Work, {appraisalId, shareId}: Place): Promise<void> {
-  if (!(await visibleShare(work.db, work.ability, appraisalId, shareId))) throw notFound()
-  const form = await forms.locked(work, appraisalId, null)
-  const share = (await sharesOfForm(work.db, appraisalId)).find(({id}) => id === shareId)
+export async function reopenShare(tx: Tx, {appraisalId, shareId}: Place): Promise<void> {
+  if (!(await visibleShare(tx.db, tx.ability, appraisalId, shareId))) throw notFound()
+  const form = await forms.locked(tx, appraisalId, null)
+  const share = (await sharesOfForm(tx.db, appraisalId)).find(({id}) => id === shareId)
   if (!share) throw notFound()
-  work.require(isFromPaper(work, share) ? 'transcribe' : 'assess', shareSubject, share)
+  tx.require(isFromPaper(tx, share) ? 'transcribe' : 'assess', shareSubject, share)
   if (share.state !== 'scored') throw conflict('appraisal.problem.notScored')
   if (form.state !== 'under-way' && form.state !== 'scored') throw conflict('appraisal.problem.reviewed')
-  results.tell(work, form, 'share-reopened', await takeBack(work, form, [share]))
+  results.tell(tx, form, 'share-reopened', await takeBack(tx, form, [share]))
 }
 
 /**
  * Takes back scores together with the result and its reviews. The levels stay for the assessor to look at again.
  * @returns what an event says of it
  */
-export async function takeBack(
-  work: Work,
-  form: AppraisalTable,
-  scored: readonly AppraisalShareTable[],
-): Promise<More> {
-  await deleteReviews(work.db, form.id)
+export async function takeBack(tx: Tx, form: AppraisalTable, scored: readonly AppraisalShareTable[]): Promise<More> {
+  await deleteReviews(tx.db, form.id)
   for (const share of scored)
-    await shares.update(work, share, {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0})
+    await shares.update(tx, share, {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0})
   const none = {resultsScore: null, behaviourScore: null, score: null, grade: null, scoredAt: null}
-  return results.update(work, form, {...none, state: 'under-way'})
+  return results.update(tx, form, {...none, state: 'under-way'})
 }

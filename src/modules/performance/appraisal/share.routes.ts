@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, inWork, type Work} from '#core'
+import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -39,9 +39,7 @@ export function shareRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'performance/appraisal/indicators', page, given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'agreed', (work, place) =>
-        agreeIndicators(work, place, readForm(indicatorsForm, ctx.state.body)),
-      ),
+      change(ctx, deps, 'agreed', (tx, place) => agreeIndicators(tx, place, readForm(indicatorsForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/self-assessment`,
@@ -111,7 +109,7 @@ async function submitLevels(
   const read = await shareOf(ctx, deps)
   if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
   const given = readForm(levelsForm(read.items), ctx.state.body)
-  return change(ctx, deps, given.finished ? said : `${said}Draft`, (work, place) => act(work, place, given))
+  return change(ctx, deps, given.finished ? said : `${said}Draft`, (tx, place) => act(tx, place, given))
 }
 
 /** Changes the share in the address, then returns to the page on which the reader sees it. */
@@ -119,11 +117,11 @@ async function change(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (work: Work, place: Place) => Promise<unknown>,
+  act: (tx: Tx, place: Place) => Promise<unknown>,
 ): Promise<Done> {
   const {share, back} = await shareOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, {appraisalId: share.appraisalId, shareId: share.id})
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, {appraisalId: share.appraisalId, shareId: share.id})
     return back
   })
   return {location, said: {key: `appraisal.said.${said}`}}

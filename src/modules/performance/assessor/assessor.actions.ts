@@ -1,6 +1,6 @@
 // HR names an assessor, for a unit or for one share. Nobody may assess themselves, not even through others.
 
-import {assertUnchanged, type Reader, type Work} from '#core'
+import {assertUnchanged, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {planJob} from '#services/jobs'
@@ -39,29 +39,29 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
  * Names the assessor of one share, whatever the register says.
  * @throws Refusal invalid at `assessor`: the official, or somebody the official assesses; conflict
  */
-export async function assignAssessor(work: Work, {appraisalId, shareId}: Place, given: AssessorTyped): Promise<void> {
-  const seen = await visibleAppraisal(work.db, work.ability, appraisalId)
+export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, given: AssessorTyped): Promise<void> {
+  const seen = await visibleAppraisal(tx.db, tx.ability, appraisalId)
   if (!seen) throw notFound()
-  const form = await forms.locked(work, appraisalId, null)
-  const all = await sharesOfForm(work.db, appraisalId)
+  const form = await forms.locked(tx, appraisalId, null)
+  const all = await sharesOfForm(tx.db, appraisalId)
   const share = all.find(({id}) => id === shareId)
   if (!share) throw notFound()
-  work.require('keep', appraisalSubject, form)
+  tx.require('keep', appraisalSubject, form)
   assertUnchanged(share, given.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
-  const officialId = await officialMeant(work.db, form.unitId, given.assessor)
+  const officialId = await officialMeant(tx.db, form.unitId, given.assessor)
   if (officialId === form.officialId) throw invalidField('assessor', 'appraisal.problem.himself')
   const isLast = all.at(-1)?.id === shareId
-  if (isLast) await refuseCircle(work.db, form.roundId, form.officialId, officialId)
+  if (isLast) await refuseCircle(tx.db, form.roundId, form.officialId, officialId)
   if (isLast) {
-    const house = await houseDuring(work.db, form.unitId, seen)
+    const house = await houseDuring(tx.db, form.unitId, seen)
     const {unitId, startsOn, endsOn, days} = share
     const assigned = {officialId, office: null}
     const places = placesOf(house, form.officialId, {unitId, startsOn, endsOn, days, assessor: assigned}, assigned)
-    await forms.update(work, form, places)
+    await forms.update(tx, form, places)
   }
-  const names = await namesOf(work.db, [share.assessorId, officialId], [])
-  await shares.change(work, share, {assessorId: officialId, assessorOffice: null, assigned: 1}, 'assessor-assigned', {
+  const names = await namesOf(tx.db, [share.assessorId, officialId], [])
+  await shares.change(tx, share, {assessorId: officialId, assessorOffice: null, assigned: 1}, 'assessor-assigned', {
     subject: appraisalSubject,
     unitId: form.unitId,
     before: {assessor: names.get(share.assessorId ?? '') ?? share.assessorOffice},
@@ -87,22 +87,22 @@ async function refuseCircle(db: Reader, roundId: string, officialId: string, ass
  * Names who assesses the people of a unit from a day on. The one named before ends the day before. Forms that nobody
  * has scored change at once.
  */
-export async function nameUnitAssessor(work: Work, given: UnitAssessorTyped): Promise<void> {
+export async function nameUnitAssessor(tx: Tx, given: UnitAssessorTyped): Promise<void> {
   const {unitId, fromDay, reason} = given
-  work.require('keep', unitAssessorSubject, {unitId})
-  const officialId = await officialMeant(work.db, unitId, given.assessor)
-  const [latest] = await assessorsOfUnit(work.db, unitId)
+  tx.require('keep', unitAssessorSubject, {unitId})
+  const officialId = await officialMeant(tx.db, unitId, given.assessor)
+  const [latest] = await assessorsOfUnit(tx.db, unitId)
   if (latest && latest.fromDay >= fromDay)
     throw invalidField('fromDay', 'appraisal.problem.afterLatest', {day: latest.fromDay})
   if (latest && (latest.toDay === null || latest.toDay >= fromDay))
-    await unitAssessors.change(work, latest, {toDay: addDays(fromDay, -1)}, 'ended', {reason})
-  const name = (await namesOf(work.db, [officialId], [])).get(officialId) ?? ''
+    await unitAssessors.change(tx, latest, {toDay: addDays(fromDay, -1)}, 'ended', {reason})
+  const name = (await namesOf(tx.db, [officialId], [])).get(officialId) ?? ''
   const named = {unitId, officialId, fromDay, reason}
-  await unitAssessors.add(work, 'keep', named, 'named', {after: {assessor: name}, reason})
-  const house = await houseDuring(work.db, unitId, {startsOn: fromDay, endsOn: fromDay})
-  if ((await circling(work.db, house, fromDay)).has(officialId))
+  await unitAssessors.add(tx, 'keep', named, 'named', {after: {assessor: name}, reason})
+  const house = await houseDuring(tx.db, unitId, {startsOn: fromDay, endsOn: fromDay})
+  if ((await circling(tx.db, house, fromDay)).has(officialId))
     throw invalid([{field: 'assessor', message: {key: 'appraisal.problem.circle'}}])
-  await planJob(work.db, {kind: followJob, slot: followJob})
+  await planJob(tx.db, {kind: followJob, slot: followJob})
 }
 
 /** Heads of units who would end up assessing each other. */
@@ -115,10 +115,10 @@ async function circling(db: Reader, house: AssessingHouse, day: string): Promise
 }
 
 /** Ends the assignment; from the next day the register decides again. @throws Refusal not-found; invalid at `toDay` */
-export async function endAssessor(work: Work, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
-  const row = await unitAssessors.held(work, id, 'keep', null)
-  if (row.toDay !== null && row.toDay < work.today) throw conflict('appraisal.problem.ended')
+export async function endAssessor(tx: Tx, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
+  const row = await unitAssessors.held(tx, id, 'keep', null)
+  if (row.toDay !== null && row.toDay < tx.today) throw conflict('appraisal.problem.ended')
   if (toDay < row.fromDay) throw invalidField('toDay', 'appraisal.problem.beforeBeginning', {day: row.fromDay})
-  await unitAssessors.change(work, row, {toDay}, 'ended', {reason})
-  await planJob(work.db, {kind: followJob, slot: followJob})
+  await unitAssessors.change(tx, row, {toDay}, 'ended', {reason})
+  await planJob(tx.db, {kind: followJob, slot: followJob})
 }

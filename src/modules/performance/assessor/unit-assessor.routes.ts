@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork, type Work} from '#core'
+import {can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -34,7 +34,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', newAssessorPage(units, given, reader), given.status)
     },
     submit: (ctx) =>
-      submit(ctx, deps, 'named', (work) => nameUnitAssessor(work, readForm(unitAssessorForm, ctx.state.body))),
+      submit(ctx, deps, 'named', (tx) => nameUnitAssessor(tx, readForm(unitAssessorForm, ctx.state.body))),
   })
   formRoute(router, {
     path: end,
@@ -45,18 +45,16 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', endAssessorPage(row, given, reader), given.status)
     },
     submit: (ctx) =>
-      submit(ctx, deps, 'ended', (work) =>
-        endAssessor(work, String(ctx.params.id), readForm(assessorEnd, ctx.state.body)),
-      ),
+      submit(ctx, deps, 'ended', (tx) => endAssessor(tx, String(ctx.params.id), readForm(assessorEnd, ctx.state.body))),
   })
   formRoute(router, {
     path: `${shareAddress({appraisalId: ':id', id: ':share'})}/assessor`,
     show: (ctx, given) => showAssignment(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await formOf(ctx, deps)
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
         const place = {appraisalId: id, shareId: String(ctx.params.share)}
-        await assignAssessor(work, place, readForm(assessorForm, ctx.state.body))
+        await assignAssessor(tx, place, readForm(assessorForm, ctx.state.body))
         return formAddress(id)
       })
       return {location, said: {key: 'unitAssessor.said.assigned'}}
@@ -70,10 +68,10 @@ function keeperOf(ctx: Ctx, deps: Deps) {
   return reader
 }
 
-async function submit(ctx: Ctx, deps: Deps, said: string, act: (work: Work) => Promise<void>): Promise<Done> {
+async function submit(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx) => Promise<void>): Promise<Done> {
   keeperOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx)
     return assessorsAddress
   })
   return {location, said: {key: `unitAssessor.said.${said}`}}

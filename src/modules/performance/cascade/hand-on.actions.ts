@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
@@ -16,12 +16,12 @@ const plain = (name: string): string => name.replace(/\s/g, '')
  * name keeps it and is linked to the higher one. Targets are copied if the scale is the same.
  * @throws Refusal not-found, forbidden, conflict; invalid at `weight`: the weights would exceed 100
  */
-export async function handOn(work: Work, indicatorId: string, {agreements, weight}: HandOn): Promise<void> {
-  const parent = await visibleIndicator(work.db, work.ability, indicatorId)
-  const above = parent && (await visibleAgreement(work.db, work.ability, parent.agreementId))
+export async function handOn(tx: Tx, indicatorId: string, {agreements, weight}: HandOn): Promise<void> {
+  const parent = await visibleIndicator(tx.db, tx.ability, indicatorId)
+  const above = parent && (await visibleAgreement(tx.db, tx.ability, parent.agreementId))
   if (!parent || !above) throw notFound()
   const drafts: Draft[] = []
-  for (const id of agreements) drafts.push(await draftFor(work, id))
+  for (const id of agreements) drafts.push(await draftFor(tx, id))
   const problems = drafts.flatMap((draft) => overFull(draft, parent, weight))
   if (problems.length > 0) throw invalid(problems)
   for (const draft of drafts) {
@@ -31,9 +31,9 @@ export async function handOn(work: Work, indicatorId: string, {agreements, weigh
     const same = sameIn(draft, parent)
     const carrying = same
       ? {...same, parentId: parent.id, weight, version: same.version + 1}
-      : copyOf(work, parent, above, agreement, {weight, number: rows.length + 1})
-    await keepDraft(work, draft, same ? rows.map((each) => (each === same ? carrying : each)) : [...rows, carrying])
-    work.record({
+      : copyOf(tx, parent, above, agreement, {weight, number: rows.length + 1})
+    await keepDraft(tx, draft, same ? rows.map((each) => (each === same ? carrying : each)) : [...rows, carrying])
+    tx.record({
       type: 'performance.indicator.handed-on',
       subject: 'Agreement',
       subjectId: agreement.id,
@@ -55,7 +55,7 @@ function overFull(draft: Draft, parent: IndicatorTable, weight: number): Problem
 }
 
 const copyOf = (
-  work: Work,
+  tx: Tx,
   parent: IndicatorTable,
   above: AgreementTable,
   {id, scale}: AgreementTable,
@@ -68,5 +68,5 @@ const copyOf = (
   parentId: parent.id,
   targets: scale === above.scale ? parent.targets : '[]',
   ownerOfficialId: null,
-  ...recordedBy(work),
+  ...recordedBy(tx),
 })

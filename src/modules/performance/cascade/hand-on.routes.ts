@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Ctx, callerOf, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -69,8 +69,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
   const {indicator, above, below} = await readIndicator(ctx, deps)
   const given = readForm(handOnForm(below.map(({id}) => id)), ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await handOn(work, indicator.id, given)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await handOn(tx, indicator.id, given)
     return `${coverageAddress}?year=${above.fiscalYear}`
   })
   return {location, said: {key: 'cascade.said.handedOn', values: {count: given.agreements.length}}}

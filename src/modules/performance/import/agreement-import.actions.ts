@@ -1,4 +1,4 @@
-import {type Ability, type Caller, can, type Deps, type Reader, type Work} from '#core'
+import {type Ability, type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, idPattern, newId, notFound, Refusal} from '#lib'
 import type {Table} from '#lib/tables'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
@@ -46,25 +46,23 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
     from: {label: draft ? 'agreementImport.indicators' : 'agreementImport.resultsShort', href},
     // the second target is another column on another scale
     form: {name: draft ? `indicators:${draft.agreement.scale}` : 'results', columns, mostRows},
-    async take(work, {id, name, again}, table) {
-      const before = again ? await openImport(work, agreementId, id) : null
-      const read = await (draft
-        ? indicatorsRead(work, agreementId, table)
-        : resultsRead(work, agreementId, what, table))
+    async take(tx, {id, name, again}, table) {
+      const before = again ? await openImport(tx, agreementId, id) : null
+      const read = await (draft ? indicatorsRead(tx, agreementId, table) : resultsRead(tx, agreementId, what, table))
       const [fileName, content] = [name.slice(0, 200).trimEnd(), JSON.stringify(read)]
       const told = {unitId, after: {rows: read.rows.length, file: fileName}}
-      if (before) await imports.change(work, before, {content}, 'read', told)
-      else await imports.add(work, {agreementId, what, fileName, content, state: 'read'}, 'read', told, id)
+      if (before) await imports.change(tx, before, {content}, 'read', told)
+      else await imports.add(tx, {agreementId, what, fileName, content, state: 'read'}, 'read', told, id)
       return {location: `${href}/${id}`}
     },
   }
 }
 
-async function indicatorsRead(work: Work, id: string, table: Table): Promise<ImportContent> {
-  const {agreement, indicators} = await draftFor(work, id)
+async function indicatorsRead(tx: Tx, id: string, table: Table): Promise<ImportContent> {
+  const {agreement, indicators} = await draftFor(tx, id)
   const {scale} = agreement
   const read = readIndicators(table, scale, indicators)
-  const owned = await withOwners(work, agreement, read)
+  const owned = await withOwners(tx, agreement, read)
   const byName = new Map(indicators.map((each) => [bare(each.name), each]))
   const rows = owned.map((row) =>
     row.outcome === 'changed' && isSame(row.input, byName.get(bare(row.name)))
@@ -76,13 +74,13 @@ async function indicatorsRead(work: Work, id: string, table: Table): Promise<Imp
 
 /** Finds the owners of all indicators by name, in one query. */
 async function withOwners(
-  work: Work,
+  tx: Tx,
   {unitId}: AgreementTable,
   rows: ReadRow<ImportedIndicator>[],
 ): Promise<ReadRow<ImportedIndicator>[]> {
   const names = [...new Set(rows.flatMap(({input}) => input?.owner ?? []))]
   if (names.length === 0) return rows
-  const called = await officialsCalled(work.db, await provinceOfUnit(work.db, unitId), names)
+  const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), names)
   return rows.map((row): ReadRow<ImportedIndicator> => {
     const name = row.input?.owner
     if (!row.input || !name) return row
@@ -94,42 +92,37 @@ async function withOwners(
   })
 }
 
-async function resultsRead(work: Work, id: string, period: string, table: Table): Promise<ImportContent> {
-  await agreements.held(work, id, 'report', null)
-  const indicators = (await indicatorsOf(work.db, id)).filter((each) => !isDropped(each))
-  const results = (await resultsOf(work.db, id)).filter((each) => String(each.period) === period)
+async function resultsRead(tx: Tx, id: string, period: string, table: Table): Promise<ImportContent> {
+  await agreements.held(tx, id, 'report', null)
+  const indicators = (await indicatorsOf(tx.db, id)).filter((each) => !isDropped(each))
+  const results = (await resultsOf(tx.db, id)).filter((each) => String(each.period) === period)
   return {kind: 'results', rows: readResults(table, {indicators, results})}
 }
 
-async function openImport(work: Work, agreementId: string, id: string): Promise<AgreementImportTable> {
-  if (!(await importOf(work.db, agreementId, id))) throw notFound()
-  const row = await imports.locked(work, id, null)
+async function openImport(tx: Tx, agreementId: string, id: string): Promise<AgreementImportTable> {
+  if (!(await importOf(tx.db, agreementId, id))) throw notFound()
+  const row = await imports.locked(tx, id, null)
   if (row.state === 'applied') throw conflict('agreementImport.appliedAlready')
   return row
 }
 
 /** Applies every row that is new or changed, or none if one fails. @returns how many */
-export async function applyImport(
-  work: Work,
-  agreementId: string,
-  id: string,
-  version: number | null,
-): Promise<number> {
-  const row = await openImport(work, agreementId, id)
+export async function applyImport(tx: Tx, agreementId: string, id: string, version: number | null): Promise<number> {
+  const row = await openImport(tx, agreementId, id)
   if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
   const content = contentOf(row)
   const agreement =
     content.kind === 'indicators'
-      ? await applyIndicators(work, agreementId, content)
-      : await applyResults(work, agreementId, Number(row.what), content)
+      ? await applyIndicators(tx, agreementId, content)
+      : await applyResults(tx, agreementId, Number(row.what), content)
   const {effective} = countRows(content)
   const after = {file: row.fileName, rows: effective}
-  await imports.change(work, row, {state: 'applied'}, 'applied', {unitId: agreement.unitId, after})
+  await imports.change(tx, row, {state: 'applied'}, 'applied', {unitId: agreement.unitId, after})
   return effective
 }
 
-async function applyIndicators(work: Work, id: string, {scale, rows}: Extract<ImportContent, {kind: 'indicators'}>) {
-  const draft = await draftFor(work, id)
+async function applyIndicators(tx: Tx, id: string, {scale, rows}: Extract<ImportContent, {kind: 'indicators'}>) {
+  const draft = await draftFor(tx, id)
   if (draft.agreement.scale !== scale) throw conflict('refusal.changed')
   const wanted = [...draft.indicators]
   for (const {outcome, input} of rows) {
@@ -138,11 +131,11 @@ async function applyIndicators(work: Work, id: string, {scale, rows}: Extract<Im
     const at = wanted.findIndex((each) => bare(each.name) === bare(input.name))
     const before = wanted[at]
     if (before) wanted[at] = {...before, ...fields, version: before.version + 1}
-    else wanted.push(newIndicator(work, id, {...fields, number: wanted.length + 1}))
+    else wanted.push(newIndicator(tx, id, {...fields, number: wanted.length + 1}))
   }
   const total = weightsTotal(wanted)
   if (total > wholeWeight) throw overWhole(total)
-  await keepDraft(work, draft, wanted)
+  await keepDraft(tx, draft, wanted)
   return draft.agreement
 }
 
@@ -150,7 +143,7 @@ const overWhole = (total: number) =>
   new Refusal('conflict', {key: 'agreementImport.overWhole', values: {total: formatWeight(total)}})
 
 const newIndicator = (
-  work: Work,
+  tx: Tx,
   agreementId: string,
   fields: Omit<ImportedIndicator, 'owner'> & {number: number},
 ): IndicatorTable => ({
@@ -161,27 +154,27 @@ const newIndicator = (
   evidence: null,
   ownerOfficialId: null,
   ...fields,
-  ...recordedBy(work),
+  ...recordedBy(tx),
 })
 
 async function applyResults(
-  work: Work,
+  tx: Tx,
   id: string,
   period: number,
   {rows}: Extract<ImportContent, {kind: 'results'}>,
 ): Promise<AgreementTable> {
-  const agreement = await agreements.held(work, id, 'report', null)
+  const agreement = await agreements.held(tx, id, 'report', null)
   for (const {outcome, input} of rows) {
     if (outcome !== 'new' && outcome !== 'changed') continue
     const {indicatorId, ...result} = input
-    await recordResult(work, indicatorId, period, result, [])
+    await recordResult(tx, indicatorId, period, result, [])
   }
   return agreement
 }
 
-export async function discardImport(work: Work, agreementId: string, id: string): Promise<void> {
-  const row = await openImport(work, agreementId, id)
-  const {unitId} = await agreements.held(work, agreementId, row.what === ofIndicators ? 'draft' : 'report', null)
-  await dropTable(work, id)
-  await imports.remove(work, row, 'discarded', {unitId})
+export async function discardImport(tx: Tx, agreementId: string, id: string): Promise<void> {
+  const row = await openImport(tx, agreementId, id)
+  const {unitId} = await agreements.held(tx, agreementId, row.what === ofIndicators ? 'draft' : 'report', null)
+  await dropTable(tx, id)
+  await imports.remove(tx, row, 'discarded', {unitId})
 }

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {readingPanel, receiveTable, sentOf, versionSeen} from '#services/imports'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, sendWorkbook, show} from '#web'
@@ -36,7 +36,7 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${all}/:import/application`, (ctx) => submitApplication(ctx, deps))
   actionRoute(router, `${all}/:import/removal`, async (ctx) => {
     const {agreement} = await importAt(ctx, deps)
-    await inWork(deps, callerOf(ctx), (work) => discardImport(work, agreement.id, String(ctx.params.import)))
+    await transact(deps, callerOf(ctx), (tx) => discardImport(tx, agreement.id, String(ctx.params.import)))
     return {location: agreementAddress(agreement.id), said: {key: 'agreementImport.said.discarded'}}
   })
 }
@@ -74,8 +74,8 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
 async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
   const {agreement} = await importAt(ctx, deps)
   let count = 0
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    count = await applyImport(work, agreement.id, String(ctx.params.import), versionSeen(ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    count = await applyImport(tx, agreement.id, String(ctx.params.import), versionSeen(ctx.state.body))
     return agreementAddress(agreement.id)
   })
   return {location, said: {key: 'agreementImport.said.applied', values: {count}}}

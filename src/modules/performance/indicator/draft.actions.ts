@@ -1,7 +1,7 @@
 // The part of an agreement that is being drafted: the indicators of a new agreement, or a change of a signed one. The
 // signed indicators stay as they are until both sides have signed the change.
 
-import type {Reader, Work} from '#core'
+import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
 import {agreements} from '../agreement/agreement.store.ts'
 import {changes, openChange} from '../agreement/change.store.ts'
@@ -22,8 +22,8 @@ export async function draftOf(db: Reader, agreement: AgreementTable): Promise<Dr
 }
 
 /** The same, locked, for somebody who may change the draft. @throws Refusal not-found, forbidden, conflict */
-export async function draftFor(work: Work, id: string): Promise<Draft> {
-  const draft = await draftOf(work.db, await agreements.held(work, id, 'draft', null))
+export async function draftFor(tx: Tx, id: string): Promise<Draft> {
+  const draft = await draftOf(tx.db, await agreements.held(tx, id, 'draft', null))
   if (!draft) throw conflict('agreement.problem.notADraft')
   return draft
 }
@@ -33,24 +33,24 @@ export async function draftFor(work: Work, id: string): Promise<Draft> {
  * @throws Refusal conflict: an indicator that would be removed is carried by a lower agreement
  */
 export async function keepDraft(
-  work: Work,
+  tx: Tx,
   {agreement, change, indicators}: Draft,
   wanted: IndicatorTable[],
 ): Promise<void> {
   const rows = wanted.map((row, at) => (row.number === at + 1 ? row : {...row, number: at + 1}))
   if (change) {
-    await changes.update(work, change, {newEdition: JSON.stringify(editionOf(agreement, rows))})
+    await changes.update(tx, change, {newEdition: JSON.stringify(editionOf(agreement, rows))})
     return
   }
   const before = new Map(indicators.map((row) => [row.id, row]))
-  for (const row of rows) if (before.has(row.id) && before.get(row.id) !== row) await overwriteIndicator(work.db, row)
+  for (const row of rows) if (before.has(row.id) && before.get(row.id) !== row) await overwriteIndicator(tx.db, row)
   await insertIndicators(
-    work.db,
+    tx.db,
     rows.filter(({id}) => !before.has(id)),
   )
   for (const {id} of indicators) {
     if (rows.some((row) => row.id === id)) continue
-    if (await isCarried(work.db, id)) throw conflict('agreement.problem.carried')
-    await deleteIndicator(work.db, id)
+    if (await isCarried(tx.db, id)) throw conflict('agreement.problem.carried')
+    await deleteIndicator(tx.db, id)
   }
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Reader, type Work} from '#core'
+import {assertUnchanged, type Reader, type Tx} from '#core'
 import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {recordedBy} from '../agreement/agreement.actions.ts'
@@ -47,8 +47,8 @@ export async function indicatorProblems(
   ]
 }
 
-async function fieldsOf(work: Work, draft: Draft, id: string | null, given: IndicatorInput) {
-  const problems = await indicatorProblems(work.db, draft, id, given)
+async function fieldsOf(tx: Tx, draft: Draft, id: string | null, given: IndicatorInput) {
+  const problems = await indicatorProblems(tx.db, draft, id, given)
   if (problems.length > 0) throw invalid(problems)
   const {agreement} = draft
   const {name, weight, measure, direction, dataSource, evidence} = given
@@ -60,7 +60,7 @@ async function fieldsOf(work: Work, draft: Draft, id: string | null, given: Indi
     targets: JSON.stringify(targetsGiven(given, agreement.scale)),
     dataSource,
     evidence,
-    ownerOfficialId: (await ownerOf(work.db, agreement.unitId, given.owner)).id,
+    ownerOfficialId: (await ownerOf(tx.db, agreement.unitId, given.owner)).id,
   }
 }
 
@@ -68,18 +68,18 @@ const targetsGiven = (given: IndicatorInput, scale: Scale): number[] =>
   targetNames.slice(0, levelPoints[scale].length).flatMap((name) => given[name] ?? [])
 
 /** @returns the id of the indicator @throws Refusal invalid, with every problem at its field */
-export async function addIndicator(work: Work, agreementId: string, given: IndicatorInput): Promise<string> {
-  const draft = await draftFor(work, agreementId)
+export async function addIndicator(tx: Tx, agreementId: string, given: IndicatorInput): Promise<string> {
+  const draft = await draftFor(tx, agreementId)
   const row: IndicatorTable = {
     id: newId(),
     agreementId,
     parentId: null,
     number: draft.indicators.length + 1,
-    ...(await fieldsOf(work, draft, null, given)),
-    ...recordedBy(work),
+    ...(await fieldsOf(tx, draft, null, given)),
+    ...recordedBy(tx),
   }
-  await keepDraft(work, draft, [...draft.indicators, row])
-  agreements.tell(work, draft.agreement, 'indicator-added', {after: indicators.fieldsOf(row)})
+  await keepDraft(tx, draft, [...draft.indicators, row])
+  agreements.tell(tx, draft.agreement, 'indicator-added', {after: indicators.fieldsOf(row)})
   return row.id
 }
 
@@ -90,43 +90,38 @@ function drafted({indicators}: Draft, id: string, version: number): IndicatorTab
   return row
 }
 
-export async function changeIndicator(
-  work: Work,
-  agreementId: string,
-  id: string,
-  given: IndicatorInput,
-): Promise<void> {
-  const draft = await draftFor(work, agreementId)
+export async function changeIndicator(tx: Tx, agreementId: string, id: string, given: IndicatorInput): Promise<void> {
+  const draft = await draftFor(tx, agreementId)
   const row = drafted(draft, id, given.version)
-  const fields = await fieldsOf(work, draft, id, given)
+  const fields = await fieldsOf(tx, draft, id, given)
   const changed = {...row, ...fields, version: row.version + 1}
   await keepDraft(
-    work,
+    tx,
     draft,
     draft.indicators.map((each) => (each === row ? changed : each)),
   )
-  agreements.tell(work, draft.agreement, 'indicator-changed', indicators.changed(row, fields))
+  agreements.tell(tx, draft.agreement, 'indicator-changed', indicators.changed(row, fields))
 }
 
-export async function removeIndicator(work: Work, agreementId: string, id: string, version: number): Promise<void> {
-  const draft = await draftFor(work, agreementId)
+export async function removeIndicator(tx: Tx, agreementId: string, id: string, version: number): Promise<void> {
+  const draft = await draftFor(tx, agreementId)
   const row = drafted(draft, id, version)
   await keepDraft(
-    work,
+    tx,
     draft,
     draft.indicators.filter((each) => each !== row),
   )
-  agreements.tell(work, draft.agreement, 'indicator-removed', {before: indicators.fieldsOf(row)})
+  agreements.tell(tx, draft.agreement, 'indicator-removed', {before: indicators.fieldsOf(row)})
 }
 
 /** Sets the weights of all indicators, which must add up to 100. @throws Refusal invalid at the last weight */
 export async function weighIndicators(
-  work: Work,
+  tx: Tx,
   agreementId: string,
   weights: ReadonlyMap<string, number>,
   version: string,
 ): Promise<void> {
-  const draft = await draftFor(work, agreementId)
+  const draft = await draftFor(tx, agreementId)
   if (weighedVersion(draft.indicators) !== version) throw conflict('refusal.changed')
   const rows = draft.indicators.map((row) => {
     const weight = weights.get(row.id) ?? row.weight
@@ -134,10 +129,10 @@ export async function weighIndicators(
   })
   const problem = notWholeAt(rows, weightsTotal(rows))
   if (problem) throw invalid([problem])
-  await keepDraft(work, draft, rows)
+  await keepDraft(tx, draft, rows)
   const say = (all: readonly IndicatorTable[]) => all.map(({weight}) => formatWeight(weight)).join(' / ')
   const [before, after] = [{weight: say(draft.indicators)}, {weight: say(rows)}]
-  agreements.tell(work, draft.agreement, 'weighed', {before, after})
+  agreements.tell(tx, draft.agreement, 'weighed', {before, after})
 }
 
 /** The indicators a form showed, each with its version, to notice changes made meanwhile. */

@@ -30,7 +30,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: async (ctx) => {
       const input = await inputOf(ctx, deps)
-      return change(ctx, deps, 'indicatorAdded', (work, id) => addIndicator(work, id, input))
+      return change(ctx, deps, 'indicatorAdded', (tx, id) => addIndicator(tx, id, input))
     },
   })
   formRoute(router, {
@@ -38,14 +38,14 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: async (ctx) => {
       const input = await inputOf(ctx, deps)
-      return change(ctx, deps, 'indicatorChanged', (work, id) =>
-        changeIndicator(work, id, String(ctx.params.indicator), input),
+      return change(ctx, deps, 'indicatorChanged', (tx, id) =>
+        changeIndicator(tx, id, String(ctx.params.indicator), input),
       )
     },
   })
   actionRoute(router, `${one}/indicators/:indicator/removal`, (ctx) =>
-    change(ctx, deps, 'indicatorRemoved', (work, id) =>
-      removeIndicator(work, id, String(ctx.params.indicator), readForm(indicatorRemoval, ctx.state.body).version),
+    change(ctx, deps, 'indicatorRemoved', (tx, id) =>
+      removeIndicator(tx, id, String(ctx.params.indicator), readForm(indicatorRemoval, ctx.state.body).version),
     ),
   )
   formRoute(router, {
@@ -95,7 +95,5 @@ async function submitWeights(ctx: Ctx, deps: Deps) {
   const whole = problems.length === 0 ? notWholeAt(draft.indicators, total) : null
   if (whole) problems.push(whole)
   if (problems.length > 0) throw invalid(problems)
-  return change(ctx, deps, 'weighed', (work, id) =>
-    weighIndicators(work, id, weights, String(ctx.state.body.seen ?? '')),
-  )
+  return change(ctx, deps, 'weighed', (tx, id) => weighIndicators(tx, id, weights, String(ctx.state.body.seen ?? '')))
 }

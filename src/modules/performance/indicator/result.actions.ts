@@ -1,4 +1,4 @@
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -12,7 +12,7 @@ import {lockedResult, results} from './result.store.ts'
 import {type ResultInput, resultSubject} from './result.ts'
 import {scoreOf} from './score.ts'
 
-export const mayReport = (ability: Work['ability'], agreement: AgreementTable, indicator: IndicatorTable): boolean =>
+export const mayReport = (ability: Tx['ability'], agreement: AgreementTable, indicator: IndicatorTable): boolean =>
   can(ability, 'report', 'Agreement', agreement) || can(ability, 'report', 'Indicator', indicator)
 
 /**
@@ -21,38 +21,38 @@ export const mayReport = (ability: Work['ability'], agreement: AgreementTable, i
  * there is neither a value nor a reason why not
  */
 export async function recordResult(
-  work: Work,
+  tx: Tx,
   indicatorId: string,
   period: number,
   given: ResultInput,
   evidence: readonly Upload[],
 ): Promise<void> {
-  const indicator = await visibleIndicator(work.db, work.ability, indicatorId)
+  const indicator = await visibleIndicator(tx.db, tx.ability, indicatorId)
   if (!indicator) throw notFound()
-  const agreement = await agreements.locked(work, indicator.agreementId, null)
-  if (!mayReport(work.ability, agreement, indicator)) throw forbidden()
-  await assertOpen(work, agreement, period)
+  const agreement = await agreements.locked(tx, indicator.agreementId, null)
+  if (!mayReport(tx.ability, agreement, indicator)) throw forbidden()
+  await assertOpen(tx, agreement, period)
   if (isDropped(indicator)) throw conflict('agreement.problem.dropped')
   if (given.value === null && given.note === null) throw invalidField('note', 'agreement.problem.noData')
   const {direction} = indicator
   const {value, note} = given
   const score = scoreOf({scale: agreement.scale, direction, targets: targetsOf(indicator), value})
-  const before = await lockedResult(work.db, indicatorId, period)
+  const before = await lockedResult(tx.db, indicatorId, period)
   if ((before?.version ?? 0) !== given.version) throw conflict('refusal.changed')
   const {id: agreementId, unitId} = agreement
   const result = {indicatorId, agreementId, period, value, score, note}
   const about = {unitId, after: {indicator: indicator.name, period}, ...(note !== null && {reason: note})}
-  const id = await results.put(work, before, result, 'result-recorded', about)
+  const id = await results.put(tx, before, result, 'result-recorded', about)
   for (const {name, bytes} of evidence)
-    await storeFile(work, {name, bytes, subject: resultSubject, subjectId: id, unitId, field: 'evidence'})
+    await storeFile(tx, {name, bytes, subject: resultSubject, subjectId: id, unitId, field: 'evidence'})
 }
 
 /** Results can be recorded from the first day of a period until its report is sent. */
-async function assertOpen(work: Work, agreement: AgreementTable, period: number): Promise<void> {
+async function assertOpen(tx: Tx, agreement: AgreementTable, period: number): Promise<void> {
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  const report = await lockedReport(work.db, agreement.id, period)
+  const report = await lockedReport(tx.db, agreement.id, period)
   if (!report) throw notFound()
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-  const earlier = (await reportsOf(work.db, agreement.id)).filter((row) => row.period < period).at(-1)
-  if (earlier && earlier.endsOn >= work.today) throw conflict('agreement.problem.periodToCome')
+  const earlier = (await reportsOf(tx.db, agreement.id)).filter((row) => row.period < period).at(-1)
+  if (earlier && earlier.endsOn >= tx.today) throw conflict('agreement.problem.periodToCome')
 }

@@ -32,8 +32,8 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const {direction} = await indicatorOf(ctx, deps)
       const given = readForm(resultForm(direction), ctx.state.body)
-      return change(ctx, deps, 'resultRecorded', (work, id) =>
-        recordResult(work, id, Number(ctx.params.period), given, ctx.state.uploads),
+      return change(ctx, deps, 'resultRecorded', (tx, id) =>
+        recordResult(tx, id, Number(ctx.params.period), given, ctx.state.uploads),
       )
     },
   })

@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, type Deps, type Work} from '#core'
+import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {keepIssued} from '#services/documents'
 import {agreements} from '../agreement/agreement.store.ts'
@@ -10,30 +10,30 @@ import {lockedReport, reports} from './report.store.ts'
 import {progressOf, type ReportInput, scoreOfPeriod} from './report.ts'
 
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
-async function reportFor(work: Work, id: string, period: number, action: Action<'Agreement'>, version: number) {
-  const agreement = await agreements.held(work, id, action, null)
+async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
+  const agreement = await agreements.held(tx, id, action, null)
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  const report = await lockedReport(work.db, id, period)
+  const report = await lockedReport(tx.db, id, period)
   if (!report) throw notFound()
   assertUnchanged(report, version)
   return {agreement, report, about: {unitId: agreement.unitId, after: {period}}}
 }
 
-export async function writeReport(work: Work, id: string, period: number, {version, ...said}: ReportInput) {
-  const {report, about} = await reportFor(work, id, period, 'report', version)
+export async function writeReport(tx: Tx, id: string, period: number, {version, ...said}: ReportInput) {
+  const {report, about} = await reportFor(tx, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-  await reports.change(work, report, {...said, ...signature(work)}, 'report-written', about)
+  await reports.change(tx, report, {...said, ...signature(tx)}, 'report-written', about)
 }
 
 /**
  * Sends the report with the current score. @throws Refusal invalid: results or texts are missing; conflict: the period
  * is not over
  */
-export async function sendReport(work: Work, deps: Deps, id: string, period: number, version: number): Promise<void> {
-  const {agreement, report, about} = await reportFor(work, id, period, 'report', version)
+export async function sendReport(tx: Tx, deps: Deps, id: string, period: number, version: number): Promise<void> {
+  const {agreement, report, about} = await reportFor(tx, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-  if (work.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
-  const progress = progressOf(await indicatorsOf(work.db, id), await resultsOf(work.db, id), period)
+  if (tx.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
+  const progress = progressOf(await indicatorsOf(tx.db, id), await resultsOf(tx.db, id), period)
   const missing = progress.filter(({result}) => result === null)
   const problems = [
     ...missing.map(({indicator: {number}}) => ({
@@ -44,22 +44,22 @@ export async function sendReport(work: Work, deps: Deps, id: string, period: num
   ]
   if (problems.length > 0) throw invalid(problems)
   const {score} = scoreOfPeriod(progress)
-  const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: work.today}
-  await reports.change(work, report, {...sent, ...signature(work)}, 'reported', about)
-  await keepIssued(work, deps, reportSheet, report.id, {on: work.today})
+  const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: tx.today}
+  await reports.change(tx, report, {...sent, ...signature(tx)}, 'reported', about)
+  await keepIssued(tx, deps, reportSheet, report.id, {on: tx.today})
 }
 
-const signature = ({now, actor}: Work) => ({recordedAt: now, recordedByName: actor.name})
+const signature = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
 
 /** HR reopens a report for correction. What had been sent stays as an edition of its paper. */
 export async function reopenReport(
-  work: Work,
+  tx: Tx,
   id: string,
   period: number,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const {report, about} = await reportFor(work, id, period, 'reopen', version)
+  const {report, about} = await reportFor(tx, id, period, 'reopen', version)
   if (report.sentOn === null) throw conflict('agreement.problem.notReported')
   const none = {sentOn: null, score: null, scale: null, progress: null}
-  await reports.change(work, report, none, 'report-reopened', {...about, reason})
+  await reports.change(tx, report, none, 'report-reopened', {...about, reason})
 }

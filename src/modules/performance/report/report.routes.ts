@@ -1,4 +1,4 @@
-import {can, type Deps, type Work} from '#core'
+import {can, type Deps, type Tx} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -14,7 +14,7 @@ import {progressIn, reportAddress, reportForm, reportReopening, reportSending} f
 const one = reportAddress(':id', ':period')
 
 /** Changes the report in the address and returns to its page. */
-const change = (ctx: Ctx, deps: Deps, said: string, act: (work: Work, id: string) => Promise<unknown>) =>
+const change = (ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<unknown>) =>
   changing(agreementOf, (id) => reportAddress(id, Number(ctx.params.period)), 'agreement.said.')(ctx, deps, said, act)
 
 const asShown: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
@@ -29,16 +29,16 @@ export function reportRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', reportFormPage(of, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'reportWritten', (work, id) =>
-        writeReport(work, id, periodOf(ctx), readForm(reportForm, ctx.state.body)),
+      change(ctx, deps, 'reportWritten', (tx, id) =>
+        writeReport(tx, id, periodOf(ctx), readForm(reportForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/sending`,
     show: (ctx, given) => showReport(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'reported', (work, id) =>
-        sendReport(work, deps, id, periodOf(ctx), readForm(reportSending, ctx.state.body).version),
+      change(ctx, deps, 'reported', (tx, id) =>
+        sendReport(tx, deps, id, periodOf(ctx), readForm(reportSending, ctx.state.body).version),
       ),
   })
   formRoute(router, {
@@ -48,8 +48,8 @@ export function reportRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', reopeningPage(of, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'reopened', (work, id) =>
-        reopenReport(work, id, periodOf(ctx), readForm(reportReopening, ctx.state.body)),
+      change(ctx, deps, 'reopened', (tx, id) =>
+        reopenReport(tx, id, periodOf(ctx), readForm(reportReopening, ctx.state.body)),
       ),
   })
 }

@@ -1,7 +1,7 @@
 // A round is destroyed with all its forms. Its name, unit, days, weights and bands stay, and so does what was written
 // into personnel files, orders and individual plans.
 
-import {inBatches, lockRow, type Reader, visible, type Work} from '#core'
+import {inBatches, lockRow, type Reader, type Tx, visible} from '#core'
 import {idsOf} from '#lib'
 import {forgetResults} from '#modules/compliance'
 import {type Disposable, wipe} from '#services/disposal'
@@ -73,11 +73,11 @@ async function wordsOf(db: Reader, id: string): Promise<string[]> {
   return [...names, ...valuesIn(written)]
 }
 
-async function destroy(work: Work, id: string): Promise<void> {
-  const {db} = work
+async function destroy(tx: Tx, id: string): Promise<void> {
+  const {db} = tx
   const forms = idsOf(await formsOf(db, id).select('id').execute())
   const shares = idsOf(await sharesOf(db, id).select('appraisalShare.id').execute())
-  await wipe(work, {
+  await wipe(tx, {
     [roundSubject]: [id],
     [appraisalSubject]: forms,
     [resultSubject]: forms,
@@ -94,13 +94,13 @@ async function destroy(work: Work, id: string): Promise<void> {
       await db.deleteFrom(table).where('appraisalId', 'in', some).execute()
     await db.deleteFrom('appraisal').where('id', 'in', some).execute()
   })
-  await rounds.update(work, await rounds.locked(work, id, null), {
+  await rounds.update(tx, await rounds.locked(tx, id, null), {
     method: '',
     competencies: JSON.stringify({forAll: [], byType: {}}),
     decisionId: null,
     announcementNumber: null,
     state: 'destroyed',
-    destroyedOn: work.today,
+    destroyedOn: tx.today,
   })
 }
 
@@ -133,10 +133,10 @@ export const disposableRounds: Disposable = {
     for (const id of ids) contents.push({id, ids: [id], words: await wordsOf(db, id)})
     return contents
   },
-  async lock(work, id) {
-    await rounds.locked(work, id, null)
+  async lock(tx, id) {
+    await rounds.locked(tx, id, null)
     // a grievance is filed under the lock of its form alone
-    await lockRow(work.db, formsOf(work.db, id).select('id')).execute()
+    await lockRow(tx.db, formsOf(tx.db, id).select('id')).execute()
   },
   destroy,
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Deps, type Given, type Work} from '#core'
+import {assertUnchanged, can, type Deps, type Given, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -18,11 +18,11 @@ type Made = {unitId: string; fiscalYear: number}
  * Makes the missing rounds of a fiscal year for every kind of staff. Each takes over the rules of the round before it.
  * @returns how many were made @throws Refusal invalid at `unitId`; at `fiscalYear`: nothing is missing
  */
-export async function makeRounds(work: Work, {unitId, fiscalYear}: Made): Promise<number> {
-  const units = await unitsToAppraise(work.db, work.ability)
+export async function makeRounds(tx: Tx, {unitId, fiscalYear}: Made): Promise<number> {
+  const units = await unitsToAppraise(tx.db, tx.ability)
   if (!units.some(({id}) => id === unitId)) throw invalidField('unitId', 'form.choiceUnknown')
-  work.require('keep', roundSubject, {unitId})
-  const there = await roundsOfUnit(work.db, unitId)
+  tx.require('keep', roundSubject, {unitId})
+  const there = await roundsOfUnit(tx.db, unitId)
   const rows = staffKinds.flatMap((staffKind) =>
     periodsOf(staffKind, fiscalYear)
       .filter(
@@ -50,7 +50,7 @@ export async function makeRounds(work: Work, {unitId, fiscalYear}: Made): Promis
       }),
   )
   if (rows.length === 0) throw invalidField('fiscalYear', 'appraisalRound.problem.there')
-  await rounds.addAll(work, rows, 'made')
+  await rounds.addAll(tx, rows, 'made')
   return rows.length
 }
 
@@ -80,8 +80,8 @@ function asUsual(staffKind: string, fiscalYear: number) {
 }
 
 /** The round, locked, for HR. @throws Refusal not-found, forbidden; conflict: it is in another state */
-export async function roundKept(work: Work, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
-  const round = await rounds.held(work, id, 'keep', null)
+export async function roundKept(tx: Tx, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
+  const round = await rounds.held(tx, id, 'keep', null)
   if (!states.includes(round.state)) throw conflict(`appraisalRound.problem.state.${round.state}`)
   return round
 }
@@ -90,74 +90,74 @@ export async function roundKept(work: Work, id: string, ...states: RoundState[])
  * Changes the rules that are to be announced. @throws Refusal conflict: no longer a draft, or changed by somebody else
  */
 export async function settleAnnouncement(
-  work: Work,
+  tx: Tx,
   id: string,
   read: (round: AppraisalRoundTable) => {changes: Announcement; version: number},
 ): Promise<void> {
-  const round = await roundKept(work, id, 'draft')
+  const round = await roundKept(tx, id, 'draft')
   const {changes, version} = read(round)
   assertUnchanged(round, version)
-  await rounds.change(work, round, changes, 'settled')
+  await rounds.change(tx, round, changes, 'settled')
 }
 
 /** Removes a round that was made but never used. @throws Refusal conflict: its announcement is under way or decided */
-export async function removeRound(work: Work, id: string, version: number): Promise<void> {
-  const round = await roundKept(work, id, 'draft')
+export async function removeRound(tx: Tx, id: string, version: number): Promise<void> {
+  const round = await roundKept(tx, id, 'draft')
   assertUnchanged(round, version)
-  await rounds.remove(work, round)
+  await rounds.remove(tx, round)
 }
 
 type Proposal = {route: string | null; note: string | null}
 
 /** Sends the announcement up for decision. @returns the id of the paper */
-export async function proposeRound(work: Work, deps: Deps, id: string, given: Proposal): Promise<string> {
-  const round = await roundKept(work, id, 'draft')
-  await rounds.change(work, round, {state: 'proposed'}, 'proposed')
-  return propose(work, deps, {matter: roundMatter, subjectId: id, ...given})
+export async function proposeRound(tx: Tx, deps: Deps, id: string, given: Proposal): Promise<string> {
+  const round = await roundKept(tx, id, 'draft')
+  await rounds.change(tx, round, {state: 'proposed'}, 'proposed')
+  return propose(tx, deps, {matter: roundMatter, subjectId: id, ...given})
 }
 
 /** Settles the round when its paper has been decided. After a rejection or return it is a draft again. */
-export async function roundEnded(work: Work, id: string, {state, on, decisionId}: Ended): Promise<void> {
-  const round = await rounds.locked(work, id, null)
+export async function roundEnded(tx: Tx, id: string, {state, on, decisionId}: Ended): Promise<void> {
+  const round = await rounds.locked(tx, id, null)
   if (round.state !== 'proposed') throw notFound()
   const isApproved = state === 'approved'
   const settled = {state: isApproved ? 'approved' : 'draft', approvedOn: isApproved ? on : null, decisionId} as const
-  await rounds.change(work, round, settled, state, {after: {day: on}})
+  await rounds.change(tx, round, settled, state, {after: {day: on}})
 }
 
 /**
  * Records the number and day of the announcement.
  * @throws Refusal invalid: the day lies before the approval, or in the future
  */
-export async function announceRound(work: Work, deps: Deps, id: string, given: Publication): Promise<void> {
-  const round = await roundKept(work, id, 'approved')
+export async function announceRound(tx: Tx, deps: Deps, id: string, given: Publication): Promise<void> {
+  const round = await roundKept(tx, id, 'approved')
   const {version, ...published} = given
   assertUnchanged(round, version)
-  if (published.announcedOn > work.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
+  if (published.announcedOn > tx.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
   if (round.approvedOn !== null && published.announcedOn < round.approvedOn)
     throw invalidField('announcedOn', 'appraisalRound.problem.beforeApproval', {day: round.approvedOn})
-  await requireOwnNumber(work, round, 'announcementNumber', {
+  await requireOwnNumber(tx, round, 'announcementNumber', {
     text: published.announcementNumber,
     on: published.announcedOn,
   })
-  await rounds.change(work, round, {...published, state: 'announced'}, 'announced')
-  await keepIssued(work, deps, announcement, id, {on: published.announcedOn})
+  await rounds.change(tx, round, {...published, state: 'announced'}, 'announced')
+  await keepIssued(tx, deps, announcement, id, {on: published.announcedOn})
 }
 
 /** Only a round of the province itself has a register of announcements. @throws Refusal invalid at `field` */
 export async function requireOwnNumber(
-  work: Work,
+  tx: Tx,
   {unitId}: AppraisalRoundTable,
   field: string,
   typed: {text: string; on: string},
 ) {
   const problem = await typedNumberProblem(
-    work.db,
+    tx.db,
     {provinceId: unitId, code: announcementRegister},
     {...typed, cited: true},
   )
   if (problem) throw invalidField(field, problem.key, problem.values)
 }
 
-export const keepsRound = (ability: Work['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
+export const keepsRound = (ability: Tx['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
   can(ability, 'keep', roundSubject, round)

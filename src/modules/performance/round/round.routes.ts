@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {decisionAddress, proposal, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
@@ -60,8 +60,8 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     path: `${one}/edit`,
     show: (ctx, given) => showOwn(ctx, deps, given, 'draft', announcementPage),
     submit: (ctx) =>
-      change(ctx, deps, 'settled', (work, id) =>
-        settleAnnouncement(work, id, (round) => readForm(announcementForm(round), ctx.state.body)),
+      change(ctx, deps, 'settled', (tx, id) =>
+        settleAnnouncement(tx, id, (round) => readForm(announcementForm(round), ctx.state.body)),
       ),
   })
   formRoute(router, {
@@ -73,14 +73,12 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     path: `${one}/announcement`,
     show: (ctx, given) => showOwn(ctx, deps, given, 'approved', publicationPage),
     submit: (ctx) =>
-      change(ctx, deps, 'announced', (work, id) =>
-        announceRound(work, deps, id, readForm(publication, ctx.state.body)),
-      ),
+      change(ctx, deps, 'announced', (tx, id) => announceRound(tx, deps, id, readForm(publication, ctx.state.body))),
   })
   actionRoute(router, `${one}/removal`, async (ctx) => {
     const {id} = await roundOf(ctx, deps)
     const {version} = readForm(roundStep, ctx.state.body)
-    await inWork(deps, callerOf(ctx), (work) => removeRound(work, id, version))
+    await transact(deps, callerOf(ctx), (tx) => removeRound(tx, id, version))
     return {location: appraisalsAddress, said: {key: 'appraisalRound.said.removed'}}
   })
   actionRoute(router, `${one}/forms`, (ctx) => submitForms(ctx, deps))
@@ -126,8 +124,8 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', roundSubject)) throw forbidden()
   const given = readForm(newRounds, ctx.state.body)
   let count = 0
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    count = await makeRounds(work, given)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    count = await makeRounds(tx, given)
     return `${appraisalsAddress}?year=${given.fiscalYear}`
   })
   return {location, said: {key: 'appraisalRound.said.made', values: {count}}, created: true}
@@ -179,15 +177,15 @@ async function showOwn(ctx: Ctx, deps: Deps, given: Given, state: RoundState, pa
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await roundOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeRound(work, deps, id, readForm(proposal, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    decisionAddress(await proposeRound(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'appraisalRound.said.proposed'}}
 }
 
 async function submitForms(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await roundOf(ctx, deps)
-  return {location: await inWork(deps, callerOf(ctx), (work) => planForms(work, id))}
+  return {location: await transact(deps, callerOf(ctx), (tx) => planForms(tx, id))}
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

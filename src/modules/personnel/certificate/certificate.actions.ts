@@ -1,4 +1,4 @@
-import {can, type Deps, type Reader, type Work} from '#core'
+import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {type Signer, signersOf} from '#services/approvals'
 import {certificateRegister, takeNumber} from '#services/registers'
@@ -18,27 +18,27 @@ import {certificateAnswer, certifiedText, newCertificate, type Said} from './cer
  * @returns its id
  * @throws Refusal not-found, forbidden, invalid
  */
-export async function askCertificate(work: Work, officialId: string, body: Body): Promise<string> {
-  const row = await visibleOfficial(work.db, work.ability, officialId)
+export async function askCertificate(tx: Tx, officialId: string, body: Body): Promise<string> {
+  const row = await visibleOfficial(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
-  if (!mayAskCertificate(work.ability, row)) throw forbidden()
+  if (!mayAskCertificate(tx.ability, row)) throw forbidden()
   const {purpose, withSalary} = readForm(newCertificate, body)
   return certificates.add(
-    work,
+    tx,
     {
       officialId,
       purpose,
       withSalary: Number(withSalary),
       state: 'waiting',
-      askedAt: work.now,
-      askedByName: work.actor.name,
+      askedAt: tx.now,
+      askedByName: tx.actor.name,
     },
     'asked',
     {unitId: row.unitId},
   )
 }
 
-export const mayAskCertificate = (ability: Work['ability'], row: OfficialRow): boolean =>
+export const mayAskCertificate = (ability: Tx['ability'], row: OfficialRow): boolean =>
   can(ability, 'ask', 'Official', row) || can(ability, 'issue', 'Certificate', row)
 
 /** The offices that sign a certificate. */
@@ -63,30 +63,30 @@ export async function certificateWords(db: Reader, row: OfficialRow, asked: Cert
  * never changes.
  * @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function settleCertificate(work: Work, deps: Asked, id: string, body: Body): Promise<'issue' | 'refuse'> {
-  const asked = await visibleCertificate(work.db, work.ability, id)
-  const row = asked && (await visibleOfficialHeld(work.db, work.ability, asked.officialId))
+export async function settleCertificate(tx: Tx, deps: Asked, id: string, body: Body): Promise<'issue' | 'refuse'> {
+  const asked = await visibleCertificate(tx.db, tx.ability, id)
+  const row = asked && (await visibleOfficialHeld(tx.db, tx.ability, asked.officialId))
   if (!asked || !row) throw notFound()
-  if (row.id === work.actor.officialId) throw forbidden('certificate.problem.own')
-  work.require('issue', 'Certificate', row)
+  if (row.id === tx.actor.officialId) throw forbidden('certificate.problem.own')
+  tx.require('issue', 'Certificate', row)
   const {outcome, signer: signerId, reason, version} = readForm(certificateAnswer, body)
-  const held = await certificates.locked(work, id, null)
+  const held = await certificates.locked(tx, id, null)
   if (held.state !== 'waiting' || held.version !== version) throw conflict('certificate.problem.answered')
-  const answered = {answeredAt: work.now, answeredByName: work.actor.name}
+  const answered = {answeredAt: tx.now, answeredByName: tx.actor.name}
   if (outcome === 'refuse') {
     const why = {unitId: row.unitId, ...(reason !== null && {reason})}
-    await certificates.change(work, held, {...answered, state: 'refused', reason}, 'refused', why)
+    await certificates.change(tx, held, {...answered, state: 'refused', reason}, 'refused', why)
     return outcome
   }
-  const signer = (await certificateSigners(deps, work.db, row)).find((each) => each.id === signerId)
+  const signer = (await certificateSigners(deps, tx.db, row)).find((each) => each.id === signerId)
   if (!signer) throw invalidField('signer', 'form.choiceRequired')
   if (asked.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
-  const said = await saidOf(work, row, asked, signer)
-  const provinceId = await provinceOfUnit(work.db, row.unitId)
-  const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on: work.today}
-  const {number, year} = await takeNumber(work, deps, {provinceId, code: certificateRegister}, {manner: 'next'}, holder)
-  const issued = {number, numberYear: year, issuedOn: work.today, said: JSON.stringify(said)}
-  await certificates.change(work, held, {...answered, ...issued, state: 'issued'}, 'issued', {
+  const said = await saidOf(tx, row, asked, signer)
+  const provinceId = await provinceOfUnit(tx.db, row.unitId)
+  const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on: tx.today}
+  const {number, year} = await takeNumber(tx, deps, {provinceId, code: certificateRegister}, {manner: 'next'}, holder)
+  const issued = {number, numberYear: year, issuedOn: tx.today, said: JSON.stringify(said)}
+  await certificates.change(tx, held, {...answered, ...issued, state: 'issued'}, 'issued', {
     unitId: row.unitId,
     after: {number: `${number}/${year}`},
   })
@@ -94,13 +94,13 @@ export async function settleCertificate(work: Work, deps: Asked, id: string, bod
 }
 
 /** The text to store. The office at the top is the province's own, or that of the unit whose head signs. */
-async function saidOf(work: Work, row: OfficialRow, asked: CertificateRow, signer: Signer): Promise<Said> {
-  const text = await certificateWords(work.db, row, asked)
-  const unit = await officeOfUnit(work.db, row.unitId)
+async function saidOf(tx: Tx, row: OfficialRow, asked: CertificateRow, signer: Signer): Promise<Said> {
+  const text = await certificateWords(tx.db, row, asked)
+  const unit = await officeOfUnit(tx.db, row.unitId)
   const post = signer.lines.at(-1) ?? ''
   const office =
     signer.office === 'unit-head'
-      ? ((await unitLetterheads(work.db, [unit])).get(unit) ?? '')
+      ? ((await unitLetterheads(tx.db, [unit])).get(unit) ?? '')
       : post.replace(/^(ผู้ว่าราชการ|หัวหน้า)/, '')
-  return {office, text, givenOn: `ให้ไว้ ณ วันที่ ${formatDay(work.today, 'th', 'long')}`, signature: signer.lines}
+  return {office, text, givenOn: `ให้ไว้ ณ วันที่ ${formatDay(tx.today, 'th', 'long')}`, signature: signer.lines}
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
@@ -64,8 +64,8 @@ async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
 /** An official goes back to his page to wait; HR goes on to issue the certificate. */
 async function submitAsked(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await officialOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const id = await askCertificate(work, row.id, ctx.state.body)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const id = await askCertificate(tx, row.id, ctx.state.body)
     return isOwn(ctx, row) ? `${officialAddress(row.id)}/owner` : `${certificatesAddress}/${id}/issue`
   })
   return {location, created: true, ...(isOwn(ctx, row) ? {said: {key: 'certificate.said.asked'}} : {})}
@@ -104,8 +104,8 @@ async function showIssue(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitIssue(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await certificateOf(ctx, deps)
   let said = ''
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    said = await settleCertificate(work, deps, id, ctx.state.body)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    said = await settleCertificate(tx, deps, id, ctx.state.body)
     return said === 'issue' ? `${certificatesAddress}/${id}/print` : certificatesAddress
   })
   return {location, said: {key: `certificate.said.${said}`}}

@@ -1,6 +1,6 @@
 // Writes the results of an appraisal round into the files of many officials, with the same few statements for all of
 // them.
-import {inBatches, insertMany, type Work} from '#core'
+import {inBatches, insertMany, type Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {entriesOfDay, supersedeEntries} from './entry.store.ts'
@@ -26,14 +26,14 @@ export type AppraisalResult = {
  * @returns how many files changed
  */
 export async function recordAppraisalResults(
-  work: Work,
+  tx: Tx,
   results: readonly AppraisalResult[],
   reason: string,
 ): Promise<number> {
   const ids = results.map(({officialId}) => officialId)
   const before = new Map<string, Entry>()
   for (const day of new Set(results.map(({endedOn}) => endedOn)))
-    for (const entry of await entriesOfDay(work.db, ids, kind, day)) before.set(keyOf(entry), entry)
+    for (const entry of await entriesOfDay(tx.db, ids, kind, day)) before.set(keyOf(entry), entry)
   const said = results.flatMap((result) => {
     const {officialId, endedOn: validFrom, round, grade, score} = result
     const details = {appraisalRound: round, appraisalGrade: grade, appraisalScore: score}
@@ -42,14 +42,14 @@ export async function recordAppraisalResults(
     return [{result, was, details}]
   })
   const rows = said.map(({result: {officialId, endedOn: validFrom}, was, details}) => {
-    const row = addedRow(work, newId(), {officialId, kind, validFrom, validTo: null, details})
+    const row = addedRow(tx, newId(), {officialId, kind, validFrom, validTo: null, details})
     return was ? {...row, entryId: was.entryId, deed: 'corrected', reason, version: was.version + 1} : row
   })
   const wrong = said.flatMap(({was}) => (was ? [was.id] : []))
-  await inBatches(wrong, (batch) => supersedeEntries(work.db, batch, {at: work.now, name: work.actor.name}))
-  await insertMany(work.db, 'officialEntry', rows)
+  await inBatches(wrong, (batch) => supersedeEntries(tx.db, batch, {at: tx.now, name: tx.actor.name}))
+  await insertMany(tx.db, 'officialEntry', rows)
   for (const [at, {result, was, details}] of said.entries())
-    work.record({
+    tx.record({
       ...entryEvent(was ? 'corrected' : 'recorded', {entryId: rows[at]?.entryId ?? '', kind}, result.unitId),
       ...(was && {before: fieldsOfEntry(was), reason}),
       after: fieldsOfEntry({kind, validFrom: result.endedOn, validTo: null, details}),

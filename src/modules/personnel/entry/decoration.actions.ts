@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import type {Day} from '#thai'
 import {recordEntries} from './entry-batch.actions.ts'
 import {type EntryKind, entryKind} from './entry-kind.ts'
@@ -6,9 +6,9 @@ import {type EntryKind, entryKind} from './entry-kind.ts'
 type Granted = {official: {id: string; unitId: string}; decoration: string}
 
 /** Writes what one gazette announced into the files. @throws Refusal forbidden */
-export const recordDecorations = (work: Work, granted: readonly Granted[], on: Day, gazette: string): Promise<void> =>
+export const recordDecorations = (tx: Tx, granted: readonly Granted[], on: Day, gazette: string): Promise<void> =>
   recordEntries(
-    work,
+    tx,
     granted.map(({official, decoration}) => ({
       official,
       kind: entryKind('decoration') as EntryKind,

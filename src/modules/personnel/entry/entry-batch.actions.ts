@@ -1,5 +1,5 @@
 // Writes entries for many officials at once. Each statement covers all of them.
-import {insertMany, type Work} from '#core'
+import {insertMany, type Tx} from '#core'
 import {newId} from '#lib'
 import type {EntryTable} from '../tables.ts'
 import type {Entry} from './entry.ts'
@@ -10,14 +10,14 @@ import type {EntryKind} from './entry-kind.ts'
 export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind; given: EntryGiven}
 
 /** Adds entries that were checked before, for somebody who may keep all of them. @throws Refusal forbidden */
-export async function recordEntries(work: Work, entries: readonly NewEntry[]): Promise<void> {
+export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promise<void> {
   const rows = entries.map(({official, kind, given: {validFrom, validTo, details}}) => {
-    work.require('correct', 'Official', official)
-    return addedRow(work, newId(), {officialId: official.id, kind: kind.name, validFrom, validTo, details})
+    tx.require('correct', 'Official', official)
+    return addedRow(tx, newId(), {officialId: official.id, kind: kind.name, validFrom, validTo, details})
   })
-  await insertMany(work.db, 'officialEntry', rows)
+  await insertMany(tx.db, 'officialEntry', rows)
   for (const [at, {official, kind, given}] of entries.entries())
-    work.record({
+    tx.record({
       ...entryEvent('recorded', {entryId: rows[at]?.entryId ?? '', kind: kind.name}, official.unitId),
       after: fieldsOfEntry({kind: kind.name, ...given}),
     })
@@ -26,15 +26,15 @@ export async function recordEntries(work: Work, entries: readonly NewEntry[]): P
 type Added = Pick<Entry, 'officialId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
 
 /** The row of a new entry. */
-export const addedRow = (work: Work, id: string, {details, ...said}: Added): EntryTable => ({
+export const addedRow = (tx: Tx, id: string, {details, ...said}: Added): EntryTable => ({
   id,
   entryId: id,
   ...said,
   details: JSON.stringify(details),
   deed: 'added',
   reason: null,
-  recordedAt: work.now,
-  recordedByName: work.actor.name,
+  recordedAt: tx.now,
+  recordedByName: tx.actor.name,
   supersededAt: null,
   supersededByName: null,
   removed: 0,

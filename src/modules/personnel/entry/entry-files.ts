@@ -1,6 +1,6 @@
 // Documents attached to an entry. They are stored encrypted, and whoever may read the entry may read them.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import type {Keys} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -10,7 +10,7 @@ export const paperKinds = ['pdf', 'jpg', 'png'] as const
 
 /** @throws Refusal invalid at `document` when a file is too large or of another kind */
 export async function attachAll(
-  work: Work,
+  tx: Tx,
   keys: Keys,
   kind: EntryKind,
   {entryId}: {entryId: string},
@@ -18,7 +18,7 @@ export async function attachAll(
   uploads: readonly Upload[],
 ): Promise<void> {
   for (const {name, bytes} of uploads.filter(({field}) => field === 'document'))
-    await storeFile(work, {
+    await storeFile(tx, {
       name,
       bytes,
       subject: subjectOf(kind),

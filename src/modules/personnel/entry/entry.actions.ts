@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, type Problem} from '#lib'
 import {fullName} from '#thai'
 import type {Upload} from '#web'
@@ -25,68 +25,68 @@ export type Sent = {body: Body; uploads: readonly Upload[]; keys: Keys}
  * Whether somebody may write entries of this kind for an official. Whoever may correct the file may write all but the
  * confidential kinds.
  */
-export const mayKeep = (ability: Work['ability'], kind: EntryKind, row: object): boolean =>
+export const mayKeep = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
   kind.narrow ? can(ability, 'keep', 'OfficialFamily', row) : can(ability, 'correct', 'Official', row)
 
-export const mayRead = (ability: Work['ability'], kind: EntryKind, row: object): boolean =>
+export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
   kind.narrow ? can(ability, 'read', 'OfficialFamily', row) : can(ability, 'read', 'Official', row, kind.reads)
 
 /** Locks the official, if the actor may write entries of this kind for him. @throws Refusal not-found, forbidden */
-async function kept(work: Work, {officialId, kind}: Place): Promise<OfficialRow> {
-  const row = await visibleOfficialHeld(work.db, work.ability, officialId)
+async function kept(tx: Tx, {officialId, kind}: Place): Promise<OfficialRow> {
+  const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
-  requireKeep(work, kind, row)
+  requireKeep(tx, kind, row)
   return row
 }
 
 /** @throws Refusal forbidden; not-found when the actor may not even see this kind */
-export function requireKeep({ability, actor}: Pick<Work, 'ability' | 'actor'>, kind: EntryKind, row: OfficialRow) {
+export function requireKeep({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kind: EntryKind, row: OfficialRow) {
   if (mayKeep(ability, kind, row)) return
   if (!mayRead(ability, kind, row)) throw notFound()
   throw row.id === actor.officialId ? forbidden('official.file.ownFile') : forbidden()
 }
 
 /** Adds an entry. @returns its id @throws Refusal not-found, forbidden, invalid */
-export async function recordEntry(work: Work, place: Place, {body, uploads, keys}: Sent): Promise<string> {
-  const row = await kept(work, place)
+export async function recordEntry(tx: Tx, place: Place, {body, uploads, keys}: Sent): Promise<string> {
+  const row = await kept(tx, place)
   const {kind} = place
   if (kind.of && row.personnelType !== kind.of) throw conflict(`entry.problem.notOf.${kind.name}`)
-  const given = readEntry(kind, body, {birthDate: row.birthDate, today: work.today})
-  await requireNoOverlap(work, place, given, null)
-  const entry = said(work, place, given, {deed: 'added', reason: null, version: 1, entryId: newId()})
-  await insertEntry(work.db, entry)
-  work.record({...entryEvent('recorded', entry, row.unitId), after: fieldsOfEntry(entry)})
-  await attachAll(work, keys, kind, entry, row, uploads)
-  await followName(work, row, kind, {was: null, is: entry, reason: String(entry.details.nameDocument ?? '')})
+  const given = readEntry(kind, body, {birthDate: row.birthDate, today: tx.today})
+  await requireNoOverlap(tx, place, given, null)
+  const entry = said(tx, place, given, {deed: 'added', reason: null, version: 1, entryId: newId()})
+  await insertEntry(tx.db, entry)
+  tx.record({...entryEvent('recorded', entry, row.unitId), after: fieldsOfEntry(entry)})
+  await attachAll(tx, keys, kind, entry, row, uploads)
+  await followName(tx, row, kind, {was: null, is: entry, reason: String(entry.details.nameDocument ?? '')})
   return entry.entryId
 }
 
 const reasoned = z.object({version: z.coerce.number('official.form.versionMissing').int(), reason: requiredText(2000)})
 
 /** Corrects an entry. The wrong row is kept as superseded. @throws Refusal not-found, forbidden, invalid, conflict */
-export async function correctEntry(work: Work, place: Place, entryId: string, sent: Sent): Promise<void> {
-  const row = await kept(work, place)
+export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: Sent): Promise<void> {
+  const row = await kept(tx, place)
   const {kind} = place
-  const isOrdered = await requireByHand(work.db, work.ability, {kind, row, entryId, verb: 'correction'})
+  const isOrdered = await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
   const asked = reasoned.safeParse({...sent.body})
   const problems: Problem[] = asked.success ? [] : reasonProblems(sent.body)
-  const given = readEntry(kind, sent.body, {birthDate: row.birthDate, today: work.today}, problems)
+  const given = readEntry(kind, sent.body, {birthDate: row.birthDate, today: tx.today}, problems)
   const {version, reason} = readForm(reasoned, sent.body)
-  const before = await holding(work, place, entryId, version)
+  const before = await holding(tx, place, entryId, version)
   if (isOrdered) requireAsOrdered(kind, before, given)
-  await requireNoOverlap(work, place, given, entryId)
-  const after = said(work, place, given, {deed: 'corrected', reason, version: before.version + 1, entryId})
+  await requireNoOverlap(tx, place, given, entryId)
+  const after = said(tx, place, given, {deed: 'corrected', reason, version: before.version + 1, entryId})
   const isSame = JSON.stringify(fieldsOfEntry(before)) === JSON.stringify(fieldsOfEntry(after))
   if (isSame && sent.uploads.length === 0) throw invalid([{field: '', message: {key: 'official.form.nothingChanged'}}])
-  if (!isSame) await replace(work, before, after)
-  work.record({
+  if (!isSame) await replace(tx, before, after)
+  tx.record({
     ...entryEvent('corrected', after, row.unitId),
     before: fieldsOfEntry(before),
     after: fieldsOfEntry(after),
     reason,
   })
-  await attachAll(work, sent.keys, kind, after, row, sent.uploads)
-  await followName(work, row, kind, {was: before, is: isSame ? before : after, reason})
+  await attachAll(tx, sent.keys, kind, after, row, sent.uploads)
+  await followName(tx, row, kind, {was: before, is: isSame ? before : after, reason})
 }
 
 const reasonProblems = (body: Body): Problem[] =>
@@ -95,19 +95,19 @@ const reasonProblems = (body: Body): Problem[] =>
 const ending = reasoned.extend({validTo: thaiDate()})
 
 /** Ends an entry on a day. @throws Refusal not-found, forbidden, invalid, conflict */
-export async function endEntry(work: Work, place: Place, entryId: string, body: Body): Promise<void> {
-  const row = await kept(work, place)
+export async function endEntry(tx: Tx, place: Place, entryId: string, body: Body): Promise<void> {
+  const row = await kept(tx, place)
   const {kind} = place
   if (kind.to === 'none') throw notFound()
-  await requireByHand(work.db, work.ability, {kind, row, entryId, verb: 'end'})
+  await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'end'})
   const {validTo, version, reason} = readForm(ending, body)
-  const before = await holding(work, place, entryId, version)
+  const before = await holding(tx, place, entryId, version)
   if (validTo < (before.validFrom ?? row.birthDate)) throw invalidField('validTo', 'entry.problem.backward')
   const given = {validFrom: before.validFrom, validTo, details: before.details}
-  await requireNoOverlap(work, place, given, entryId)
-  const after = said(work, place, given, {deed: 'ended', reason, version: before.version + 1, entryId})
-  await replace(work, before, after)
-  work.record({
+  await requireNoOverlap(tx, place, given, entryId)
+  const after = said(tx, place, given, {deed: 'ended', reason, version: before.version + 1, entryId})
+  await replace(tx, before, after)
+  tx.record({
     ...entryEvent('ended', after, row.unitId),
     before: {entryKind: kind.name, toDay: before.validTo},
     after: {entryKind: kind.name, toDay: validTo},
@@ -119,49 +119,49 @@ export async function endEntry(work: Work, place: Place, entryId: string, body: 
  * Removes an entry that was never true. It is kept as superseded, with the reason.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function removeEntry(work: Work, place: Place, entryId: string, body: Body): Promise<void> {
-  const row = await kept(work, place)
-  await requireByHand(work.db, work.ability, {kind: place.kind, row, entryId, verb: 'removal'})
+export async function removeEntry(tx: Tx, place: Place, entryId: string, body: Body): Promise<void> {
+  const row = await kept(tx, place)
+  await requireByHand(tx.db, tx.ability, {kind: place.kind, row, entryId, verb: 'removal'})
   const {version, reason} = readForm(reasoned, body)
-  const before = await holding(work, place, entryId, version)
-  const by = {at: work.now, name: work.actor.name, removed: {reason}}
-  if (!(await supersedeEntry(work.db, before.id, by))) throw conflict('official.form.changedMeanwhile')
-  work.record({...entryEvent('removed', before, row.unitId), before: fieldsOfEntry(before), reason})
-  await followName(work, row, place.kind, {was: before, is: null, reason})
+  const before = await holding(tx, place, entryId, version)
+  const by = {at: tx.now, name: tx.actor.name, removed: {reason}}
+  if (!(await supersedeEntry(tx.db, before.id, by))) throw conflict('official.form.changedMeanwhile')
+  tx.record({...entryEvent('removed', before, row.unitId), before: fieldsOfEntry(before), reason})
+  await followName(tx, row, place.kind, {was: before, is: null, reason})
 }
 
-async function holding(work: Work, {officialId, kind}: Place, entryId: string, version: number): Promise<Entry> {
-  const entry = await entryHolding(work.db, officialId, kind.name, entryId)
+async function holding(tx: Tx, {officialId, kind}: Place, entryId: string, version: number): Promise<Entry> {
+  const entry = await entryHolding(tx.db, officialId, kind.name, entryId)
   if (!entry) throw notFound()
   if (entry.version !== version) throw conflict('official.form.changedMeanwhile')
   return entry
 }
 
-async function replace(work: Work, before: Entry, after: Entry): Promise<void> {
-  if (!(await supersedeEntry(work.db, before.id, {at: work.now, name: work.actor.name})))
+async function replace(tx: Tx, before: Entry, after: Entry): Promise<void> {
+  if (!(await supersedeEntry(tx.db, before.id, {at: tx.now, name: tx.actor.name})))
     throw conflict('official.form.changedMeanwhile')
-  await insertEntry(work.db, after)
+  await insertEntry(tx.db, after)
 }
 
 type Saying = Pick<Entry, 'deed' | 'reason' | 'version' | 'entryId'>
 
-const said = (work: Work, {officialId, kind}: Place, given: EntryGiven, saying: Saying): Entry => ({
+const said = (tx: Tx, {officialId, kind}: Place, given: EntryGiven, saying: Saying): Entry => ({
   id: newId(),
   officialId,
   kind: kind.name,
   ...given,
   ...saying,
-  recordedAt: work.now,
-  recordedByName: work.actor.name,
+  recordedAt: tx.now,
+  recordedByName: tx.actor.name,
   supersededAt: null,
   supersededByName: null,
   removed: 0,
 })
 
 /** Contracts must not overlap. @throws Refusal invalid at `validFrom` */
-async function requireNoOverlap(work: Work, {officialId, kind}: Place, given: EntryGiven, but: string | null) {
+async function requireNoOverlap(tx: Tx, {officialId, kind}: Place, given: EntryGiven, but: string | null) {
   if (!kind.exclusive) return
-  const others = await entriesOf(work.db, officialId, [kind.name])
+  const others = await entriesOf(tx.db, officialId, [kind.name])
   const other = others.find(
     ({entryId, supersededAt, validFrom, validTo}) =>
       supersededAt === null &&
@@ -174,16 +174,16 @@ async function requireNoOverlap(work: Work, {officialId, kind}: Place, given: En
 }
 
 /** Changes the official's name if this change of his entries (from `was` to `is`) gives him another one. */
-async function followName(work: Work, row: OfficialRow, kind: EntryKind, {was, is, reason}: Deed) {
+async function followName(tx: Tx, row: OfficialRow, kind: EntryKind, {was, is, reason}: Deed) {
   if (kind.name !== 'name') return
-  const entries = await entriesOf(work.db, row.id, ['name'])
+  const entries = await entriesOf(tx.db, row.id, ['name'])
   const others = entries.filter(({supersededAt, id}) => supersededAt === null && id !== is?.id)
-  const moment = {asOf: work.today, knownOn: null}
+  const moment = {asOf: tx.today, knownOn: null}
   const before = nameOn(was ? [...others, {...was, supersededAt: null}] : others, moment, row)
   const after = nameOn(is ? [...others, is] : others, moment, was ? formerName(was) : row)
   const isChanged = fullName(before) !== fullName(after)
   const name = isChanged ? after : row
-  await officialNamed(work, row, name, namesSought(entries, work.today, name), reason)
+  await officialNamed(tx, row, name, namesSought(entries, tx.today, name), reason)
 }
 
 type Deed = {was: Entry | null; is: Entry | null; reason: string}

@@ -1,4 +1,4 @@
-import {type Deps, inWork, recordSeen, type Work} from '#core'
+import {type Deps, recordSeen, type Tx, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -35,15 +35,15 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     action: base,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'recorded', (work, place, sent) => recordEntry(work, place, sent)).then((done) => ({
+      change(ctx, deps, 'recorded', (tx, place, sent) => recordEntry(tx, place, sent)).then((done) => ({
         ...done,
         created: true as const,
       })),
   })
   const verbs: Record<EntryVerb, Act> = {
-    correction: (work, place, sent, id) => correctEntry(work, place, id, sent),
-    end: (work, place, {body}, id) => endEntry(work, place, id, body),
-    removal: (work, place, {body}, id) => removeEntry(work, place, id, body),
+    correction: (tx, place, sent, id) => correctEntry(tx, place, id, sent),
+    end: (tx, place, {body}, id) => endEntry(tx, place, id, body),
+    removal: (tx, place, {body}, id) => removeEntry(tx, place, id, body),
   }
   for (const [verb, act] of Object.entries(verbs) as [EntryVerb, Act][])
     formRoute(router, {
@@ -69,7 +69,7 @@ async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
   const {row, kind} = await placeOf(ctx, deps)
   const {caller} = ctx.state
   if (kind.narrow && row.id !== caller.actor.officialId)
-    await recordSeen(deps, caller, (work) => noteFamilyViewed(work, row))
+    await recordSeen(deps, caller, (tx) => noteFamilyViewed(tx, row))
   if (!kind.narrow) await noteFileViewed(deps, caller, row)
   const entries = await entriesOf(deps.db, row.id, [kind.name])
   const ids = [...new Set(entries.map(({entryId}) => entryId))]
@@ -111,17 +111,17 @@ async function showVerb(ctx: Ctx, deps: Deps, verb: EntryVerb, given: Given): Pr
 }
 
 type Place = {officialId: string; kind: EntryKind}
-type Act = (work: Work, place: Place, sent: Sent, entryId: string) => Promise<unknown>
+type Act = (tx: Tx, place: Place, sent: Sent, entryId: string) => Promise<unknown>
 
 async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
   const {row, kind} = await placeOf(ctx, deps)
   const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
   let answers = false
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const addedId = await act(work, {officialId: row.id, kind}, sent, String(ctx.params.entry ?? ''))
-    answers = await answerByCorrection(work, row.id, answerOf(ctx))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const addedId = await act(tx, {officialId: row.id, kind}, sent, String(ctx.params.entry ?? ''))
+    answers = await answerByCorrection(tx, row.id, answerOf(ctx))
     if (answers && said !== 'removal')
-      await copyEvidence(work, deps.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
+      await copyEvidence(tx, deps.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
     return entriesAddress(row.id, kind)
   })
   return {location, said: {key: answers ? 'entry.owner.saidCorrected' : `entry.said.${said}`}}

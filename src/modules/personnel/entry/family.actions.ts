@@ -1,10 +1,10 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import type {OfficialRow} from '../official/official-row.ts'
 
 /** Records in the official's trail that somebody looked at his family. */
-export async function noteFamilyViewed(work: Work, row: OfficialRow): Promise<void> {
-  work.require('read', 'OfficialFamily', row)
-  work.record({
+export async function noteFamilyViewed(tx: Tx, row: OfficialRow): Promise<void> {
+  tx.require('read', 'OfficialFamily', row)
+  tx.record({
     type: 'personnel.family.viewed',
     subject: 'Official',
     subjectId: row.id,

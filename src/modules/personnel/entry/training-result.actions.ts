@@ -1,6 +1,6 @@
 // Keeps the training entries of many files in step with the results of one course.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {entriesOfKind, insertOrdered, supersedeEntry} from './entry.store.ts'
@@ -24,11 +24,11 @@ type Result = {id: string; officialId: string; unitId: string; passed: boolean; 
  * Whoever passed gets one entry, unless the same course was typed into his file already; it is corrected or removed, with
  * `reason`, when the result is. The caller must check that the actor may write them.
  */
-export async function recordTraining(work: Work, course: Training, results: readonly Result[], reason: string) {
+export async function recordTraining(tx: Tx, course: Training, results: readonly Result[], reason: string) {
   const {title, trainingKind, organiser, hours, startsOn: validFrom, endsOn: validTo} = course
   const people = results.map(({officialId}) => officialId)
-  const files = await entriesOfKind(work.db, people, kind)
-  const by = {at: work.now, name: work.actor.name}
+  const files = await entriesOfKind(tx.db, people, kind)
+  const by = {at: tx.now, name: tx.actor.name}
   const rows = []
   for (const {id: entryId, officialId, unitId, passed, certificate} of results) {
     const own = files.get(officialId) ?? []
@@ -39,16 +39,16 @@ export async function recordTraining(work: Work, course: Training, results: read
     const isTyped = own.some((entry) => entry.validFrom === validFrom && entry.details.course === title)
     if (!was) {
       if (!passed || isTyped) continue
-      rows.push({...addedRow(work, newId(), is), entryId})
-      work.record({...event('recorded'), after: fieldsOfEntry(is)})
+      rows.push({...addedRow(tx, newId(), is), entryId})
+      tx.record({...event('recorded'), after: fieldsOfEntry(is)})
     } else if (!passed) {
-      await supersedeEntry(work.db, was.id, {...by, removed: {reason}})
-      work.record({...event('removed'), before: fieldsOfEntry(was), reason})
+      await supersedeEntry(tx.db, was.id, {...by, removed: {reason}})
+      tx.record({...event('removed'), before: fieldsOfEntry(was), reason})
     } else if (JSON.stringify(fieldsOfEntry(was)) !== JSON.stringify(fieldsOfEntry(is))) {
-      await supersedeEntry(work.db, was.id, by)
-      rows.push({...addedRow(work, newId(), is), entryId, deed: 'corrected' as const, reason})
-      work.record({...event('corrected'), before: fieldsOfEntry(was), after: fieldsOfEntry(is), reason})
+      await supersedeEntry(tx.db, was.id, by)
+      rows.push({...addedRow(tx, newId(), is), entryId, deed: 'corrected' as const, reason})
+      tx.record({...event('corrected'), before: fieldsOfEntry(was), after: fieldsOfEntry(is), reason})
     }
   }
-  await insertOrdered(work.db, rows)
+  await insertOrdered(tx.db, rows)
 }

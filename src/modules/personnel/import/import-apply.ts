@@ -1,5 +1,5 @@
 // Applies an import: all rows of its preview or none, and nothing that was not previewed.
-import {can, type Deps, inWork, isDuplicate, type Work} from '#core'
+import {can, type Deps, isDuplicate, type Tx, transact} from '#core'
 import {conflict} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
 import {officialsByIndex, officialsHeld} from '../official/official-batch.store.ts'
@@ -18,22 +18,22 @@ const rowsAtOnce = 250
 /** If somebody else changed one of the officials meanwhile, nothing is written, and the page names the rows. */
 export async function applyImport(deps: Deps, run: JobRun, importId: string): Promise<JobResult> {
   return holdUnlessTouched(deps, run, importId, 'application-held', () =>
-    unlessOvertaken(() => inWork(deps, run.caller, (work) => applyRows(deps, run, work, importId))),
+    unlessOvertaken(() => transact(deps, run.caller, (tx) => applyRows(deps, run, tx, importId))),
   )
 }
 
-async function applyRows(deps: Deps, run: JobRun, work: Work, importId: string): Promise<JobResult> {
-  const row = await imports.held(work, importId, 'read', null)
+async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Promise<JobResult> {
+  const row = await imports.held(tx, importId, 'read', null)
   if (row.state !== 'previewed') throw conflict('import.problem.not.apply')
-  const tooMany = await tooManyMoved(work, importId)
+  const tooMany = await tooManyMoved(tx, importId)
   if (tooMany) throw orderNeeded(tooMany)
-  const directory = await importDirectory(work.db, work.ability)
+  const directory = await importDirectory(tx.db, tx.ability)
   const touched: TouchedRow[] = []
   let done = 0
-  await fillingOfficials(work.db, row.created, async () => {
+  await fillingOfficials(tx.db, row.created, async () => {
     for (const outcome of ['created', 'changed'] as const) {
       for (let after = 0; ; ) {
-        const rows = await rowsOf(work.db, importId, {outcomes: [outcome], touched: 0, after, limit: rowsAtOnce})
+        const rows = await rowsOf(tx.db, importId, {outcomes: [outcome], touched: 0, after, limit: rowsAtOnce})
         const last = rows.at(-1)
         if (!last) break
         after = last.sheetRow
@@ -43,9 +43,9 @@ async function applyRows(deps: Deps, run: JobRun, work: Work, importId: string):
         }))
         const effect =
           outcome === 'created'
-            ? await additions(deps, work, opened, directory, touched)
-            : await changes(work, opened, directory, touched)
-        if (touched.length === 0) await carryOut(work, importId, effect)
+            ? await additions(deps, tx, opened, directory, touched)
+            : await changes(tx, opened, directory, touched)
+        if (touched.length === 0) await carryOut(tx, importId, effect)
         done += rows.length
         run.progress(done / (row.created + row.changed), {
           key: 'import.doing.applying',
@@ -55,13 +55,13 @@ async function applyRows(deps: Deps, run: JobRun, work: Work, importId: string):
     }
   })
   if (touched.length > 0) throw new Touched(touched)
-  const applied = {state: 'applied', appliedAt: work.now, appliedByName: work.actor.name, touched: null} as const
-  await imports.change(work, row, applied, 'applied', {after: {created: row.created, changed: row.changed}})
+  const applied = {state: 'applied', appliedAt: tx.now, appliedByName: tx.actor.name, touched: null} as const
+  await imports.change(tx, row, applied, 'applied', {after: {created: row.created, changed: row.changed}})
   const result = {
     location: importAddress(importId),
     said: {key: 'import.said.applied', values: {created: row.created, changed: row.changed}},
   }
-  await run.conclude(work, result)
+  await run.conclude(tx, result)
   return result
 }
 
@@ -70,20 +70,20 @@ type OpenedRow = Omit<ImportRowTable, 'content'> & {content: RowContent}
 /** The officials to add. Checks that their national ids are still unused and their units still open. */
 async function additions(
   {keys}: Deps,
-  work: Work,
+  tx: Tx,
   rows: readonly OpenedRow[],
   {within}: ImportDirectory,
   touched: TouchedRow[],
 ): Promise<Effect> {
   const effect: Effect = {created: [], changed: []}
   const index = ({content}: OpenedRow) => nationalIdIndex(keys, content.nationalId)
-  const taken = await officialsByIndex(work.db, rows.map(index), true)
+  const taken = await officialsByIndex(tx.db, rows.map(index), true)
   for (const row of rows) {
     const {official} = row.content
     const nationalIdIndex = index(row)
     const theirs = taken.get(nationalIdIndex)
     if (official && row.officialId && !theirs && within.has(official.unitId))
-      effect.created.push(newRow(keys, row.officialId, official, work.now, nationalIdIndex))
+      effect.created.push(newRow(keys, row.officialId, official, tx.now, nationalIdIndex))
     else touched.push({row: row.sheetRow, officialId: theirs?.id ?? ''})
   }
   return effect
@@ -93,20 +93,20 @@ async function additions(
  * The officials to change. Checks that they are as the preview saw them, and that the importer may still change them.
  */
 async function changes(
-  work: Work,
+  tx: Tx,
   rows: readonly OpenedRow[],
   {within}: ImportDirectory,
   touched: TouchedRow[],
 ): Promise<Effect> {
   const effect: Effect = {created: [], changed: []}
   const held = await officialsHeld(
-    work.db,
+    tx.db,
     rows.map(({officialId}) => officialId ?? ''),
   )
   for (const {sheetRow, officialId, officialVersion, content} of rows) {
     const row = held.get(officialId ?? '')
     const made = content.changes ?? []
-    if (row && row.version === officialVersion && mayChange(work, row, made, within))
+    if (row && row.version === officialVersion && mayChange(tx, row, made, within))
       effect.changed.push({row, values: withChanges(row, made, 'after'), changes: made})
     else touched.push({row: sheetRow, officialId: officialId ?? ''})
   }
@@ -114,7 +114,7 @@ async function changes(
 }
 
 const mayChange = (
-  {ability}: Work,
+  {ability}: Tx,
   row: OfficialRow,
   made: NonNullable<RowContent['changes']>,
   within: ReadonlySet<string>,

@@ -1,5 +1,5 @@
 // Writes what an import does to officials, with its events. Used by the page and by the command line.
-import {allDone, type Happening, indexedAfterwards, type Work, type Writer} from '#core'
+import {allDone, type Happening, indexedAfterwards, type Tx, type Writer} from '#core'
 import {changeOfficials, insertOfficials, type OfficialChange} from '../official/official-batch.store.ts'
 import {type OfficialRow, valuesOf} from '../official/official-row.ts'
 import type {FieldChange} from './import.ts'
@@ -19,23 +19,23 @@ export const fillingOfficials = (db: Writer, rows: number, write: () => Promise<
   )
 
 /** Writes a batch of an import and records an event for each official. */
-export async function carryOut(work: Work, importId: string, {created, changed}: Effect): Promise<void> {
+export async function carryOut(tx: Tx, importId: string, {created, changed}: Effect): Promise<void> {
   for (const row of created)
-    work.record({
+    tx.record({
       ...imported(row.id, row.unitId),
       after: {...valuesOf(row), nationalId: row.nationalIdSealed, retiresOn: row.retiresOn, importId},
     })
   for (const {row, values, changes} of changed)
-    work.record({
+    tx.record({
       ...imported(row.id, values.unitId),
       before: fieldsOf(changes, 'before'),
       after: {...fieldsOf(changes, 'after'), importId},
     })
   const written = async () => {
-    await insertOfficials(work.db, created, work)
-    await changeOfficials(work.db, changed, work)
+    await insertOfficials(tx.db, created, tx)
+    await changeOfficials(tx.db, changed, tx)
   }
-  await allDone([written(), work.flush()])
+  await allDone([written(), tx.flush()])
 }
 
 const imported = (subjectId: string, unitId: string): Happening => ({

@@ -1,6 +1,6 @@
 // Imports a workbook without a preview, for the command line and the example province.
 
-import {allDone, type Caller, canSome, type Deps, inWork, oneAhead, translator, type Work} from '#core'
+import {allDone, type Caller, canSome, type Deps, oneAhead, type Tx, transact, translator} from '#core'
 import {forbidden, type Keys, newId} from '#lib'
 import {parseSheets} from '#lib/sheets/parse'
 import type {Answers} from '#lib/tables'
@@ -57,9 +57,9 @@ export async function importOfficials(
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   if (options.dryRun || isUnreadable) return foretell(deps, caller, reading, directory, options)
   return unlessOvertaken(() =>
-    inWork(deps, caller, async (work) => {
-      await remember(work, office, answered)
-      return importReading(deps, work, reading, directory, options)
+    transact(deps, caller, async (tx) => {
+      await remember(tx, office, answered)
+      return importReading(deps, tx, reading, directory, options)
     }),
   )
 }
@@ -88,7 +88,7 @@ async function foretell(
 
 async function importReading(
   {keys}: Deps,
-  work: Work,
+  tx: Tx,
   reading: WorkbookReading,
   directory: ImportDirectory,
   {fileName = '', lang = 'th', progress}: ImportOptions,
@@ -99,29 +99,29 @@ async function importReading(
   const context = {keys, importId, namesOf: directory.namesOf, warnings, atOnce: true}
   const told = reporting(reading, directory, translator(lang))
   const tally = emptyTally()
-  const begun = await newImport(work, keys, {id: importId, fileName, fileId: null})
-  await insertImport(work.db, begun)
+  const begun = await newImport(tx, keys, {id: importId, fileName, fileId: null})
+  await insertImport(tx.db, begun)
   const refusals = refused.map((row) => draftOfRefused(row, context))
   addTo(tally, refusals)
-  await insertRows(work.db, refusals)
+  await insertRows(tx.db, refusals)
   let done = 0
   async function* drafted() {
-    const matching = {keys, ability: work.ability, directory, reading, today: work.today}
-    for await (const planned of planRows(work.db, matching, true)) {
+    const matching = {keys, ability: tx.ability, directory, reading, today: tx.today}
+    for await (const planned of planRows(tx.db, matching, true)) {
       const drafts = planned.map((row) => draftOf(row, context))
-      yield {planned, drafts, effect: effectOf(planned, drafts, keys, work.now)}
+      yield {planned, drafts, effect: effectOf(planned, drafts, keys, tx.now)}
     }
   }
-  await fillingOfficials(work.db, rows.length, async () => {
+  await fillingOfficials(tx.db, rows.length, async () => {
     for await (const {planned, drafts, effect} of oneAhead(drafted())) {
       addTo(tally, drafts)
       told.add(planned)
-      await allDone([carryOut(work, importId, effect), insertRows(work.db, drafts)])
+      await allDone([carryOut(tx, importId, effect), insertRows(tx.db, drafts)])
       done += planned.length
       progress?.(done, rows.length)
     }
   })
-  const tooMany = await tooManyMoved(work, importId)
+  const tooMany = await tooManyMoved(tx, importId)
   if (tooMany) throw orderNeeded(tooMany)
   const applied = {
     ...tally,
@@ -129,12 +129,12 @@ async function importReading(
     rowsRead: reading.read,
     warnings: JSON.stringify(table.remarks),
     sheets: keptSheets(table.sheets),
-    readAt: work.now,
-    appliedAt: work.now,
-    appliedByName: work.actor.name,
+    readAt: tx.now,
+    appliedAt: tx.now,
+    appliedByName: tx.actor.name,
   } as const
   const {created, changed, unchanged, refused: refusedCount} = tally
-  await imports.change(work, begun, applied, 'applied', {
+  await imports.change(tx, begun, applied, 'applied', {
     after: {created, changed, unchanged, refused: refusedCount},
   })
   return told.finish()

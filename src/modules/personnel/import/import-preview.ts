@@ -1,6 +1,6 @@
 // Reads the file of an import and stores what would become of each row. The register is not changed.
 
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
 import type {CellProblem, Remark} from '#lib/tables'
 import {keepReading, keptTable} from '#services/imports'
@@ -41,7 +41,7 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
   const tally = emptyTally()
   const write = async (drafts: ImportRowTable[]) => {
     addTo(tally, drafts)
-    await inWork(deps, caller, (work) => insertRows(work.db, drafts))
+    await transact(deps, caller, (tx) => insertRows(tx.db, drafts))
     const {created, changed, unchanged, refused} = tally
     progress(read + ((1 - read) * (created + changed + unchanged + refused)) / reading.read)
   }
@@ -60,7 +60,7 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
 }
 
 async function clear(deps: Deps, {caller}: JobRun, importId: string): Promise<void> {
-  while ((await inWork(deps, caller, (work) => deleteRows(work.db, importId, rowsAtOnce))) > 0);
+  while ((await transact(deps, caller, (tx) => deleteRows(tx.db, importId, rowsAtOnce))) > 0);
 }
 
 /** A file that is no workbook is treated like one with wrong headings: its page shows the reason. */
@@ -94,9 +94,9 @@ async function conclude(
 ) {
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   const result: JobResult = {location: importAddress(seen.id)}
-  await inWork(deps, run.caller, async (work) => {
+  await transact(deps, run.caller, async (tx) => {
     const {created, changed, unchanged, refused} = tally
-    const row = await imports.locked(work, seen.id, null)
+    const row = await imports.locked(tx, seen.id, null)
     if (row.version !== seen.version) throw conflict('import.problem.changedMeanwhile')
     const state = isUnreadable ? 'unreadable' : 'previewed'
     const read = {
@@ -107,11 +107,11 @@ async function conclude(
       warnings: JSON.stringify([...reading.table.remarks, ...cleared]),
       sheets: keptSheets(reading.table.sheets),
       touched: null,
-      readAt: work.now,
+      readAt: tx.now,
     } as const
-    await imports.change(work, row, read, state, {after: {created, changed, unchanged, refused}})
-    await keepReading(work, deps.keys, row.id, reading.table)
-    await run.conclude(work, result)
+    await imports.change(tx, row, read, state, {after: {created, changed, unchanged, refused}})
+    await keepReading(tx, deps.keys, row.id, reading.table)
+    await run.conclude(tx, result)
   })
   return result
 }

@@ -1,6 +1,6 @@
 // Undoes an import: removes those who were added and restores those who were changed, if nobody has changed them
 // since.
-import {can, type Deps, inWork, type Work} from '#core'
+import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, Refusal} from '#lib'
 import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
@@ -19,35 +19,35 @@ const mostTouched = 1000
 
 export const reverseImport = (deps: Deps, run: JobRun, importId: string): Promise<JobResult> =>
   holdUnlessTouched(deps, run, importId, 'reversal-held', () =>
-    inWork(deps, run.caller, (work) => reverseRows(deps, run, work, importId)),
+    transact(deps, run.caller, (tx) => reverseRows(deps, run, tx, importId)),
   )
 
-async function reverseRows(deps: Deps, run: JobRun, work: Work, importId: string): Promise<JobResult> {
-  const row = await imports.held(work, importId, 'read', null)
+async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Promise<JobResult> {
+  const row = await imports.held(tx, importId, 'read', null)
   const {appliedAt} = row
   if (row.state !== 'applied' || appliedAt === null) throw conflict('import.problem.not.reverse')
   const outcomes = ['created', 'changed'] as const
-  const touched = await touchedSince(work.db, importId, {outcomes: [...outcomes], grown: 1, limit: mostTouched})
+  const touched = await touchedSince(tx.db, importId, {outcomes: [...outcomes], grown: 1, limit: mostTouched})
   if (touched.length > 0) throw new Touched(touched)
   let done = 0
   for (const outcome of outcomes) {
     for (let after = 0; ; ) {
-      const rows = await rowsOf(work.db, importId, {outcomes: [outcome], touched: 0, after, limit: rowsAtOnce})
+      const rows = await rowsOf(tx.db, importId, {outcomes: [outcome], touched: 0, after, limit: rowsAtOnce})
       const last = rows.at(-1)
       if (!last) break
       after = last.sheetRow
-      const held = await heldOf(work, rows)
-      if (outcome === 'created') await removeAll(work, importId, held)
-      else await restoreAll(deps, work, appliedAt, rows, held)
-      await work.flush()
+      const held = await heldOf(tx, rows)
+      if (outcome === 'created') await removeAll(tx, importId, held)
+      else await restoreAll(deps, tx, appliedAt, rows, held)
+      await tx.flush()
       done += rows.length
       run.progress(done / (row.created + row.changed))
     }
   }
-  const reversed = {state: 'reversed', reversedAt: work.now, reversedByName: work.actor.name, touched: null} as const
-  await imports.change(work, row, reversed, 'reversed', {after: {created: row.created, changed: row.changed}})
+  const reversed = {state: 'reversed', reversedAt: tx.now, reversedByName: tx.actor.name, touched: null} as const
+  await imports.change(tx, row, reversed, 'reversed', {after: {created: row.created, changed: row.changed}})
   const result = {location: importAddress(importId), said: {key: 'import.said.reversed'}}
-  await run.conclude(work, result)
+  await run.conclude(tx, result)
   return result
 }
 
@@ -55,9 +55,9 @@ async function reverseRows(deps: Deps, run: JobRun, work: Work, importId: string
  * Locks the officials and checks that they are as the import left them. In the order of the rows.
  * @throws Touched if one of them was changed
  */
-async function heldOf(work: Work, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
+async function heldOf(tx: Tx, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
   const held = await officialsHeld(
-    work.db,
+    tx.db,
     rows.map(({officialId}) => officialId ?? ''),
   )
   const found: OfficialRow[] = []
@@ -65,20 +65,20 @@ async function heldOf(work: Work, rows: readonly ImportRowTable[]): Promise<Offi
   for (const {sheetRow, officialId, officialVersion} of rows) {
     const row = held.get(officialId ?? '')
     const isSame = row !== undefined && row.version === Number(officialVersion) + 1
-    if (isSame && can(work.ability, 'correct', 'Official', row)) found.push(row)
+    if (isSame && can(tx.ability, 'correct', 'Official', row)) found.push(row)
     else touched.push({row: sheetRow, officialId: officialId ?? ''})
   }
   if (touched.length > 0) throw new Touched(touched)
   return found
 }
 
-async function removeAll(work: Work, importId: string, rows: readonly OfficialRow[]): Promise<void> {
+async function removeAll(tx: Tx, importId: string, rows: readonly OfficialRow[]): Promise<void> {
   const ids = rows.map(({id}) => id)
-  const tied = await officialsWithAccount(work.db, ids)
+  const tied = await officialsWithAccount(tx.db, ids)
   if (tied.length > 0) throw new Refusal('conflict', {key: 'import.problem.hasAccount', values: {count: tied.length}})
-  await deleteOfficials(work.db, ids)
+  await deleteOfficials(tx.db, ids)
   for (const row of rows)
-    work.record({
+    tx.record({
       ...reversed(row.id, row.unitId),
       before: {...valuesOf(row), nationalId: row.nationalIdSealed, retiresOn: row.retiresOn},
       after: {importId},
@@ -87,7 +87,7 @@ async function removeAll(work: Work, importId: string, rows: readonly OfficialRo
 
 async function restoreAll(
   {keys}: Deps,
-  work: Work,
+  tx: Tx,
   appliedAt: string,
   rows: readonly ImportRowTable[],
   held: readonly OfficialRow[],
@@ -99,13 +99,13 @@ async function restoreAll(
     const {changes = [], retiresOn} = openRow(keys, importId, sheetRow, content)
     const values = withChanges(row, changes, 'before')
     restored.push({row, values, retiresOn})
-    work.record({
+    tx.record({
       ...reversed(row.id, values.unitId),
       before: fieldsOf(changes, 'after'),
       after: {...fieldsOf(changes, 'before'), importId},
     })
   }
-  await restoreOfficials(work.db, restored, {since: appliedAt, now: work.now})
+  await restoreOfficials(tx.db, restored, {since: appliedAt, now: tx.now})
 }
 
 const reversed = (subjectId: string, unitId: string) => ({

@@ -1,6 +1,6 @@
 // Handles an import that conflicts with somebody else's changes: nothing of it is written, and its page names the
 // rows.
-import {type Deps, inWork, isFull, isReferenced} from '#core'
+import {type Deps, isFull, isReferenced, transact} from '#core'
 import {Refusal} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
 import {imports} from './import.store.ts'
@@ -41,11 +41,11 @@ async function hold(deps: Deps, run: JobRun, importId: string, verb: string, row
     location: importAddress(importId),
     said: {key: 'import.said.held', values: {count: rows.length}},
   }
-  await inWork(deps, run.caller, async (work) => {
-    const row = await imports.held(work, importId, 'read', null)
+  await transact(deps, run.caller, async (tx) => {
+    const row = await imports.held(tx, importId, 'read', null)
     const touched = JSON.stringify({count: rows.length, rows: rows.slice(0, mostNamed)})
-    await imports.change(work, row, {touched}, verb, {after: {rows: rows.length}})
-    await run.conclude(work, result)
+    await imports.change(tx, row, {touched}, verb, {after: {rows: rows.length}})
+    await run.conclude(tx, result)
   })
   return result
 }

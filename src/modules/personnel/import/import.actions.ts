@@ -1,4 +1,4 @@
-import {type Caller, canSome, type Deps, type Reader, type Work} from '#core'
+import {type Caller, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
 import {dropTable, type Intake, keptUntil} from '#services/imports'
 import {jobProgress, planJob} from '#services/jobs'
@@ -20,7 +20,7 @@ export function openFileName(keys: Pick<Keys, 'field'>, {fileName}: Pick<ImportT
 
 /** A new import before its file is read. */
 export async function newImport(
-  work: Work,
+  tx: Tx,
   keys: Pick<Keys, 'field'>,
   {id, fileName, fileId}: Pick<ImportTable, 'id' | 'fileName' | 'fileId'>,
 ): Promise<ImportTable> {
@@ -28,9 +28,9 @@ export async function newImport(
     id,
     fileName: seal(keys, purpose, fileName),
     fileId,
-    accountId: work.actor.accountId,
-    accountName: work.actor.name,
-    unitId: await homeUnit(work),
+    accountId: tx.actor.accountId,
+    accountName: tx.actor.name,
+    unitId: await homeUnit(tx),
     state: 'reading',
     jobId: null,
     rowsRead: 0,
@@ -45,13 +45,13 @@ export async function newImport(
     warnings: null,
     touched: null,
     sheets: null,
-    uploadedAt: work.now,
+    uploadedAt: tx.now,
     readAt: null,
     appliedAt: null,
     appliedByName: null,
     reversedAt: null,
     reversedByName: null,
-    expiresAt: await keptUntil(work),
+    expiresAt: await keptUntil(tx),
     version: 1,
   }
 }
@@ -60,7 +60,7 @@ export async function newImport(
  * The unit whose people the importer keeps, if it is only one. Others who keep that unit may see the import. The
  * console has no unit, because it keeps them all.
  */
-const homeUnit = async ({db, actor}: Pick<Work, 'actor'> & {db: Reader}): Promise<string | null> =>
+const homeUnit = async ({db, actor}: Pick<Tx, 'actor'> & {db: Reader}): Promise<string | null> =>
   actor.kind === 'account' && keptUnits(actor).length !== 1 ? null : (await officeOfSender(db, actor)).unitId
 
 /** A personnel workbook is read by a job. @throws Refusal forbidden */
@@ -71,25 +71,25 @@ export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller
     office: await officeOfSender(db, actor),
     from: {label: 'import.title', href: importsAddress},
     keptWith: (subjectId) => ({subject: 'Import', subjectId, unitId}),
-    async later(work, {id, name: fileName, again}) {
-      if (again) return {location: await planImport(work, {id, version: null}, 'preview')}
-      const row = await newImport(work, keys, {id, fileName, fileId: id})
-      await insertImport(work.db, {...row, jobId: await planFor(work, 'preview', id)})
-      imports.tell(work, row, 'uploaded')
+    async later(tx, {id, name: fileName, again}) {
+      if (again) return {location: await planImport(tx, {id, version: null}, 'preview')}
+      const row = await newImport(tx, keys, {id, fileName, fileId: id})
+      await insertImport(tx.db, {...row, jobId: await planFor(tx, 'preview', id)})
+      imports.tell(tx, row, 'uploaded')
       return {location: importAddress(id), said: {key: 'import.said.uploaded'}}
     },
   }
 }
 
-const planFor = (work: Work, verb: keyof typeof importJobs, importId: string): Promise<string> =>
-  planJob(work.db, {kind: importJobs[verb], payload: {importId}, accountId: work.actor.accountId})
+const planFor = (tx: Tx, verb: keyof typeof importJobs, importId: string): Promise<string> =>
+  planJob(tx.db, {kind: importJobs[verb], payload: {importId}, accountId: tx.actor.accountId})
 
 type Seen = {id: string; version: number | null}
 
 /** Locks the import, if it is as the person saw it, its state allows the verb, and no job is running for it. */
-async function heldFor(work: Work, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
-  const row = await imports.held(work, id, verb, null)
-  const job = row.jobId ? await jobProgress(work.db, row.jobId) : null
+async function heldFor(tx: Tx, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
+  const row = await imports.held(tx, id, verb, null)
+  const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
   if (job?.state === 'waiting' || job?.state === 'running') throw conflict('import.problem.underWay')
   if (version !== null && row.version !== version) throw conflict('import.problem.changedMeanwhile')
   if (!mayIn(verb, row.state)) throw conflict(`import.problem.not.${verb}`)
@@ -100,27 +100,27 @@ async function heldFor(work: Work, {id, version}: Seen, verb: ImportVerb): Promi
 const asked = {preview: 'preview-requested', apply: 'application-requested', reverse: 'reversal-requested'} as const
 
 /** Plans the job to read the import again, apply it, or undo it. */
-export async function planImport(work: Work, seen: Seen, verb: keyof typeof asked): Promise<string> {
-  const row = await heldFor(work, seen, verb)
+export async function planImport(tx: Tx, seen: Seen, verb: keyof typeof asked): Promise<string> {
+  const row = await heldFor(tx, seen, verb)
   if (verb === 'preview' && row.fileId === null) throw conflict('import.problem.noFile')
-  const tooMany = verb === 'apply' ? await tooManyMoved(work, row.id) : null
+  const tooMany = verb === 'apply' ? await tooManyMoved(tx, row.id) : null
   if (tooMany) throw orderNeeded(tooMany)
-  const jobId = await planFor(work, verb, row.id)
+  const jobId = await planFor(tx, verb, row.id)
   const changes = {jobId, touched: null, ...(verb === 'preview' && {state: 'reading' as const})}
-  await imports.change(work, row, changes, asked[verb])
+  await imports.change(tx, row, changes, asked[verb])
   return importAddress(row.id)
 }
 
 const rowsAtOnce = 5000
 
 /** Deletes an import with its file and rows. What it changed in the register stays. */
-export async function removeImport(work: Work, seen: Seen): Promise<string> {
-  await disposeOf(work, await heldFor(work, seen, 'remove'), 'removed')
+export async function removeImport(tx: Tx, seen: Seen): Promise<string> {
+  await disposeOf(tx, await heldFor(tx, seen, 'remove'), 'removed')
   return importsAddress
 }
 
-export async function disposeOf(work: Work, row: ImportTable, verb: 'removed' | 'forgotten'): Promise<void> {
-  while ((await deleteRows(work.db, row.id, rowsAtOnce)) > 0);
-  if (row.fileId) await dropTable(work, row.fileId)
-  await imports.remove(work, row, verb)
+export async function disposeOf(tx: Tx, row: ImportTable, verb: 'removed' | 'forgotten'): Promise<void> {
+  while ((await deleteRows(tx.db, row.id, rowsAtOnce)) > 0);
+  if (row.fileId) await dropTable(tx, row.fileId)
+  await imports.remove(tx, row, verb)
 }

@@ -1,6 +1,6 @@
 // The jobs of an import: reading it for the preview, applying it, undoing it, and deleting it when it expires.
 
-import {inWork} from '#core'
+import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {disposeOf} from './import.actions.ts'
 import {expiredImports} from './import.store.ts'
@@ -23,7 +23,7 @@ const forget: JobRunner = async (deps, {caller, signal}) => {
     if (signal.aborted) return null
     const imports = await expiredImports(deps.db, deps.clock.now(), atOnce)
     if (imports.length === 0) return {forgotten}
-    for (const row of imports) await inWork(deps, caller, (work) => disposeOf(work, row, 'forgotten'))
+    for (const row of imports) await transact(deps, caller, (tx) => disposeOf(tx, row, 'forgotten'))
     forgotten += imports.length
   }
 }

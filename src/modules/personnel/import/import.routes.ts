@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork, recordSeen} from '#core'
+import {canSome, type Deps, recordSeen, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {keptTable, readingPanel, receiveTable, refusedWorkbook, sentOf} from '#services/imports'
@@ -38,11 +38,11 @@ export function importRoutes(router: Routes, deps: Deps): void {
     ['reversal', 'reverse'],
   ] as const)
     actionRoute(router, `${importsAddress}/:id/${noun}`, async (ctx) => ({
-      location: await inWork(deps, callerOf(ctx), (work) => planImport(work, seenIn(ctx), verb)),
+      location: await transact(deps, callerOf(ctx), (tx) => planImport(tx, seenIn(ctx), verb)),
       said: {key: 'import.said.planned'},
     }))
   actionRoute(router, `${importsAddress}/:id/removal`, async (ctx) => ({
-    location: await inWork(deps, callerOf(ctx), (work) => removeImport(work, seenIn(ctx))),
+    location: await transact(deps, callerOf(ctx), (tx) => removeImport(tx, seenIn(ctx))),
     said: {key: 'import.said.removed'},
   }))
 }
@@ -104,8 +104,8 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   const {units} = await importDirectory(deps.db, ctx.state.caller.ability)
   const rows = refused.map((each) => each.row)
   const table = await cellsOfRows({...(await keptTable(deps, row.fileId)), units, today: deps.clock.today(), rows})
-  await recordSeen(deps, ctx.state.caller, async (work) =>
-    imports.tell(work, row, 'downloaded', {after: {refused: refused.length}}),
+  await recordSeen(deps, ctx.state.caller, async (tx) =>
+    imports.tell(tx, row, 'downloaded', {after: {refused: refused.length}}),
   )
   const name = `${wordsFor(ctx)('import.page.refusedName')} ${openFileName(deps.keys, row).replace(/\.[^.]*$/, '')}`
   sendWorkbook(ctx, name, await refusedWorkbook(table, refused, ctx.state.lang))

@@ -1,4 +1,4 @@
-import {type Caller, can, canSome, type Deps, insertMany, type Work} from '#core'
+import {type Caller, can, canSome, type Deps, insertMany, type Tx} from '#core'
 import {conflict, forbidden, type Keys, newId, seal} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {type About, dropTable, type Intake, type Taken} from '#services/imports'
@@ -28,8 +28,8 @@ export async function exportIntake(deps: Deps, {actor, ability}: Caller, about: 
     office,
     from: {label: 'comparison.add', href: `${comparisonsAddress}/new`},
     form: exportForm(units, deps.clock.today()),
-    async take(work, taken, table) {
-      await compare(work, deps.keys, head, taken, table)
+    async take(tx, taken, table) {
+      await compare(tx, deps.keys, head, taken, table)
       return {location: comparisonAddress(taken.id), said: {key: 'comparison.said.made'}}
     },
   }
@@ -42,10 +42,10 @@ const whoIs = (row: OfficialRow) => ({officialId: row.id, unitId: row.unitId, na
 const nameIn = ({values: {title = '', firstName = '', surname = ''}}: Theirs) =>
   `${title}${firstName} ${surname}`.trim()
 
-async function compare(work: Work, keys: Keys, head: Head, {id, name, again}: Taken, table: Table<TableField>) {
-  const before = again ? await untouched(work, id) : null
-  const directory = await directoryOn(work.db)
-  const kept = await withEducation(work.db, await officialsKept(work.db, work.ability))
+async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken, table: Table<TableField>) {
+  const before = again ? await untouched(tx, id) : null
+  const directory = await directoryOn(tx.db)
+  const kept = await withEducation(tx.db, await officialsKept(tx.db, tx.ability))
   const byIndex = new Map(kept.map((row) => [row.nationalIdIndex, row]))
   const read = table.rows.map(readTheirs).map((theirs) => ({
     theirs,
@@ -71,15 +71,15 @@ async function compare(work: Work, keys: Keys, head: Head, {id, name, again}: Ta
     alike: byRow.filter((some, at) => some.length === 0 && read[at]?.ours).length,
     compared: JSON.stringify(comparedFields.filter((field) => read.some(({theirs}) => field in theirs.values))),
   }
-  if (before) await comparisons.change(work, before, counted, 'read-again')
+  if (before) await comparisons.change(tx, before, counted, 'read-again')
   else {
-    const {said} = await comparisons.insert(work, {...head, ...counted, fileName: name.slice(0, 240)}, id)
-    comparisons.tell(work, {id, ...head}, 'made', said)
+    const {said} = await comparisons.insert(tx, {...head, ...counted, fileName: name.slice(0, 240)}, id)
+    comparisons.tell(tx, {id, ...head}, 'made', said)
   }
   const blank = {officialId: null, ours: null, theirs: null, personSealed: null, settledOn: null, settledByName: null}
   const usual = {...blank, comparisonId: id, unitId: head.unitId, state: 'open' as const, name: '', about: ''}
   await insertMany(
-    work.db,
+    tx.db,
     'difference',
     found.map((each, place) => ({...usual, ...each, id: newId(), place})),
   )
@@ -96,15 +96,15 @@ function onlyHere(kept: OfficialRow[], read: {ours: OfficialRow | undefined}[], 
 }
 
 /** Empties a comparison of which nothing is decided. @throws Refusal not-found; conflict */
-async function untouched(work: Work, id: string) {
-  const row = await comparisons.held(work, id, 'keep', null)
-  if (await isBegun(work.db, id)) throw conflict('comparison.problem.begun')
-  await dropDifferences(work.db, id)
+async function untouched(tx: Tx, id: string) {
+  const row = await comparisons.held(tx, id, 'keep', null)
+  if (await isBegun(tx.db, id)) throw conflict('comparison.problem.begun')
+  await dropDifferences(tx.db, id)
   return row
 }
 
 /** For a file that was sent by mistake. */
-export async function removeComparison(work: Work, id: string): Promise<void> {
-  await comparisons.remove(work, await untouched(work, id))
-  await dropTable(work, id)
+export async function removeComparison(tx: Tx, id: string): Promise<void> {
+  await comparisons.remove(tx, await untouched(tx, id))
+  await dropTable(tx, id)
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {canSome, type Deps, inWork, type Translate} from '#core'
+import {canSome, type Deps, type Translate, transact} from '#core'
 import {notFound} from '#lib'
 import {readingPanel, receiveTable, sentOf, tableField} from '#services/imports'
 import {bangkokDay} from '#thai'
@@ -58,12 +58,12 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const {id} = await comparisonOf(ctx, deps)
       const [given, {about}] = [readTicks(decision, ctx.state.body), askedOf(ctx)]
-      const count = await inWork(deps, callerOf(ctx), (work) => decide(work, deps.keys, id, about, given))
+      const count = await transact(deps, callerOf(ctx), (tx) => decide(tx, deps.keys, id, about, given))
       return {location: viewAddress(id, 'open', about), said: {key: `comparison.said.${given.right}`, values: {count}}}
     },
   })
   actionRoute(router, `${comparisonsAddress}/:id/removal`, async (ctx) => {
-    await inWork(deps, callerOf(ctx), (work) => removeComparison(work, String(ctx.params.id)))
+    await transact(deps, callerOf(ctx), (tx) => removeComparison(tx, String(ctx.params.id)))
     return {location: comparisonsAddress, said: {key: 'comparison.said.removed'}}
   })
 }

@@ -1,4 +1,4 @@
-import {type Ability, inBatches, type Reader, visible, type Work, type Writer} from '#core'
+import {type Ability, inBatches, type Reader, type Tx, visible, type Writer} from '#core'
 import type {OfficialRow} from '../official/official-row.ts'
 import type {Difference} from './tables.ts'
 
@@ -74,12 +74,12 @@ export const dropDifferences = (db: Writer, comparisonId: string) =>
   db.deleteFrom('difference').where('comparisonId', '=', comparisonId).execute()
 
 /** @returns how many were still in the state in which they were read */
-export async function settle(work: Work, rows: Difference[], state: Difference['state']): Promise<number> {
+export async function settle(tx: Tx, rows: Difference[], state: Difference['state']): Promise<number> {
   let count = 0
   await inBatches(rows, async (batch) => {
-    const done = await work.db
+    const done = await tx.db
       .updateTable('difference')
-      .set({state, settledOn: work.today, settledByName: work.actor.name, personSealed: null})
+      .set({state, settledOn: tx.today, settledByName: tx.actor.name, personSealed: null})
       .where(
         'id',
         'in',

@@ -1,7 +1,7 @@
 // What becomes of a difference: the file is corrected as by its own form, or it is keyed there.
 
 import {z} from 'zod'
-import {translator, type Work} from '#core'
+import {type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, type Keys, notFound, type Problem, Refusal, unseal} from '#lib'
 import {type Day, formatBaht} from '#thai'
 import {type Ticks, tickedAmong} from '#web'
@@ -35,33 +35,33 @@ export const mostCorrected = 200
  * All or nothing, and nobody decides of himself. `since`: the day on which post, pay or status changed; without it the
  * file was mistaken. @returns how many @throws Refusal not-found, conflict, invalid
  */
-export async function decide(work: Work, keys: Keys, id: string, about: string | null, given: Decision) {
-  const comparison = await comparisons.held(work, id, 'keep', null)
+export async function decide(tx: Tx, keys: Keys, id: string, about: string | null, given: Decision) {
+  const comparison = await comparisons.held(tx, id, 'keep', null)
   const which: Which = {comparisonId: id, state: 'open', ...(about && {about})}
-  const open = await differencesFor(work.db, work.ability, which).execute()
-  const others = open.filter(({officialId}) => officialId === null || officialId !== work.actor.officialId)
+  const open = await differencesFor(tx.db, tx.ability, which).execute()
+  const others = open.filter(({officialId}) => officialId === null || officialId !== tx.actor.officialId)
   const rows = tickedAmong(others, given.ticks)
-  if (given.right === 'theirs') await takeTheirs(work, keys, rows, given, comparison)
-  await move(work, rows, given.right === 'theirs' ? 'corrected' : 'toKey')
+  if (given.right === 'theirs') await takeTheirs(tx, keys, rows, given, comparison)
+  await move(tx, rows, given.right === 'theirs' ? 'corrected' : 'toKey')
   return rows.length
 }
 
 /** Ticks what was keyed there, or takes the tick back. @returns how many @throws Refusal conflict */
-export async function keyDifferences(work: Work, from: 'toKey' | 'keyed', ticks: Ticks): Promise<number> {
-  const rows = tickedAmong(await differencesFor(work.db, work.ability, {state: from}).execute(), ticks)
-  await move(work, rows, from === 'toKey' ? 'keyed' : 'toKey')
+export async function keyDifferences(tx: Tx, from: 'toKey' | 'keyed', ticks: Ticks): Promise<number> {
+  const rows = tickedAmong(await differencesFor(tx.db, tx.ability, {state: from}).execute(), ticks)
+  await move(tx, rows, from === 'toKey' ? 'keyed' : 'toKey')
   return rows.length
 }
 
-async function move(work: Work, rows: Difference[], state: Difference['state']): Promise<void> {
-  if ((await settle(work, rows, state)) !== rows.length) throw conflict('list.tickChanged')
+async function move(tx: Tx, rows: Difference[], state: Difference['state']): Promise<void> {
+  if ((await settle(tx, rows, state)) !== rows.length) throw conflict('list.tickChanged')
   for (const {comparisonId: id, unitId, name, about, state: was} of rows)
-    comparisons.tell(work, {id, unitId}, 'settled', {before: {state: was}, after: {name, about, state}})
+    comparisons.tell(tx, {id, unitId}, 'settled', {before: {state: was}, after: {name, about, state}})
 }
 
 type Source = {system: string; fileName: string}
 
-async function takeTheirs(work: Work, keys: Keys, rows: Difference[], decision: Decision, {system, fileName}: Source) {
+async function takeTheirs(tx: Tx, keys: Keys, rows: Difference[], decision: Decision, {system, fileName}: Source) {
   const {since} = decision
   const confirming = {[confirmation]: String(decision[confirmation])}
   const people = [...Map.groupBy(rows, (row) => row.officialId ?? row.id).values()]
@@ -72,14 +72,14 @@ async function takeTheirs(work: Work, keys: Keys, rows: Difference[], decision: 
     since,
     confirming,
     reason: translator('th')('comparison.reason', {system, fileName}),
-    units: await directoryOn(work.db),
+    units: await directoryOn(tx.db),
   }
   const problems: Problem[] = []
   let question: Problem | undefined
   for (const some of people) {
     const [first] = some as [Difference]
     try {
-      await (first.about === 'onlyThere' ? add(work, keys, first, confirming) : correct(work, keys, some, how))
+      await (first.about === 'onlyThere' ? add(tx, keys, first, confirming) : correct(tx, keys, some, how))
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       problems.push(...problemsOf(first, error))
@@ -115,11 +115,11 @@ function typed({positionLevel, salary, ...values}: Values): Body {
   }
 }
 
-async function add(work: Work, keys: Keys, {personSealed}: Difference, confirming: Body): Promise<void> {
+async function add(tx: Tx, keys: Keys, {personSealed}: Difference, confirming: Body): Promise<void> {
   const values = personIn(keys, personSealed ?? '')
-  const known = await officialOf(work.db, keys, values.nationalId)
-  if (known && (await visibleOfficial(work.db, work.ability, known.id))) return
-  await createOfficial(work, keys, {status: atWork, ...typed(values), ...confirming})
+  const known = await officialOf(tx.db, keys, values.nationalId)
+  if (known && (await visibleOfficial(tx.db, tx.ability, known.id))) return
+  await createOfficial(tx, keys, {status: atWork, ...typed(values), ...confirming})
 }
 
 function personIn(keys: Keys, sealed: string): Values & {nationalId: string} {
@@ -132,15 +132,10 @@ function personIn(keys: Keys, sealed: string): Values & {nationalId: string} {
 
 type How = {since: Day | null; confirming: Body; reason: string; units: Directory}
 
-async function correct(
-  work: Work,
-  keys: Keys,
-  some: Difference[],
-  {since, confirming, reason, units}: How,
-): Promise<void> {
-  const stored = await visibleOfficialHeld(work.db, work.ability, some[0]?.officialId ?? '')
+async function correct(tx: Tx, keys: Keys, some: Difference[], {since, confirming, reason, units}: How): Promise<void> {
+  const stored = await visibleOfficialHeld(tx.db, tx.ability, some[0]?.officialId ?? '')
   if (!stored) throw notFound()
-  const [row = stored] = await withEducation(work.db, [stored])
+  const [row = stored] = await withEducation(tx.db, [stored])
   const values: Values = {}
   for (const {about, ours, theirs} of some) {
     if (!isCompared(about)) Object.assign(values, row.status !== leftService && {status: leftService})
@@ -152,5 +147,5 @@ async function correct(
   const body: Body = {...(storedValues(row, 'th') as Body), ...typed(values), version: String(row.version), reason}
   for (const kind of datedKinds.filter((each) => fieldsOfKind[each].some((field) => field in values)))
     Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
-  await correctOfficial(work, keys, row.id, {...body, ...confirming})
+  await correctOfficial(tx, keys, row.id, {...body, ...confirming})
 }

@@ -1,4 +1,4 @@
-import {insertMany, type Reader, type Work} from '#core'
+import {insertMany, type Reader, type Tx} from '#core'
 import {conflict} from '#lib'
 import {type Ticks, tickedAmong} from '#web'
 import {linesOf, orders} from '../order/order.store.ts'
@@ -24,30 +24,29 @@ export async function keyingOf(db: Reader, order: OrderTable): Promise<Record<'t
 }
 
 /** Ticks lines of an order, or takes their ticks back. Without `ticks`, all. @returns how many */
-export async function keyLines(work: Work, id: string, from: 'toKey' | 'keyed', ticks?: Ticks): Promise<number> {
-  const order = await orders.held(work, id, 'draft', null)
-  const listed = (await keyingOf(work.db, order))[from]
+export async function keyLines(tx: Tx, id: string, from: 'toKey' | 'keyed', ticks?: Ticks): Promise<number> {
+  const order = await orders.held(tx, id, 'draft', null)
+  const listed = (await keyingOf(tx.db, order))[from]
   const rows = ticks ? tickedAmong(listed, ticks) : listed
   if (rows.length === 0) throw conflict('list.tickChanged')
   await dropKeyed(
-    work.db,
+    tx.db,
     rows.flatMap(({tick}) => tick?.id ?? []),
   )
-  const tick = {orderId: id, stale: 0, keyedOn: work.today, keyedByName: work.actor.name}
+  const tick = {orderId: id, stale: 0, keyedOn: tx.today, keyedByName: tx.actor.name}
   const keyed = from === 'toKey' ? rows.filter(({line}) => line !== null) : []
   await insertMany(
-    work.db,
+    tx.db,
     'keyedLine',
     keyed.map(({id, officialId}) => ({id, officialId, ...tick})),
   )
-  orders.tell(work, order, from === 'toKey' ? 'keyed' : 'unkeyed', {after: {lines: rows.length}})
+  orders.tell(tx, order, from === 'toKey' ? 'keyed' : 'unkeyed', {after: {lines: rows.length}})
   return rows.length
 }
 
 /** Ticks whole orders. @returns how many lines @throws Refusal conflict */
-export async function keyOrders(work: Work, ticks: Ticks): Promise<number> {
+export async function keyOrders(tx: Tx, ticks: Ticks): Promise<number> {
   let count = 0
-  for (const {id} of tickedAmong(await ordersToKey(work.db, work.ability), ticks))
-    count += await keyLines(work, id, 'toKey')
+  for (const {id} of tickedAmong(await ordersToKey(tx.db, tx.ability), ticks)) count += await keyLines(tx, id, 'toKey')
   return count
 }

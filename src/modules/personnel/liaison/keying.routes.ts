@@ -1,5 +1,5 @@
 // The lists of what must be keyed into DPIS and SEIS: orders, the lines of one, and differences where ours is right.
-import {type Action, can, canSome, type Deps, inWork, type Subject, type Translate, type Work} from '#core'
+import {type Action, can, canSome, type Deps, type Subject, type Translate, type Tx, transact} from '#core'
 import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
 import {
@@ -39,7 +39,7 @@ const viewOf = (ctx: Ctx): (typeof views)[number] => (queryOf(ctx).view === 'key
 
 export function keyingRoutes(router: Routes, deps: Deps): void {
   type Show = (ctx: Ctx, deps: Deps, given: Given) => Promise<void>
-  type Act = (work: Work, ticks: Ticks, ctx: Ctx) => Promise<number>
+  type Act = (tx: Tx, ticks: Ticks, ctx: Ctx) => Promise<number>
   function list<S extends Subject>(path: string, [action, subject]: [Action<S>, S], page: Show, act: Act) {
     function allowed(ctx: Ctx): Ctx {
       if (!canSome(ctx.state.caller.ability, action, subject)) throw notFound()
@@ -50,18 +50,18 @@ export function keyingRoutes(router: Routes, deps: Deps): void {
       show: (ctx, given) => page(allowed(ctx), deps, given),
       async submit(ctx) {
         const {ticks} = readTicks(nothingElse, allowed(ctx).state.body)
-        const count = await inWork(deps, callerOf(ctx), (work) => act(work, ticks, ctx))
+        const count = await transact(deps, callerOf(ctx), (tx) => act(tx, ticks, ctx))
         const location = `${path.replace(':id', String(ctx.params.id))}?view=${viewOf(ctx)}`
         return {location, said: {key: `liaison.keying.said.${viewOf(ctx)}`, values: {count}}}
       },
     })
   }
   list(keyingAddress, ['draft', 'Order'], showOrders, keyOrders)
-  list(keyingOfOrder(':id'), ['draft', 'Order'], showLines, (work, ticks, ctx) =>
-    keyLines(work, String(ctx.params.id), viewOf(ctx), ticks),
+  list(keyingOfOrder(':id'), ['draft', 'Order'], showLines, (tx, ticks, ctx) =>
+    keyLines(tx, String(ctx.params.id), viewOf(ctx), ticks),
   )
-  list(keyingOfDifferences, ['keep', 'Comparison'], showDifferences, (work, ticks, ctx) =>
-    keyDifferences(work, viewOf(ctx), ticks),
+  list(keyingOfDifferences, ['keep', 'Comparison'], showDifferences, (tx, ticks, ctx) =>
+    keyDifferences(tx, viewOf(ctx), ticks),
   )
 }
 

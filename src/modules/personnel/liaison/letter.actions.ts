@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {forbidden} from '#lib'
 import {attachAll} from '#services/files'
 import {type Day, numberKey} from '#thai'
@@ -43,38 +43,33 @@ const answerInput = ({datedOn}: Letter, today: Day) =>
 
 /** Without `id` it is a new one. @returns its id @throws Refusal not-found, forbidden, conflict, invalid */
 export async function keepLetter(
-  work: Work,
+  tx: Tx,
   id: string | null,
   body: Body,
   uploads: readonly Upload[] = [],
 ): Promise<string> {
-  const row = id === null ? null : await letters.held(work, id, 'keep', version.parse(body.version))
-  const [kept] = keptUnits(work.actor)
+  const row = id === null ? null : await letters.held(tx, id, 'keep', version.parse(body.version))
+  const [kept] = keptUnits(tx.actor)
   if (!kept) throw forbidden()
-  const unitId = row?.unitId ?? (await provinceOfUnit(work.db, kept))
+  const unitId = row?.unitId ?? (await provinceOfUnit(tx.db, kept))
   // of two who enter one letter, the second has to find the first
-  await lockProvince(work.db, unitId)
+  await lockProvince(tx.db, unitId)
   const others = await letters
-    .all(work.db, work.ability)
+    .all(tx.db, tx.ability)
     .where('unitId', '=', unitId)
     .where('id', '!=', id ?? '')
     .execute()
-  const given = readForm(letterInput(row, others, work.today), body)
-  if (row) await letters.change(work, row, given)
-  const subjectId = row?.id ?? (await letters.add(work, 'keep', {...given, unitId}))
-  await attachAll(work, uploads, {subject: 'CommissionLetter', subjectId, unitId})
+  const given = readForm(letterInput(row, others, tx.today), body)
+  if (row) await letters.change(tx, row, given)
+  const subjectId = row?.id ?? (await letters.add(tx, 'keep', {...given, unitId}))
+  await attachAll(tx, uploads, {subject: 'CommissionLetter', subjectId, unitId})
   return subjectId
 }
 
 /** Records the answer, or corrects what was recorded of it. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function answerLetter(
-  work: Work,
-  id: string,
-  body: Body,
-  uploads: readonly Upload[] = [],
-): Promise<string> {
-  const row = await letters.held(work, id, 'keep', version.parse(body.version))
-  await letters.change(work, row, readForm(answerInput(row, work.today), body), 'answered')
-  await attachAll(work, uploads, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
+export async function answerLetter(tx: Tx, id: string, body: Body, uploads: readonly Upload[] = []): Promise<string> {
+  const row = await letters.held(tx, id, 'keep', version.parse(body.version))
+  await letters.change(tx, row, readForm(answerInput(row, tx.today), body), 'answered')
+  await attachAll(tx, uploads, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
   return id
 }

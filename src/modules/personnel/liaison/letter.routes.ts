@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork, type Translate, type Work} from '#core'
+import {can, canSome, type Deps, type Translate, type Tx, transact} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesFor, uploadsOf} from '#services/files'
@@ -44,19 +44,19 @@ type Step = keyof typeof fields
 
 export function letterRoutes(router: Routes, deps: Deps): void {
   router.get(lettersAddress, (ctx) => showList(ctx as Ctx, deps))
-  const form = (step: Step, act: (work: Work, ctx: Ctx) => Promise<string>) =>
+  const form = (step: Step, act: (tx: Tx, ctx: Ctx) => Promise<string>) =>
     formRoute(router, {
       path: `${step === 'new' ? lettersAddress : letterAddress(':id')}/${step}`,
       show: (ctx, given) => showForm(ctx, deps, step, given),
       submit: async (ctx) => ({
-        location: await inWork(deps, callerOf(ctx), async (work) => letterAddress(await act(work, ctx))),
+        location: await transact(deps, callerOf(ctx), async (tx) => letterAddress(await act(tx, ctx))),
         said: {key: 'commissionLetter.said'},
         ...(step === 'new' && {created: true}),
       }),
     })
   for (const step of ['new', 'change'] as const)
-    form(step, (work, {params, state}) => keepLetter(work, params.id ?? null, state.body, uploadsOf(state.uploads)))
-  form('answer', (work, {params, state}) => answerLetter(work, String(params.id), state.body, uploadsOf(state.uploads)))
+    form(step, (tx, {params, state}) => keepLetter(tx, params.id ?? null, state.body, uploadsOf(state.uploads)))
+  form('answer', (tx, {params, state}) => answerLetter(tx, String(params.id), state.body, uploadsOf(state.uploads)))
   router.get(letterAddress(':id'), (ctx) => showOne(ctx as Ctx, deps))
 }
 

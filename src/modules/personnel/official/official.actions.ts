@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, canSome, isDuplicate, type Work} from '#core'
+import {can, canSome, isDuplicate, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, type Problem} from '#lib'
 import {formatNationalId} from '#thai'
 import {requiredText, zodProblems} from '#web/fields'
@@ -40,22 +40,22 @@ import {askBack, isConfirmed, unusualValues} from './unusual.ts'
  * @returns his id
  * @throws Refusal forbidden; invalid with all problems of the form
  */
-export async function createOfficial(work: Work, keys: Keys, body: Body): Promise<string> {
-  if (!canSome(work.ability, 'create', 'Official')) throw forbidden()
-  const {values, problems} = readOfficialForm(body, work.today, true)
-  problems.push(...(await unitProblems(work, values.unitId, null)), ...(await idProblems(work, keys, values, null)))
+export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<string> {
+  if (!canSome(tx.ability, 'create', 'Official')) throw forbidden()
+  const {values, problems} = readOfficialForm(body, tx.today, true)
+  problems.push(...(await unitProblems(tx, values.unitId, null)), ...(await idProblems(tx, keys, values, null)))
   if (problems.length === 0)
     problems.push(
-      ...(await postProblems(work, {named: values as OfficialRead, officialId: null, since: values.positionSince})),
+      ...(await postProblems(tx, {named: values as OfficialRead, officialId: null, since: values.positionSince})),
     )
-  if (!isConfirmed(body)) problems.push(...askBack(unusualValues(null, values, work.today)))
+  if (!isConfirmed(body)) problems.push(...askBack(unusualValues(null, values, tx.today)))
   if (problems.length > 0) throw invalid(problems)
   const official = values as OfficialRead & typeof values
-  const row = {...newRow(keys, newId(), official, work.now), ...circumstancesOf(values)}
+  const row = {...newRow(keys, newId(), official, tx.now), ...circumstancesOf(values)}
   row.retiresOn = values.retiresOn ?? derivedOf(row).retiresOn
-  await unlessIdTaken(insertOfficials(work.db, [row], work))
+  await unlessIdTaken(insertOfficials(tx.db, [row], tx))
   const after = Object.fromEntries(toldFields.map((field) => [field, told(field, row)]))
-  work.record({...happened('created', row), after: {...after, nationalId: row.nationalIdSealed}})
+  tx.record({...happened('created', row), after: {...after, nationalId: row.nationalIdSealed}})
   return row.id
 }
 
@@ -68,41 +68,41 @@ const correction = z.object({
  * Changes an official's file as the form says: dated values, mistakes, and everything else.
  * @throws Refusal not-found, forbidden; conflict when somebody else changed the file; invalid with all problems
  */
-export async function correctOfficial(work: Work, keys: Keys, id: string, body: Body): Promise<void> {
-  const row = await visibleOfficialHeld(work.db, work.ability, id)
+export async function correctOfficial(tx: Tx, keys: Keys, id: string, body: Body): Promise<void> {
+  const row = await visibleOfficialHeld(tx.db, tx.ability, id)
   if (!row) throw notFound()
-  requireCorrect(work, row)
+  requireCorrect(tx, row)
   const head = correction.safeParse({...body})
   const seen = Number(body.version)
   if (Number.isInteger(seen) && seen !== row.version) throw conflict('official.form.changedMeanwhile')
-  const planned = await plan(work, keys, row, body)
+  const planned = await plan(tx, keys, row, body)
   const problems = [...(head.success ? [] : zodProblems(head.error)), ...planned.problems]
   if (!head.success || problems.length > 0 || !planned.change) throw invalid(problems)
-  await carryOut(work, row, planned.change, head.data.reason)
+  await carryOut(tx, row, planned.change, head.data.reason)
 }
 
-export function requireCorrect(work: Pick<Work, 'actor' | 'ability'>, row: OfficialRow): void {
-  if (can(work.ability, 'correct', 'Official', row)) return
-  throw work.actor.officialId === row.id ? forbidden('official.file.ownFile') : forbidden()
+export function requireCorrect(tx: Pick<Tx, 'actor' | 'ability'>, row: OfficialRow): void {
+  if (can(tx.ability, 'correct', 'Official', row)) return
+  throw tx.actor.officialId === row.id ? forbidden('official.file.ownFile') : forbidden()
 }
 
 /** What the form changes, or everything that is wrong with it. */
-async function plan(work: Work, keys: Keys, row: OfficialRow, body: Body) {
-  const {values, problems} = readOfficialForm(body, work.today, false)
+async function plan(tx: Tx, keys: Keys, row: OfficialRow, body: Body) {
+  const {values, problems} = readOfficialForm(body, tx.today, false)
   const asked = askedSchema.safeParse({...body})
-  problems.push(...(await unitProblems(work, values.unitId, row.unitId)))
-  problems.push(...(await idProblems(work, keys, values, row)))
-  const {education, problem} = await educationOfForm(work.db, row, values.education)
+  problems.push(...(await unitProblems(tx, values.unitId, row.unitId)))
+  problems.push(...(await idProblems(tx, keys, values, row)))
+  const {education, problem} = await educationOfForm(tx.db, row, values.education)
   if (problem) problems.push({field: 'education', message: problem})
   if (!asked.success) return {problems: [...problems, ...zodProblems(asked.error)], change: null}
-  const rows = await datedRowsOf(work.db, row.id)
+  const rows = await datedRowsOf(tx.db, row.id)
   const unread = new Set(problems.map(({field}) => field))
-  const sent = {row, rows, values: {...values, education}, asked: askedOfKinds(asked.data), today: work.today}
+  const sent = {row, rows, values: {...values, education}, asked: askedOfKinds(asked.data), today: tx.today}
   const change = planCorrection(sent, unread)
-  if (!isConfirmed(body)) problems.push(...askBack(unusualValues(row, values, work.today)))
+  if (!isConfirmed(body)) problems.push(...askBack(unusualValues(row, values, tx.today)))
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}
-  problems.push(...(await orderedProblems(work.db, row, rows, change.steps)))
-  problems.push(...(await fillingProblems(work, row, change.steps)))
+  problems.push(...(await orderedProblems(tx.db, row, rows, change.steps)))
+  problems.push(...(await fillingProblems(tx, row, change.steps)))
   const changed = withNationalId(change, row, values.nationalId, keys)
   if (Object.keys(changed.after).length > 0) return {problems, change: changed}
   return {problems: [{field: '', message: {key: 'official.form.nothingChanged'}}], change: null}
@@ -122,28 +122,28 @@ function withNationalId(change: Correction, row: OfficialRow, nationalId: string
   }
 }
 
-async function carryOut(work: Work, row: OfficialRow, change: Correction, reason: string): Promise<void> {
+async function carryOut(tx: Tx, row: OfficialRow, change: Correction, reason: string): Promise<void> {
   const {steps, before, after} = change
-  const positionId = await postOf(work, row, steps)
+  const positionId = await postOf(tx, row, steps)
   for (const {kind, step, values} of steps) {
     const {validFrom, pending} = step
-    const dated = {id: newId(), officialId: row.id, validFrom, pending, recordedAt: work.now, supersededAt: null}
+    const dated = {id: newId(), officialId: row.id, validFrom, pending, recordedAt: tx.now, supersededAt: null}
     const said = {
       posting: postingOf(values, positionId),
       salary: {salary: values.salary},
       status: {status: values.status},
     }[kind]
-    await insertDated(work.db, kind, {...dated, ...said} as never, step.supersedes)
+    await insertDated(tx.db, kind, {...dated, ...said} as never, step.supersedes)
   }
   const isPosted = steps.some(({kind, step}) => kind === 'posting' && step.pending === 0)
-  const changed = {...change.row, positionId: isPosted ? positionId : row.positionId, changedAt: work.now}
-  if (!(await unlessIdTaken(updateOfficial(work.db, row, changed)))) throw conflict('official.form.changedMeanwhile')
-  await keepCircumstances(work.db, row, changed, {id: newId(), untilDay: work.today, now: work.now})
-  work.record({...happened('corrected', changed), before, after, reason})
+  const changed = {...change.row, positionId: isPosted ? positionId : row.positionId, changedAt: tx.now}
+  if (!(await unlessIdTaken(updateOfficial(tx.db, row, changed)))) throw conflict('official.form.changedMeanwhile')
+  await keepCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
+  tx.record({...happened('corrected', changed), before, after, reason})
 }
 
 /** The numbered post of a new posting. */
-async function postOf({db}: Work, row: OfficialRow, steps: Correction['steps']): Promise<string | null> {
+async function postOf({db}: Tx, row: OfficialRow, steps: Correction['steps']): Promise<string | null> {
   const posting = steps.find(({kind}) => kind === 'posting')?.values
   if (!posting) return row.positionId
   const named = {...posting, positionId: row.positionId}
@@ -151,26 +151,26 @@ async function postOf({db}: Work, row: OfficialRow, steps: Correction['steps']):
 }
 
 /** An official may keep the post he holds; a new one must be free from that day. */
-async function fillingProblems(work: Work, row: OfficialRow, steps: Correction['steps']): Promise<Problem[]> {
+async function fillingProblems(tx: Tx, row: OfficialRow, steps: Correction['steps']): Promise<Problem[]> {
   const posting = steps.find(({kind}) => kind === 'posting')
   if (!posting || row.status === leftService) return []
   const {values, step} = posting
   const isSame =
-    kindAndNumber(values) === kindAndNumber(row) && [null, row.positionId].includes(await postOf(work, row, steps))
-  return isSame ? [] : postProblems(work, {named: values, officialId: row.id, since: step.validFrom})
+    kindAndNumber(values) === kindAndNumber(row) && [null, row.positionId].includes(await postOf(tx, row, steps))
+  return isSame ? [] : postProblems(tx, {named: values, officialId: row.id, since: step.validFrom})
 }
 
 /**
  * The national id as printed on the card. Each look is recorded.
  * @throws Refusal not-found, forbidden; conflict when the key it was encrypted with is lost
  */
-export async function revealNationalId(work: Work, keys: Keys, id: string): Promise<string> {
-  const row = await visibleOfficial(work.db, work.ability, id)
+export async function revealNationalId(tx: Tx, keys: Keys, id: string): Promise<string> {
+  const row = await visibleOfficial(tx.db, tx.ability, id)
   if (!row) throw notFound()
-  work.require('reveal', 'Official', row)
+  tx.require('reveal', 'Official', row)
   const nationalId = readableNationalId(keys, row)
   if (nationalId === null) throw conflict('official.reveal.unreadable')
-  work.record(happened('revealed', row))
+  tx.record(happened('revealed', row))
   return formatNationalId(nationalId)
 }
 
@@ -182,20 +182,20 @@ export const happened = (verb: string, {id, unitId}: Pick<OfficialRow, 'id' | 'u
 })
 
 /** An official can be put only into an open unit within the person's reach. He may stay in his present one. */
-async function unitProblems(work: Work, unitId: string, stored: string | null): Promise<Problem[]> {
+async function unitProblems(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
   if (unitId === stored || unitId === '') return []
-  const unit = await visibleUnit(work.db, work.ability, unitId)
+  const unit = await visibleUnit(tx.db, tx.ability, unitId)
   if (!unit) return [{field: 'unitId', message: {key: 'form.choiceUnknown'}}]
-  if (!can(work.ability, 'create', 'Official', {unitId}))
+  if (!can(tx.ability, 'create', 'Official', {unitId}))
     return [{field: 'unitId', message: {key: 'official.form.outOfReach', values: {unit: unit.name}}}]
-  await lockProvince(work.db, unit.provinceId)
-  const now = await visibleUnit(work.db, work.ability, unitId)
+  await lockProvince(tx.db, unit.provinceId)
+  const now = await visibleUnit(tx.db, tx.ability, unitId)
   return now?.closedOn === null ? [] : [{field: 'unitId', message: {key: 'official.form.unitClosed'}}]
 }
 
 /** The answer is the same whoever has this id. */
 async function idProblems(
-  {db}: Work,
+  {db}: Tx,
   keys: Keys,
   {nationalId}: {nationalId: string | null},
   row: OfficialRow | null,
@@ -223,7 +223,7 @@ const nameParts = ['title', 'firstName', 'surname'] as const
  * The search also finds `formerNames`.
  */
 export async function officialNamed(
-  work: Work,
+  tx: Tx,
   row: OfficialRow,
   name: Pick<OfficialRow, (typeof nameParts)[number]>,
   formerNames: string | null,
@@ -233,8 +233,8 @@ export async function officialNamed(
   const isRenamed = nameParts.some((part) => row[part] !== named[part])
   if (!isRenamed && formerNames === row.formerNames) return
   const derived = {...derivedOf(named, formerNames), retiresOn: row.retiresOn}
-  const next = {...named, ...derived, changedAt: work.now}
-  if (!(await updateOfficial(work.db, row, next))) throw conflict('official.form.changedMeanwhile')
+  const next = {...named, ...derived, changedAt: tx.now}
+  if (!(await updateOfficial(tx.db, row, next))) throw conflict('official.form.changedMeanwhile')
   if (isRenamed)
-    work.record({...happened('corrected', named), ...fieldsChanged(row, named), ...(reason !== '' && {reason})})
+    tx.record({...happened('corrected', named), ...fieldsChanged(row, named), ...(reason !== '' && {reason})})
 }

@@ -1,4 +1,4 @@
-import {can, type Deps, type Reader, type Work} from '#core'
+import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -14,17 +14,17 @@ import {orderForm} from './paper/paper.page.ts'
 import type {OrderTable} from './tables.ts'
 
 /** Loads and locks a draft. @throws Refusal not-found, forbidden; conflict when it is no longer a draft */
-export async function draftOf(work: Work, id: string): Promise<OrderTable> {
-  const order = await orders.held(work, id, 'draft', null)
+export async function draftOf(tx: Tx, id: string): Promise<OrderTable> {
+  const order = await orders.held(tx, id, 'draft', null)
   if (order.state !== 'draft') throw conflict('order.problem.notADraft')
   return order
 }
 
 /** @throws Refusal invalid with all problems of the order, each with the place of its line */
-async function assertSound(work: Work, order: OrderTable): Promise<void> {
-  const lines = await linesOf(work.db, order.id)
+async function assertSound(tx: Tx, order: OrderTable): Promise<void> {
+  const lines = await linesOf(tx.db, order.id)
   if (lines.length === 0 && order.kind !== 'cancel') throw conflict('order.problem.noLines')
-  const found = await problemsBefore(work.db, order)
+  const found = await problemsBefore(tx.db, order)
   if (found.length === 0) return
   throw invalid(
     found.flatMap(({place, problems}) =>
@@ -35,109 +35,109 @@ async function assertSound(work: Work, order: OrderTable): Promise<void> {
 
 /** Submits a draft for decision. @throws Refusal conflict, invalid */
 export async function proposeOrder(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
-  const order = await draftOf(work, id)
+  const order = await draftOf(tx, id)
   if (order.origin !== 'own') throw conflict('order.problem.notOwn')
-  await assertSound(work, order)
-  await orders.update(work, order, {state: 'proposed'})
-  const decisionId = await propose(work, deps, {matter: orderMatter, subjectId: id, ...given})
-  orders.tell(work, order, 'proposed', {after: {decisionId}})
+  await assertSound(tx, order)
+  await orders.update(tx, order, {state: 'proposed'})
+  const decisionId = await propose(tx, deps, {matter: orderMatter, subjectId: id, ...given})
+  orders.tell(tx, order, 'proposed', {after: {decisionId}})
   return decisionId
 }
 
 /** Records the decision on an order. An approved order then waits for its number. */
-export async function orderEnded(work: Work, id: string, ended: Ended): Promise<void> {
-  const order = await orders.locked(work, id, null)
+export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+  const order = await orders.locked(tx, id, null)
   if (order.state !== 'proposed') throw notFound()
-  if (order.kind === 'delegate' && ended.state === 'approved' && (await decidedByDelegate(work.db, ended.decisionId)))
+  if (order.kind === 'delegate' && ended.state === 'approved' && (await decidedByDelegate(tx.db, ended.decisionId)))
     throw conflict('order.problem.delegateOfDelegate')
   const state = ended.state === 'approved' || ended.state === 'rejected' ? ended.state : 'draft'
-  await orders.change(work, order, {state, decisionId: ended.decisionId}, ended.state, {after: {day: ended.on}})
+  await orders.change(tx, order, {state, decisionId: ended.decisionId}, ended.state, {after: {day: ended.on}})
 }
 
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
-export async function issueOrder(work: Work, deps: Deps, id: string, given: Issue): Promise<void> {
-  const order = await orders.held(work, id, 'draft', null)
+export async function issueOrder(tx: Tx, deps: Deps, id: string, given: Issue): Promise<void> {
+  const order = await orders.held(tx, id, 'draft', null)
   if (order.state !== 'approved' || order.version !== given.version) throw conflict('order.problem.notApproved')
-  if (given.orderedOn > work.today) throw invalidField('orderedOn', 'order.problem.notYet')
-  await assertSound(work, order)
+  if (given.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
+  await assertSound(tx, order)
   const {manner, reason, orderedOn, signedByName, signedByPost} = given
   const number = Number(given.number)
   if (manner !== 'next' && (given.number === null || !Number.isInteger(number) || number < 1))
     throw invalidField('number', 'form.numberUnreadable')
   if (manner === 'back-filled' && reason === null) throw invalidField('reason', 'form.required')
-  const approvedOn = await approvalDay(work.db, order.decisionId)
+  const approvedOn = await approvalDay(tx.db, order.decisionId)
   if (approvedOn !== null && orderedOn < approvedOn && reason === null)
     throw invalidField('reason', 'order.problem.datedBefore', {day: approvedOn})
   const taken = await takeNumber(
-    work,
+    tx,
     deps,
     {provinceId: order.unitId, code: orderRegister},
     manner === 'next' ? {manner} : {manner, number, reason},
     {subject: 'Order', subjectId: id, label: order.subject, on: orderedOn},
   )
-  await putInForce(work, order, {
+  await putInForce(tx, order, {
     number: String(taken.number),
     numberYear: taken.year,
     orderedOn,
     signedByName,
     signedByPost,
   })
-  await keepIssued(work, deps, orderForm, id, {on: orderedOn})
+  await keepIssued(tx, deps, orderForm, id, {on: orderedOn})
 }
 
 /** Attaches the scan of a signed order. @throws Refusal not-found, forbidden; invalid for other kinds of file */
 export async function attachToOrder(
-  work: Work,
+  tx: Tx,
   {keys}: Pick<Deps, 'keys'>,
   id: string,
   {name, bytes}: Pick<Upload, 'name' | 'bytes'>,
 ) {
-  const {unitId, kind, secret} = await orders.held(work, id, 'draft', null)
+  const {unitId, kind, secret} = await orders.held(tx, id, 'draft', null)
   if (isDiscipline(kind)) throw conflict('order.problem.ofDiscipline')
   const kinds = ['pdf', 'jpg', 'png'] as const
   const owner = {subject: 'Order', subjectId: id, unitId, ...(secret === 1 && {sealWith: keys})}
-  await storeFile(work, {...owner, name, bytes, kinds, field: 'file'})
+  await storeFile(tx, {...owner, name, bytes, kinds, field: 'file'})
 }
 
 /**
  * Puts a recorded order in force. It was decided elsewhere, so no decision is needed here.
  * @throws Refusal forbidden, conflict, invalid
  */
-export async function enforceRecorded(work: Work, id: string, {version}: {version: number}): Promise<void> {
-  const order = await draftOf(work, id)
+export async function enforceRecorded(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
+  const order = await draftOf(tx, id)
   if (order.origin !== 'recorded') throw conflict('order.problem.notRecorded')
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
-  await assertAnotherHand(work, order)
-  await assertSound(work, order)
-  await putInForce(work, order, {})
+  await assertAnotherHand(tx, order)
+  await assertSound(tx, order)
+  await putInForce(tx, order, {})
 }
 
 /**
  * Nobody changes his own file alone: whoever drafts the undoing of an order about himself must leave it to a
  * colleague to put it in force.
  */
-async function assertAnotherHand({db, actor}: Work, {kind, correctsOrderId, recordedBy}: OrderTable): Promise<void> {
+async function assertAnotherHand({db, actor}: Tx, {kind, correctsOrderId, recordedBy}: OrderTable): Promise<void> {
   if (!undoes(kind) || recordedBy !== actor.accountId) return
   if (await anyNames(db, [correctsOrderId ?? ''], actor.officialId ?? '')) throw forbidden('order.problem.ownTakenBack')
 }
 
 /** Whether an order changes the person's own file: he is named in it, or in the order that it undoes. */
-export const isAboutOneself = (db: Reader, {officialId}: Work['actor'], order: OrderTable): Promise<boolean> =>
+export const isAboutOneself = (db: Reader, {officialId}: Tx['actor'], order: OrderTable): Promise<boolean> =>
   officialId === null
     ? Promise.resolve(false)
     : anyNames(db, [order.id, ...(order.correctsOrderId === null ? [] : [order.correctsOrderId])], officialId)
 
-async function putInForce(work: Work, order: OrderTable, changes: Partial<OrderTable>): Promise<void> {
+async function putInForce(tx: Tx, order: OrderTable, changes: Partial<OrderTable>): Promise<void> {
   const issued = {...order, ...changes}
   const after = {number: writtenOrder(issued), effectiveOn: order.effectiveOn}
-  await orders.change(work, order, {...changes, state: 'in-force', issued: 1}, 'issued', {after})
-  if (undoes(order.kind) || givesPower(order.kind)) await givePower(work, issued)
-  if (order.effectiveOn <= work.today) await planJob(work.db, {kind: applyOrdersJob, slot: applyOrdersJob})
+  await orders.change(tx, order, {...changes, state: 'in-force', issued: 1}, 'issued', {after})
+  if (undoes(order.kind) || givesPower(order.kind)) await givePower(tx, issued)
+  if (order.effectiveOn <= tx.today) await planJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
 }
 
-export const mayDraft = (ability: Work['ability'], unitId: string): boolean => can(ability, 'draft', 'Order', {unitId})
+export const mayDraft = (ability: Tx['ability'], unitId: string): boolean => can(ability, 'draft', 'Order', {unitId})

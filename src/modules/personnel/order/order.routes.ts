@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, invalidField, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -36,7 +36,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     action: `${one}/enforcement`,
     show: (ctx, given) => showOrder(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'issued', (work, id) => enforceRecorded(work, id, readForm(orderStep, ctx.state.body))),
+      change(ctx, deps, 'issued', (tx, id) => enforceRecorded(tx, id, readForm(orderStep, ctx.state.body))),
   })
   router.get(`${one}/print`, (ctx) => printOrder(ctx as Ctx, deps))
   formRoute(router, {
@@ -48,8 +48,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/issue`,
     show: (ctx, given) => showIssue(ctx, deps, given),
-    submit: (ctx) =>
-      change(ctx, deps, 'issued', (work, id) => issueOrder(work, deps, id, readForm(issue, ctx.state.body))),
+    submit: (ctx) => change(ctx, deps, 'issued', (tx, id) => issueOrder(tx, deps, id, readForm(issue, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/scans/new`,
@@ -63,7 +62,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
 async function attachScan(ctx: Ctx, deps: Deps): Promise<Done> {
   const [file] = ctx.state.uploads.filter(({field}) => field === 'file')
   if (!file) throw invalidField('file', 'form.required')
-  return change(ctx, deps, 'scanned', (work, id) => attachToOrder(work, deps, id, file))
+  return change(ctx, deps, 'scanned', (tx, id) => attachToOrder(tx, deps, id, file))
 }
 
 /** The order at this address, if this reader may see it. @throws Refusal not-found */
@@ -130,8 +129,8 @@ async function showIssue(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await orderOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeOrder(work, deps, id, readForm(proposal, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    decisionAddress(await proposeOrder(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'order.said.proposed'}}
 }

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {withEducation} from '../entry/education.ts'
@@ -24,8 +24,8 @@ export function askRoutes(router: Routes, deps: Deps): void {
         const {row, about, entry} = await askedAbout(ctx, deps)
         const stood = stoodOf(row, about, entry, wordsOf(ctx))
         const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
-        const location = await inWork(deps, callerOf(ctx), async (work) => {
-          await askCorrection(work, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
+        const location = await transact(deps, callerOf(ctx), async (tx) => {
+          await askCorrection(tx, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
           return `${officialAddress(row.id)}/owner`
         })
         return {location, said: {key: 'entry.owner.saidAsked'}, created: true}

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, type Work} from '#core'
+import {can, type Tx} from '#core'
 import {conflict, forbidden, idPattern, type Keys, notFound, type Problem, Refusal} from '#lib'
 import {storeFile} from '#services/files'
 import type {FormValues, Upload} from '#web'
@@ -14,12 +14,12 @@ import {askableFields, askedOf} from './correction-request.ts'
 import {certifications, correctionRequests, type RequestRow, requestShown} from './owner.store.ts'
 
 /** The official confirms that the data he supplied is right today. @throws Refusal not-found, forbidden */
-export async function certifyFile(work: Work, officialId: string): Promise<void> {
-  const row = await visibleOfficialHeld(work.db, work.ability, officialId)
+export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
+  const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
-  work.require('certify', 'Official', row)
-  const said = {certifiedOn: work.today, certifiedAt: work.now, certifiedByName: work.actor.name}
-  await certifications.add(work, {officialId, ...said}, 'certified', {unitId: row.unitId})
+  tx.require('certify', 'Official', row)
+  const said = {certifiedOn: tx.today, certifiedAt: tx.now, certifiedByName: tx.actor.name}
+  await certifications.add(tx, {officialId, ...said}, 'certified', {unitId: row.unitId})
 }
 
 const asking = z.object({request: requiredText(4000)})
@@ -35,25 +35,21 @@ type Sent = {body: Body; uploads: readonly Upload[]; keys: Keys}
  * @throws Refusal not-found, forbidden, invalid
  */
 export async function askCorrection(
-  work: Work,
+  tx: Tx,
   officialId: string,
   {about, entryId, stood}: AskedAbout,
   {body, uploads, keys}: Sent,
 ): Promise<string> {
-  const row = await visibleOfficialHeld(work.db, work.ability, officialId)
+  const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
-  work.require('ask', 'Official', row)
+  tx.require('ask', 'Official', row)
   const kind = entryKind(about)
-  const {request} = readForm(
-    asking,
-    body,
-    kind ? entryProblems(kind, row, body, work) : fileProblems(stood, body, work),
-  )
+  const {request} = readForm(asking, body, kind ? entryProblems(kind, row, body, tx) : fileProblems(stood, body, tx))
   const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : askableFields
   const asked = askedOf(fields, stood, body)
   const {unitId} = row
   const id = await correctionRequests.add(
-    work,
+    tx,
     {
       officialId,
       about,
@@ -61,20 +57,20 @@ export async function askCorrection(
       request,
       asked: asked && JSON.stringify(asked),
       state: 'waiting',
-      askedAt: work.now,
-      askedByName: work.actor.name,
+      askedAt: tx.now,
+      askedByName: tx.actor.name,
     },
     'asked',
     {unitId},
   )
   const subject = {subject: 'CorrectionRequest', subjectId: id, unitId}
   for (const {name, bytes} of uploads.filter(({field}) => field === 'document'))
-    await storeFile(work, {...subject, name, bytes, kinds: paperKinds, sealWith: keys, field: 'document'})
+    await storeFile(tx, {...subject, name, bytes, kinds: paperKinds, sealWith: keys, field: 'document'})
   return id
 }
 
 /** The problems that HR's own form would find with an entry. */
-function entryProblems(kind: EntryKind, {birthDate}: OfficialRow, body: Body, {today}: Work): Problem[] {
+function entryProblems(kind: EntryKind, {birthDate}: OfficialRow, body: Body, {today}: Tx): Problem[] {
   try {
     readEntry(kind, body, {birthDate, today})
     return []
@@ -85,7 +81,7 @@ function entryProblems(kind: EntryKind, {birthDate}: OfficialRow, body: Body, {t
 }
 
 /** The same for the other fields of the file, if they were changed. */
-function fileProblems(stood: FormValues, body: Body, {today}: Work): Problem[] {
+function fileProblems(stood: FormValues, body: Body, {today}: Tx): Problem[] {
   const typed = Object.fromEntries(askableFields.flatMap((field) => (field in body ? [[field, body[field]]] : [])))
   const {problems} = readOfficialForm({...(stood as Body), ...(typed as Body)}, today, false)
   return problems.filter(({field}) => field in typed)
@@ -101,13 +97,13 @@ const answeringForm = z.object({
  * HR refuses a request with a reason, or says how it was solved in another way.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function answerCorrection(work: Work, id: string, body: Body): Promise<void> {
-  const request = await requestShown(work.db, work.ability, id)
+export async function answerCorrection(tx: Tx, id: string, body: Body): Promise<void> {
+  const request = await requestShown(tx.db, tx.ability, id)
   if (!request) throw notFound()
-  if (request.officialId === work.actor.officialId) throw forbidden('official.file.ownFile')
-  work.require('answer', 'CorrectionRequest', {id: request.officialId, unitId: request.unitId})
+  if (request.officialId === tx.actor.officialId) throw forbidden('official.file.ownFile')
+  tx.require('answer', 'CorrectionRequest', {id: request.officialId, unitId: request.unitId})
   const {outcome, answer, version} = readForm(answeringForm, body)
-  if (!(await settle(work, {...request, version}, outcome, answer))) throw conflict('official.form.changedMeanwhile')
+  if (!(await settle(tx, {...request, version}, outcome, answer))) throw conflict('official.form.changedMeanwhile')
 }
 
 /**
@@ -116,21 +112,21 @@ export async function answerCorrection(work: Work, id: string, body: Body): Prom
  * @returns whether it answered the request
  */
 export async function answerByCorrection(
-  work: Work,
+  tx: Tx,
   officialId: string,
   {requestId, answer}: {requestId: string | undefined; answer: string},
 ): Promise<boolean> {
-  const request = idPattern.test(requestId ?? '') && (await requestShown(work.db, work.ability, requestId ?? ''))
+  const request = idPattern.test(requestId ?? '') && (await requestShown(tx.db, tx.ability, requestId ?? ''))
   if (!request || request.officialId !== officialId) return false
-  const isTheirs = can(work.ability, 'answer', 'CorrectionRequest', {id: officialId, unitId: request.unitId})
-  return isTheirs && settle(work, request, 'accepted', answer)
+  const isTheirs = can(tx.ability, 'answer', 'CorrectionRequest', {id: officialId, unitId: request.unitId})
+  return isTheirs && settle(tx, request, 'accepted', answer)
 }
 
-async function settle(work: Work, request: RequestRow, state: 'accepted' | 'refused', answer: string) {
-  const row = await correctionRequests.locked(work, request.id, null)
+async function settle(tx: Tx, request: RequestRow, state: 'accepted' | 'refused', answer: string) {
+  const row = await correctionRequests.locked(tx, request.id, null)
   if (row.state !== 'waiting' || row.version !== request.version) return false
-  const answered = {state, answer, answeredAt: work.now, answeredByName: work.actor.name}
+  const answered = {state, answer, answeredAt: tx.now, answeredByName: tx.actor.name}
   const {unitId, about} = request
-  await correctionRequests.change(work, row, answered, state, {unitId, after: {requestAbout: about}})
+  await correctionRequests.change(tx, row, answered, state, {unitId, after: {requestAbout: about}})
   return true
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork, recordSeen} from '#core'
+import {can, canSome, type Deps, recordSeen, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
@@ -22,8 +22,8 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/owner`, (ctx) => showOwner(ctx as Ctx, deps))
   actionRoute(router, `${one}/certification`, async (ctx) => {
     const {id} = await ownFile(ctx, deps)
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      await certifyFile(work, id)
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      await certifyFile(tx, id)
       return `${officialAddress(id)}/owner`
     })
     return {location, said: {key: 'entry.owner.saidCertified'}}
@@ -35,8 +35,8 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await requestOf(ctx, deps)
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await answerCorrection(work, id, ctx.state.body)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await answerCorrection(tx, id, ctx.state.body)
         return requestsAddress
       })
       return {location, said: {key: 'entry.owner.saidAnswered'}}
@@ -49,7 +49,7 @@ async function showOwner(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   const t = wordsFor(ctx)
   if ((await countUnread(deps.db, row.id, deps.clock.now())) > 0)
-    await recordSeen(deps, caller, async (work) => work.record({...answersRead(row.id), unitId: row.unitId}))
+    await recordSeen(deps, caller, async (tx) => tx.record({...answersRead(row.id), unitId: row.unitId}))
   const certified = await lastCertification(deps.db, row.id)
   const above = unitsAbove(await directoryFor(deps.db, caller.ability), row.unitId)
   const looks = await looksAt(deps.db, row.id, above, caller.actor.accountId, mostShown)

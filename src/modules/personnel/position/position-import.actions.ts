@@ -1,4 +1,4 @@
-import {type Caller, can, canSome, type Deps, inWork, isDuplicate, type Work} from '#core'
+import {type Caller, can, canSome, type Deps, isDuplicate, type Tx, transact} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {Intake, Taken} from '#services/imports'
 import {type JobRunner, jobProgress, planJob} from '#services/jobs'
@@ -32,53 +32,53 @@ export async function positionsIntake({db, clock}: Deps, {actor, ability}: Calle
     office: await officeOfSender(db, actor),
     from: {label: 'positionImport.title', href: positionImportsAddress},
     form: positionsForm(units, clock.today()),
-    async take(work, taken, table) {
+    async take(tx, taken, table) {
       const numbers = table.rows.map(({values}) => values.number ?? '')
-      const used = await usedNumbers(work.db, numbers)
+      const used = await usedNumbers(tx.db, numbers)
       const context: ImportContext = {
         isUsed: (post) => used.has(postKey(post)),
         unitName: (id) => directory.get(id)?.label ?? '',
       }
-      await keepPreview(work, taken, checkPositionRows(table, context, work.today))
+      await keepPreview(tx, taken, checkPositionRows(table, context, tx.today))
       return {location: positionImportAddress(taken.id), said: {key: 'positionImport.said.read'}}
     },
   }
 }
 
-async function keepPreview(work: Work, {id, name, again}: Taken, checked: CheckedPosts): Promise<void> {
+async function keepPreview(tx: Tx, {id, name, again}: Taken, checked: CheckedPosts): Promise<void> {
   const read = {accepted: checked.accepted.length, refused: checked.refused.length, content: JSON.stringify(checked)}
   if (again) {
-    const row = await previewedImport(work, id)
-    const job = row.jobId ? await jobProgress(work.db, row.jobId) : null
+    const row = await previewedImport(tx, id)
+    const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
     if (job?.state === 'waiting' || job?.state === 'running') throw conflict('positionImport.problem.underWay')
-    return positionImports.change(work, row, {...read, jobId: null}, 'read-again')
+    return positionImports.change(tx, row, {...read, jobId: null}, 'read-again')
   }
-  const {accountId, name: accountName} = work.actor
-  const row = {...read, fileName: name.slice(0, 255), accountId, accountName, uploadedAt: work.now}
-  await positionImports.insert(work, {...row, state: 'previewed'}, id)
-  positionImports.tell(work, {id}, 'uploaded', {after: positionImports.fieldsOf(row)})
+  const {accountId, name: accountName} = tx.actor
+  const row = {...read, fileName: name.slice(0, 255), accountId, accountName, uploadedAt: tx.now}
+  await positionImports.insert(tx, {...row, state: 'previewed'}, id)
+  positionImports.tell(tx, {id}, 'uploaded', {after: positionImports.fieldsOf(row)})
 }
 
 /**
  * Plans the job to add the rows without problems.
  * @throws Refusal not-found; conflict when it was applied, has changed since `version`, or there are no such rows
  */
-export async function planPositions(work: Work, id: string, version: number | null): Promise<string> {
-  const row = await previewedImport(work, id)
+export async function planPositions(tx: Tx, id: string, version: number | null): Promise<string> {
+  const row = await previewedImport(tx, id)
   if (version !== null && version !== row.version) throw conflict(row.jobId ? 'refusal.changed' : 'listed.readAgain')
   if (row.accepted === 0) throw conflict('positionImport.problem.nothing')
-  const jobId = await planJob(work.db, {
+  const jobId = await planJob(tx.db, {
     kind: applyPositionsJob,
     payload: {importId: id},
-    accountId: work.actor.accountId,
+    accountId: tx.actor.accountId,
     slot: `${applyPositionsJob} ${id}`,
   })
-  await positionImports.change(work, row, {jobId}, 'application-requested')
+  await positionImports.change(tx, row, {jobId}, 'application-requested')
   return positionImportAddress(id)
 }
 
-async function previewedImport(work: Work, id: string): Promise<PositionImportTable> {
-  const row = await positionImports.held(work, id, 'read', null)
+async function previewedImport(tx: Tx, id: string): Promise<PositionImportTable> {
+  const row = await positionImports.held(tx, id, 'read', null)
   if (row.state !== 'previewed') throw conflict('positionImport.problem.applied')
   return row
 }
@@ -91,26 +91,26 @@ const atOnce = 250
  */
 export const applyPositions: JobRunner = async (deps, run) => {
   try {
-    return await inWork(deps, run.caller, async (work) => {
-      const row = await previewedImport(work, String(run.payload.importId))
+    return await transact(deps, run.caller, async (tx) => {
+      const row = await previewedImport(tx, String(run.payload.importId))
       const {accepted} = JSON.parse(row.content) as CheckedPosts
-      const open = new Set((await allUnits(work.db)).filter(({closedOn}) => closedOn === null).map(({id}) => id))
+      const open = new Set((await allUnits(tx.db)).filter(({closedOn}) => closedOn === null).map(({id}) => id))
       const numbers = accepted.map(({post}) => post.number)
-      const used = await usedNumbers(work.db, numbers)
+      const used = await usedNumbers(tx.db, numbers)
       const mayAdd = ({post, post: {unitId}}: ReadPost) =>
-        !used.has(postKey(post)) && open.has(unitId) && can(work.ability, 'keep', 'Position', {unitId})
+        !used.has(postKey(post)) && open.has(unitId) && can(tx.ability, 'keep', 'Position', {unitId})
       if (!accepted.every(mayAdd)) throw conflict('positionImport.problem.changed')
       for (let done = 0; done < accepted.length; done += atOnce) {
-        await addPosts(work, accepted.slice(done, done + atOnce))
+        await addPosts(tx, accepted.slice(done, done + atOnce))
         run.progress((done + atOnce) / accepted.length)
       }
-      const applied = {state: 'applied', appliedAt: work.now} as const
-      await positionImports.change(work, row, applied, 'applied', {after: {accepted: row.accepted}})
+      const applied = {state: 'applied', appliedAt: tx.now} as const
+      await positionImports.change(tx, row, applied, 'applied', {after: {accepted: row.accepted}})
       const result = {
         location: positionImportAddress(row.id),
         said: {key: 'positionImport.said.applied', values: {count: row.accepted}},
       }
-      await run.conclude(work, result)
+      await run.conclude(tx, result)
       return result
     })
   } catch (error) {
@@ -120,10 +120,10 @@ export const applyPositions: JobRunner = async (deps, run) => {
 }
 
 /** Adds posts by their first day, because the first state of a post begins on that day. */
-export async function addPosts(work: Work, posts: readonly Pick<ReadPost, 'post'>[]): Promise<void> {
+export async function addPosts(tx: Tx, posts: readonly Pick<ReadPost, 'post'>[]): Promise<void> {
   const byDay = Map.groupBy(posts, ({post}) => post.since)
   for (const [since, some] of byDay) {
-    const rows = some.map(({post: {since: _, ...post}}) => positionRow(post, work.now))
-    await addPositions(work, rows, since)
+    const rows = some.map(({post: {since: _, ...post}}) => positionRow(post, tx.now))
+    await addPositions(tx, rows, since)
   }
 }

@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiveTable, sentOf, versionSeen} from '#services/imports'
@@ -35,8 +35,8 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${positionImportsAddress}/:id`, (ctx) => showImport(ctx as Ctx, deps))
   actionRoute(router, `${positionImportsAddress}/:id/application`, async (ctx) => ({
-    location: await inWork(deps, callerOf(ctx), (work) =>
-      planPositions(work, String(ctx.params.id), versionSeen(ctx.state.body)),
+    location: await transact(deps, callerOf(ctx), (tx) =>
+      planPositions(tx, String(ctx.params.id), versionSeen(ctx.state.body)),
     ),
     said: {key: 'positionImport.said.planned'},
   }))

@@ -1,4 +1,4 @@
-import {assertUnchanged, can, differs, isDuplicate, type Work} from '#core'
+import {assertUnchanged, can, differs, isDuplicate, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {visibleUnit} from '../unit/unit.store.ts'
@@ -24,27 +24,24 @@ import {postsNumbered} from './position-link.store.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
 /** Adds posts whose first state begins on the same day, null if that is not known. @returns their ids */
-export async function addPositions(work: Work, rows: readonly NewPosition[], since: Day | null): Promise<string[]> {
-  const ids = await positions.addAll(work, rows, 'created', since ? {after: {since}} : {})
+export async function addPositions(tx: Tx, rows: readonly NewPosition[], since: Day | null): Promise<string[]> {
+  const ids = await positions.addAll(tx, rows, 'created', since ? {after: {since}} : {})
   const posts = rows.map((row, at) => ({...row, id: String(ids[at])}))
-  await beginPositions(work.db, posts, {from: since, reason: null, now: work.now, by: work.actor.name})
+  await beginPositions(tx.db, posts, {from: since, reason: null, now: tx.now, by: tx.actor.name})
   return ids
 }
 
 /** Adds a post. @returns its id @throws Refusal forbidden; invalid at `unitId`, `since`, `number` */
-export async function createPosition(
-  work: Work,
-  {since, ...input}: PositionInput & {since: Day | null},
-): Promise<string> {
-  const wrong = [...(await unitProblems(work, input.unitId, null)), since && dayProblem(since, null, work.today)]
-  throwAny([...wrong, await numberProblem(work, input, null)])
-  const [id] = await unlessTaken(addPositions(work, [positionRow(input, work.now)], since))
+export async function createPosition(tx: Tx, {since, ...input}: PositionInput & {since: Day | null}): Promise<string> {
+  const wrong = [...(await unitProblems(tx, input.unitId, null)), since && dayProblem(since, null, tx.today)]
+  throwAny([...wrong, await numberProblem(tx, input, null)])
+  const [id] = await unlessTaken(addPositions(tx, [positionRow(input, tx.now)], since))
   return String(id)
 }
 
 /** The unique index knows a number in one writing only. A post may keep the number it has. */
 async function numberProblem(
-  {db}: Work,
+  {db}: Tx,
   {kind, department, number}: PositionInput,
   stored: PositionTable | null,
 ): Promise<Problem | null> {
@@ -55,11 +52,11 @@ async function numberProblem(
 }
 
 /** A post must belong to an open unit whose posts the person keeps. It may stay in its present unit. */
-async function unitProblems(work: Work, unitId: string, stored: string | null): Promise<Problem[]> {
+async function unitProblems(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
   if (unitId === stored) return []
-  const unit = await visibleUnit(work.db, work.ability, unitId)
+  const unit = await visibleUnit(tx.db, tx.ability, unitId)
   if (!unit) return [{field: 'unitId', message: {key: 'form.choiceUnknown'}}]
-  if (!can(work.ability, 'keep', 'Position', {unitId}))
+  if (!can(tx.ability, 'keep', 'Position', {unitId}))
     return [{field: 'unitId', message: {key: 'official.form.outOfReach', values: {unit: unit.name}}}]
   return unit.closedOn === null ? [] : [{field: 'unitId', message: {key: 'official.form.unitClosed'}}]
 }
@@ -70,59 +67,59 @@ function throwAny(problems: readonly (Problem | null | '')[]): void {
 }
 
 /** @throws Refusal not-found, forbidden; conflict when the post is abolished or has another version than `seen` */
-async function held(work: Work, id: string, seen: number): Promise<PositionTable> {
-  const row = await positions.held(work, id, 'keep', null)
+async function held(tx: Tx, id: string, seen: number): Promise<PositionTable> {
+  const row = await positions.held(tx, id, 'keep', null)
   if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
   assertUnchanged(row, seen)
   return row
 }
 
 /** Changes a post from a day on, or corrects a mistake. The kind of staff cannot be changed. */
-export async function changePosition(work: Work, id: string, change: PositionChange): Promise<void> {
+export async function changePosition(tx: Tx, id: string, change: PositionChange): Promise<void> {
   const {kind, manner, since, reason, version, ...input} = change
-  const row = await held(work, id, version)
+  const row = await held(tx, id, version)
   const wrong = [
-    ...(await unitProblems(work, input.unitId, row.unitId)),
-    await numberProblem(work, change, row),
+    ...(await unitProblems(tx, input.unitId, row.unitId)),
+    await numberProblem(tx, change, row),
     kind === row.kind ? null : {field: 'kind', message: {key: 'position.problem.kindStays'}},
   ]
   const next = columnsOf({...input, frozen: row.frozen})
   const verb = manner === 'change' ? 'changed' : 'corrected'
-  await write(work, row, next, {since: manner === 'change' ? since : null, reason, verb, wrong})
-  await linkHolders(work.db, [next.number])
+  await write(tx, row, next, {since: manner === 'change' ? since : null, reason, verb, wrong})
+  await linkHolders(tx.db, [next.number])
 }
 
-export const freezePosition = (work: Work, id: string, input: PositionFreeze) => setFrozen(work, id, 1, input)
-export const releasePosition = (work: Work, id: string, input: PositionFreeze) => setFrozen(work, id, 0, input)
+export const freezePosition = (tx: Tx, id: string, input: PositionFreeze) => setFrozen(tx, id, 1, input)
+export const releasePosition = (tx: Tx, id: string, input: PositionFreeze) => setFrozen(tx, id, 0, input)
 
-async function setFrozen(work: Work, id: string, frozen: 0 | 1, {since, reason, version}: PositionFreeze) {
-  const row = await held(work, id, version)
+async function setFrozen(tx: Tx, id: string, frozen: 0 | 1, {since, reason, version}: PositionFreeze) {
+  const row = await held(tx, id, version)
   if (row.frozen === frozen) throw conflict(frozen ? 'position.problem.frozenAlready' : 'position.problem.notFrozen')
-  await write(work, row, {frozen}, {since, reason, verb: frozen ? 'frozen' : 'released', wrong: []})
+  await write(tx, row, {frozen}, {since, reason, verb: frozen ? 'frozen' : 'released', wrong: []})
 }
 
 /** Abolishes a post on a day. @throws Refusal conflict when somebody holds it, or has or will have it after that day */
-export async function abolishPosition(work: Work, id: string, {since, reason, version}: PositionFreeze): Promise<void> {
-  const row = await held(work, id, version)
-  const holdings = (await holdingsOfPositions(work.db, [id])).get(id) ?? []
+export async function abolishPosition(tx: Tx, id: string, {since, reason, version}: PositionFreeze): Promise<void> {
+  const row = await held(tx, id, version)
+  const holdings = (await holdingsOfPositions(tx.db, [id])).get(id) ?? []
   if (holdings.some(({to}) => to === null || to > since)) throw conflict('position.problem.occupied')
-  await write(work, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})
+  await write(tx, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})
 }
 
 type Changes = Partial<PositionColumns & Pick<PositionTable, 'abolishedOn'>>
 type Change = {since: Day | null; reason: string; verb: string; wrong: (Problem | null)[]}
 
 /** `since` is null to correct the latest state, which keeps its first day. */
-async function write(work: Work, row: PositionTable, changes: Changes, {since, reason, verb, wrong}: Change) {
-  const last = await latestState(work.db, row.id)
-  throwAny([...wrong, since === null ? null : dayProblem(since, last.validFrom, work.today)])
+async function write(tx: Tx, row: PositionTable, changes: Changes, {since, reason, verb, wrong}: Change) {
+  const last = await latestState(tx.db, row.id)
+  throwAny([...wrong, since === null ? null : dayProblem(since, last.validFrom, tx.today)])
   if (!differs(row, changes)) throw invalidField('', 'official.form.nothingChanged')
   const next = {...row, ...changes}
   const replaces = since === null || since === last.validFrom ? last.id : null
-  const recorded = {from: since ?? last.validFrom, reason, now: work.now, by: work.actor.name, replaces}
-  await insertState(work.db, next, recorded)
-  const all = {...changes, ...derivedOf(next), changedAt: work.now}
-  await unlessTaken(positions.change(work, row, all, verb, {reason, ...(since && {after: {since}})}))
+  const recorded = {from: since ?? last.validFrom, reason, now: tx.now, by: tx.actor.name, replaces}
+  await insertState(tx.db, next, recorded)
+  const all = {...changes, ...derivedOf(next), changedAt: tx.now}
+  await unlessTaken(positions.change(tx, row, all, verb, {reason, ...(since && {after: {since}})}))
 }
 
 /** @throws Refusal invalid at `number` */

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {can, canSome, type Deps, inWork, type Work} from '#core'
+import {can, canSome, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {timelineFor} from '#services/history'
@@ -137,14 +137,14 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
   const input = readForm(newPosition, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => positionAddress(await createPosition(work, input)))
+  const location = await transact(deps, callerOf(ctx), async (tx) => positionAddress(await createPosition(tx, input)))
   return {location, said: {key: 'position.said.created'}, created: true}
 }
 
 type Change<S extends z.ZodType> = {
   verb: 'change' | 'freeze' | 'release' | 'abolition'
   schema: S
-  act(work: Work, id: string, input: z.output<S>): Promise<void>
+  act(tx: Tx, id: string, input: z.output<S>): Promise<void>
   page(context: FormContext, row: PositionTable): Parameters<typeof show>[3]
 }
 
@@ -160,8 +160,8 @@ function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, {verb, sch
     submit: async (ctx) => {
       const {id} = await positionOf(ctx, deps)
       const input = readForm(schema, ctx.state.body)
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await act(work, id, input)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await act(tx, id, input)
         return positionAddress(id)
       })
       return {location, said: {key: `position.said.${verb}`}}

@@ -1,5 +1,5 @@
 // Checks whether the numbered post of a posting can be filled: it must not be abolished, frozen or occupied.
-import {lockRow, type Work, type Writer} from '#core'
+import {lockRow, type Tx, type Writer} from '#core'
 import type {Problem} from '#lib'
 import {type Day, fullName} from '#thai'
 import {type Holding, holds} from './occupancy.ts'
@@ -13,19 +13,19 @@ type Filling = {named: Named; officialId: string | null; since: Day | null}
  * The problems, at the field `positionNumber`. None if no post of the department has the number, because the register
  * of posts may be incomplete. Another title does not make a held or frozen number free.
  */
-export async function postProblems(work: Work, {named, officialId, since}: Filling): Promise<Problem[]> {
+export async function postProblems(tx: Tx, {named, officialId, since}: Filling): Promise<Problem[]> {
   if (named.positionNumber === null) return []
-  const found = (await candidatesFor(work.db, [named]))(named)
+  const found = (await candidatesFor(tx.db, [named]))(named)
   const id = (postMeant(found, named.positionTitle) ?? postMeant(found, null))?.id
   // with several posts of this number, it is unclear which one is meant
   if (id === undefined) return found.own.length === 1 ? [problem('abolished')] : []
-  const post = await held(work.db, id)
+  const post = await held(tx.db, id)
   if (post.frozen === 1) return [problem('frozen')]
-  const holdings = (await holdingsOfPositions(work.db, [id])).get(id) ?? []
-  const others = holdings.filter((each) => each.officialId !== officialId && meets(each, since, work.today))
+  const holdings = (await holdingsOfPositions(tx.db, [id])).get(id) ?? []
+  const others = holdings.filter((each) => each.officialId !== officialId && meets(each, since, tx.today))
   const [other] = others
   if (!other) return []
-  const official = (await officialsNamed(work.db, work.ability, [other.officialId])).get(other.officialId)
+  const official = (await officialsNamed(tx.db, tx.ability, [other.officialId])).get(other.officialId)
   return [official ? problem('heldByNamed', {name: fullName(official)}) : problem('heldBy')]
 }
 

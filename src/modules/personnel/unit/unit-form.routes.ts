@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {type Action, can, canSome, type Deps, inWork, type Work} from '#core'
+import {type Action, can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -76,7 +76,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const input = readForm(newUnit, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => `${unitsAddress}/${await openUnit(work, input)}`)
+  const location = await transact(deps, callerOf(ctx), async (tx) => `${unitsAddress}/${await openUnit(tx, input)}`)
   return {location, said: {key: 'personnel.unit.said.opened', values: {name: input.name}}, created: true}
 }
 
@@ -84,7 +84,7 @@ type UnitChange<S extends z.ZodType> = {
   resource: string
   action: Action<'Unit'>
   schema: S
-  act(work: Work, id: string, input: z.output<S>): Promise<void>
+  act(tx: Tx, id: string, input: z.output<S>): Promise<void>
   page(context: UnitFormContext, unit: Unit, units: readonly Unit[]): object | Promise<object>
 }
 
@@ -100,8 +100,8 @@ function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, change: Un
     submit: async (ctx) => {
       const id = idOf(ctx)
       const input = readForm(change.schema, ctx.state.body)
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await change.act(work, id, input)
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await change.act(tx, id, input)
         return `${unitsAddress}/${id}`
       })
       return {location, said: {key: `personnel.unit.said.${change.resource}`}}

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
@@ -13,26 +13,26 @@ import {movePeople} from './unit-merger.store.ts'
  * @throws Refusal forbidden; invalid at `intoId` or `since`; conflict
  */
 export async function mergeUnit(
-  work: Work,
+  tx: Tx,
   id: string,
   {intoId, since, version}: {intoId: string; since: Day; version: number},
 ): Promise<void> {
-  const {unit, units} = await loadUnit(work, id, version, 'merge')
+  const {unit, units} = await loadUnit(tx, id, version, 'merge')
   if (unit.kind === 'province') throw conflict('personnel.unit.provinceStays')
   const into = targetOf(units, unit, intoId)
-  requirePlace(work, units, into.id)
+  requirePlace(tx, units, into.id)
   for (const below of units) {
     if (below.closedOn !== null || below.id === unit.id) continue
     const change = {
       ...(below.parentId === unit.id ? {parentId: into.id} : {}),
       ...(below.reportsToId === unit.id ? {reportsToId: into.id} : {}),
     }
-    if (Object.keys(change).length > 0) await changeUnit(work, below, change, {since, verb: 'moved'})
+    if (Object.keys(change).length > 0) await changeUnit(tx, below, change, {since, verb: 'moved'})
   }
-  await movePosts(work, {from: unit.id, to: into.id, since})
-  const moved = await movePeople(work, {from: unit.id, to: into.id, since, left: leftService})
+  await movePosts(tx, {from: unit.id, to: into.id, since})
+  const moved = await movePeople(tx, {from: unit.id, to: into.id, since, left: leftService})
   for (const official of moved)
-    work.record({
+    tx.record({
       type: 'personnel.official.moved',
       subject: 'Official',
       subjectId: official.id,
@@ -40,7 +40,7 @@ export async function mergeUnit(
       before: {unitId: unit.id},
       after: {unitId: into.id, postingSince: official.since},
     })
-  await changeUnit(work, unit, {closedOn: since}, {since, verb: 'merged', mergedIntoId: into.id})
+  await changeUnit(tx, unit, {closedOn: since}, {since, verb: 'merged', mergedIntoId: into.id})
 }
 
 /** A unit cannot be merged into one of its own parts. */

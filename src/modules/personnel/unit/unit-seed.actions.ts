@@ -1,4 +1,4 @@
-import {type Caller, canSome, type Deps, inWork, type Translate, type Work} from '#core'
+import {type Caller, canSome, type Deps, type Translate, type Tx, transact} from '#core'
 import {forbidden, invalid, newId, type Problem} from '#lib'
 import type {Answers, Table} from '#lib/tables'
 import {renewAbilities} from '#services/accounts'
@@ -21,9 +21,9 @@ export async function unitsIntake(_parts: Deps, {ability}: Caller): Promise<Inta
     from: {label: 'personnel.unit.import.title', href: `${unitsAddress}/import`},
     form: unitsForm,
     atOnce: true,
-    take: async (work, _, table) => ({
+    take: async (tx, _, table) => ({
       location: unitsAddress,
-      said: {key: 'personnel.unit.said.imported', values: await seedTable(work, table)},
+      said: {key: 'personnel.unit.said.imported', values: await seedTable(tx, table)},
     }),
   }
 }
@@ -42,29 +42,29 @@ export async function importUnits(
   const warnings = table.reading.remarks.map(({problem}) => ({problem: t(problem.key, problem.values)}))
   if (questions.length > 0) return {added: 0, known: 0, questions, warnings}
   refuseUnread(table)
-  return inWork(deps, caller, async (work) => {
-    await remember(work, office, answered)
-    return {...(await seedTable(work, table)), questions, warnings}
+  return transact(deps, caller, async (tx) => {
+    await remember(tx, office, answered)
+    return {...(await seedTable(tx, table)), questions, warnings}
   })
 }
 
-const seedTable = async (work: Work, table: Table<UnitField>): Promise<Seeded> =>
-  seedUnits(work, unitLines(table, await allUnits(work.db)))
+const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
+  seedUnits(tx, unitLines(table, await allUnits(tx.db)))
 
 /**
  * Opens the units of a table (see `unitLines`) that do not exist yet, without a first day. Existing units stay as
  * they are, so importing the same table again changes nothing.
  * @throws Refusal forbidden; invalid with all problems
  */
-export async function seedUnits(work: Work, lines: readonly UnitLine[]): Promise<Seeded> {
-  work.require('import', 'Unit', {})
-  const known = await allUnits(work.db)
+export async function seedUnits(tx: Tx, lines: readonly UnitLine[]): Promise<Seeded> {
+  tx.require('import', 'Unit', {})
+  const known = await allUnits(tx.db)
   const {added, problems} = planUnits(known, lines)
   if (problems.length > 0) throw invalid(problems)
   if (added.length === 0) return {added: 0, known: lines.length}
-  await unlessAbbreviationTaken(insertUnits(work.db, added, work.now))
-  await renewAbilities(work)
-  for (const unit of added) unitRows.tell(work, unit, 'opened', {unitId: unit.id, after: unitRows.fieldsOf(unit)})
+  await unlessAbbreviationTaken(insertUnits(tx.db, added, tx.now))
+  await renewAbilities(tx)
+  for (const unit of added) unitRows.tell(tx, unit, 'opened', {unitId: unit.id, after: unitRows.fieldsOf(unit)})
   return {added: added.length, known: lines.length - added.length}
 }
 

@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork, type Translate, translator} from '#core'
+import {canSome, type Deps, type Translate, transact, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -50,8 +50,8 @@ export function activityRoutes(router: Routes, deps: Deps): void {
       show: (ctx, given) => showForm(ctx, deps, given),
       async submit(ctx) {
         const key = ctx.params.key ?? null
-        const location = await inWork(deps, callerOf(ctx), async (work) =>
-          activityAddress(await keepActivity(work, key, ctx.state.body)),
+        const location = await transact(deps, callerOf(ctx), async (tx) =>
+          activityAddress(await keepActivity(tx, key, ctx.state.body)),
         )
         return {location, said: {key: 'privacy.saved'}, ...(key === null && {created: true})}
       },

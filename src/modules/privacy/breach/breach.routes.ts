@@ -1,4 +1,4 @@
-import {type Action, canSome, type Deps, inWork, type Translate} from '#core'
+import {type Action, canSome, type Deps, type Translate, transact} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
@@ -70,8 +70,8 @@ export function breachRoutes(router: Routes, deps: Deps): void {
       )
     },
     async submit(ctx) {
-      const location = await inWork(deps, callerOf(ctx), async (work) =>
-        breachAddress(await recordBreach(work, deps, ctx.state.body)),
+      const location = await transact(deps, callerOf(ctx), async (tx) =>
+        breachAddress(await recordBreach(tx, deps, ctx.state.body)),
       )
       return {location, said: {key: 'privacy.saved'}, created: true}
     },
@@ -85,8 +85,8 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     path: `${one}/:step`,
     show: (ctx, given) => showStep(ctx, deps, given),
     submit: (ctx) =>
-      changing(opened, breachAddress)(ctx, deps, 'privacy.saved', (work, id) =>
-        takeStep(work, deps, id, stepOf(ctx), {body: ctx.state.body, uploads: uploadsOf(ctx.state.uploads)}),
+      changing(opened, breachAddress)(ctx, deps, 'privacy.saved', (tx, id) =>
+        takeStep(tx, deps, id, stepOf(ctx), {body: ctx.state.body, uploads: uploadsOf(ctx.state.uploads)}),
       ),
   })
 }

@@ -1,6 +1,6 @@
 // What is done about a breach. A step is one form: when it is offered, what it asks, and what it does.
 import {z} from 'zod'
-import type {Deps, Translate, Work} from '#core'
+import type {Deps, Translate, Tx} from '#core'
 import {invalidField} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {mediaTypes} from '#lib/sheets'
@@ -42,7 +42,7 @@ type Step = {
   offered(row: BreachTable): boolean
   fields(row: BreachTable, t: Translate): FieldDefinition[]
   values(row: BreachTable, today: Day): FormValues
-  take(work: Work, deps: Deps, row: BreachTable, sent: Sent): Promise<unknown>
+  take(tx: Tx, deps: Deps, row: BreachTable, sent: Sent): Promise<unknown>
 }
 
 const field = fieldsIn('dataBreach')
@@ -61,7 +61,7 @@ const time = requiredText(20)
 const instantOf = (day: Day, at: string): string => new Date(`${day}T${at}:00+07:00`).toISOString()
 
 /** A day from `first` until today. */
-const dayFrom = (first: Day, {today}: Work) =>
+const dayFrom = (first: Day, {today}: Tx) =>
   thaiDate().superRefine((day, context) => {
     if (day > today) context.addIssue({code: 'custom', message: 'privacy.ahead'})
     else if (day < first) context.addIssue({code: 'custom', message: 'privacy.notBefore', params: {day: first}})
@@ -85,11 +85,11 @@ const knownOf = ({knownAt}: BreachTable) => ({
   knownTime: bangkokMinute(knownAt).slice(11),
 })
 
-export async function readFacts(work: Work, deps: Deps, row: BreachTable | null, body: State['body']) {
+export async function readFacts(tx: Tx, deps: Deps, row: BreachTable | null, body: State['body']) {
   const words = optionalText(4000)
   const shape = z.object({
     title: requiredText(240),
-    knownOn: dayFrom('', work),
+    knownOn: dayFrom('', tx),
     knownTime: time,
     kinds: choices(breachKinds).refine((some) => some.length > 0, 'form.choiceRequired'),
     risk: choice(risks),
@@ -102,7 +102,7 @@ export async function readFacts(work: Work, deps: Deps, row: BreachTable | null,
     lateReason: words,
   })
   const schema = alsoBetween(shape, ({knownOn, knownTime, risk, riskReason}) => [
-    ...(knownOn && knownTime && !hasPassed(instantOf(knownOn, knownTime), work)
+    ...(knownOn && knownTime && !hasPassed(instantOf(knownOn, knownTime), tx)
       ? [problemAt('knownTime', 'privacy.ahead')]
       : []),
     ...(risk === 'none' && riskReason === null ? [problemAt('riskReason', 'dataBreach.problem.noRisk')] : []),
@@ -113,7 +113,7 @@ export async function readFacts(work: Work, deps: Deps, row: BreachTable | null,
     ...(row?.notifiedAt && {...knownOf(row), lateReason: row.lateReason ?? ''}),
   })
   const knownAt = instantOf(knownOn, knownTime)
-  const dueAt = hoursLater(knownAt, (await lawOf(deps, work.db))('noticeHours', knownOn))
+  const dueAt = hoursLater(knownAt, (await lawOf(deps, tx.db))('noticeHours', knownOn))
   return {...given, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
 }
 
@@ -127,14 +127,14 @@ const facts: Step = {
     persons: persons?.toString(),
     kinds: JSON.parse(kinds),
   }),
-  take: async (work, deps, row, {body}) => breaches.change(work, row, await readFacts(work, deps, row, body)),
+  take: async (tx, deps, row, {body}) => breaches.change(tx, row, await readFacts(tx, deps, row, body)),
 }
 
 /** A notice in time matters more than a whole one: what it lacks is sent after it. */
-async function send(work: Work, deps: Deps, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
+async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
   const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
-  await breaches.change(work, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
-  await keepIssued(work, deps, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+  await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
+  await keepIssued(tx, deps, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
 }
 
 const notice: Step = {
@@ -142,9 +142,9 @@ const notice: Step = {
   offered: ({risk, notifiedAt}) => risk !== 'none' && notifiedAt === null,
   fields: () => [...moment('notified'), letter, long('lateReason')],
   values: ({lateReason}, today) => ({notifiedOn: typed(today), lateReason}),
-  take(work, deps, row, {body}) {
+  take(tx, deps, row, {body}) {
     const shape = z.object({
-      notifiedOn: dayFrom(bangkokDay(row.knownAt), work),
+      notifiedOn: dayFrom(bangkokDay(row.knownAt), tx),
       notifiedTime: time,
       letter: optionalText(120),
       lateReason: optionalText(4000),
@@ -152,13 +152,13 @@ const notice: Step = {
     const schema = alsoBetween(shape, ({notifiedOn, notifiedTime, lateReason}) => {
       if (!notifiedOn || !notifiedTime) return []
       const at = instantOf(notifiedOn, notifiedTime)
-      if (!hasPassed(at, work)) return [problemAt('notifiedTime', 'privacy.ahead')]
+      if (!hasPassed(at, tx)) return [problemAt('notifiedTime', 'privacy.ahead')]
       if (at < row.knownAt) return [problemAt('notifiedTime', 'dataBreach.problem.early')]
       const due = {due: formatInstant(row.dueAt, 'th')}
       return at > row.dueAt && lateReason === null ? [problemAt('lateReason', 'dataBreach.problem.late', due)] : []
     })
     const {notifiedOn, notifiedTime, ...given} = readForm(schema, body)
-    return send(work, deps, row, notifiedOn, {...given, notifiedAt: instantOf(notifiedOn, notifiedTime)})
+    return send(tx, deps, row, notifiedOn, {...given, notifiedAt: instantOf(notifiedOn, notifiedTime)})
   },
 }
 
@@ -167,9 +167,9 @@ const supplement: Step = {
   offered: ({notifiedAt}) => notifiedAt !== null,
   fields: () => [field('lastSentOn', 'date'), letter],
   values: (_row, today) => ({lastSentOn: typed(today)}),
-  take(work, deps, row, {body}) {
-    const given = readForm(z.object({lastSentOn: dayFrom(row.lastSentOn ?? '', work), letter: optionalText(120)}), body)
-    return send(work, deps, row, given.lastSentOn, given)
+  take(tx, deps, row, {body}) {
+    const given = readForm(z.object({lastSentOn: dayFrom(row.lastSentOn ?? '', tx), letter: optionalText(120)}), body)
+    return send(tx, deps, row, given.lastSentOn, given)
   },
 }
 
@@ -178,11 +178,11 @@ const telling: Step = {
   offered: ({toldOn}) => toldOn === null,
   fields: () => [field('toldOn', 'date'), field('toldHow', 'text', {max: 240, help: true}), long('remedy', false)],
   values: (_row, today) => ({toldOn: typed(today)}),
-  async take(work, deps, row, {body}) {
-    const toldOn = dayFrom(bangkokDay(row.knownAt), work)
+  async take(tx, deps, row, {body}) {
+    const toldOn = dayFrom(bangkokDay(row.knownAt), tx)
     const given = readForm(z.object({toldOn, toldHow: requiredText(240), remedy: requiredText(4000)}), body)
-    await breaches.change(work, row, given, 'told')
-    await keepIssued(work, deps, tellingPaper, row.id, {on: given.toldOn})
+    await breaches.change(tx, row, given, 'told')
+    await keepIssued(tx, deps, tellingPaper, row.id, {on: given.toldOn})
   },
 }
 
@@ -198,14 +198,14 @@ const extract: Step = {
   offered: () => true,
   fields: () => [field('from', 'date'), field('to', 'date')],
   values: ({knownAt}, today) => ({from: typed(bangkokDay(knownAt)), to: typed(today)}),
-  async take(work, deps, row, {body}) {
-    const schema = alsoBetween(z.object({from: dayFrom('', work), to: dayFrom('', work)}), ({from, to}) =>
+  async take(tx, deps, row, {body}) {
+    const schema = alsoBetween(z.object({from: dayFrom('', tx), to: dayFrom('', tx)}), ({from, to}) =>
       from && to && to < from ? [problemAt('to', 'privacy.notBefore', {day: from})] : [],
     )
     const {from, to} = readForm(schema, body)
-    const bytes = await extractOf({...deps, db: work.db}, work, from, to)
+    const bytes = await extractOf({...deps, db: tx.db}, tx, from, to)
     const name = `ประวัติการใช้งาน ${formatDay(from, 'th', 'short')} ถึง ${formatDay(to, 'th', 'short')}.xlsx`
-    await storeFile(work, {...ownerOf(row, deps), name, bytes, mediaType: mediaTypes.xlsx})
+    await storeFile(tx, {...ownerOf(row, deps), name, bytes, mediaType: mediaTypes.xlsx})
   },
 }
 
@@ -214,9 +214,9 @@ const attach: Step = {
   offered: () => true,
   fields: () => [field('files', 'file', {multiple: true, accept: acceptedFiles()})],
   values: () => ({}),
-  take(work, deps, row, {uploads}) {
+  take(tx, deps, row, {uploads}) {
     if (uploads.length === 0) throw invalidField('files', 'dataBreach.problem.noFile')
-    return attachAll(work, uploads, ownerOf(row, deps))
+    return attachAll(tx, uploads, ownerOf(row, deps))
   },
 }
 

@@ -59,11 +59,11 @@ export const disposableBreaches: Disposable = {
     const rows = await db.selectFrom('dataBreach').selectAll().where('id', 'in', ids).execute()
     return rows.map((row) => ({id: row.id, ids: [row.id], words: written.map((name) => row[name])}))
   },
-  lock: (work, id) => breaches.locked(work, id, null),
-  async destroy(work, id) {
-    await wipe(work, {[breachSubject]: [id]})
-    await forgetResults(work.db, judgedBreach.subject.name, [id])
-    const left = {title: translator('th')('disposal.placeholder'), destroyedOn: work.today}
-    await breaches.update(work, await breaches.locked(work, id, null), {...emptied, ...left})
+  lock: (tx, id) => breaches.locked(tx, id, null),
+  async destroy(tx, id) {
+    await wipe(tx, {[breachSubject]: [id]})
+    await forgetResults(tx.db, judgedBreach.subject.name, [id])
+    const left = {title: translator('th')('disposal.placeholder'), destroyedOn: tx.today}
+    await breaches.update(tx, await breaches.locked(tx, id, null), {...emptied, ...left})
   },
 }

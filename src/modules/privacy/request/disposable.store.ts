@@ -29,11 +29,11 @@ export const disposableRequests: Disposable = {
       words: [applicant, contact, words, answer],
     }))
   },
-  lock: (work, id) => requests.locked(work, id, null),
-  async destroy(work, id) {
-    await wipe(work, {[requestSubject]: [id]})
+  lock: (tx, id) => requests.locked(tx, id, null),
+  async destroy(tx, id) {
+    await wipe(tx, {[requestSubject]: [id]})
     const emptied = {officialId: null, contact: null, words: null, identifiedBy: null, answer: null, letter: null}
-    const left = {applicant: translator('th')('disposal.placeholder'), destroyedOn: work.today}
-    await requests.update(work, await requests.locked(work, id, null), {...emptied, ...left})
+    const left = {applicant: translator('th')('disposal.placeholder'), destroyedOn: tx.today}
+    await requests.update(tx, await requests.locked(tx, id, null), {...emptied, ...left})
   },
 }

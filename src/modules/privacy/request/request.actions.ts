@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Deps, Given, Work} from '#core'
+import type {Deps, Given, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {officialsCalled} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -23,27 +23,27 @@ import {hasCopy, requestKinds, requestSubject} from './request.ts'
 
 type Body = State['body']
 
-const dueFrom = async ({db}: Work, deps: Deps, receivedOn: Day) =>
+const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) =>
   addDays(receivedOn, (await lawOf(deps, db))('answerDays', receivedOn))
 
-const receive = async (work: Work, deps: Deps, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) =>
-  requests.add(work, null, {...given, dueOn: await dueFrom(work, deps, given.receivedOn), state: 'waiting'})
+const receive = async (tx: Tx, deps: Deps, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) =>
+  requests.add(tx, null, {...given, dueOn: await dueFrom(tx, deps, given.receivedOn), state: 'waiting'})
 
 const notAhead =
-  ({today}: Work) =>
+  ({today}: Tx) =>
   ({receivedOn = ''}: {receivedOn?: Day}) =>
     receivedOn > today ? [problemAt('receivedOn', 'privacy.ahead')] : []
 
 /** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
-export async function askToSee(work: Work, deps: Deps, body: Body): Promise<string> {
-  const {officialId} = work.actor
+export async function askToSee(tx: Tx, deps: Deps, body: Body): Promise<string> {
+  const {officialId} = tx.actor
   if (officialId === null) throw forbidden()
   const {words} = readForm(z.object({words: optionalText(4000)}), body)
-  const applicant = fullName(await lockOfficial(work.db, officialId))
-  const his = (await requestsUnderWay(work.db, work.ability)).filter((row) => row.officialId === officialId)
+  const applicant = fullName(await lockOfficial(tx.db, officialId))
+  const his = (await requestsUnderWay(tx.db, tx.ability)).filter((row) => row.officialId === officialId)
   if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
-  const asked = {kind: 'see', channel: 'page', officialId, applicant, words, receivedOn: work.today} as const
-  return receive(work, deps, {...asked, unitId: await ownProvince(work.db)})
+  const asked = {kind: 'see', channel: 'page', officialId, applicant, words, receivedOn: tx.today} as const
+  return receive(tx, deps, {...asked, unitId: await ownProvince(tx.db)})
 }
 
 export const applicants = ['official', 'public'] as const
@@ -57,11 +57,11 @@ const letter = sender.extend({
   receivedOn: thaiDate(),
 })
 
-async function officialMeant(work: Work, unitId: string, body: Body) {
+async function officialMeant(tx: Tx, unitId: string, body: Body) {
   const given = sender.safeParse({...body}).data
   if (given?.from !== 'official') return {officialId: null, problems: []}
   const {applicant, postNumber} = given
-  const called = (await officialsCalled(work.db, unitId, [applicant])).get(applicant) ?? []
+  const called = (await officialsCalled(tx.db, unitId, [applicant])).get(applicant) ?? []
   const [one, other] = called.filter(
     ({positionNumber}) => postNumber === null || numberKey(positionNumber ?? '') === numberKey(postNumber),
   )
@@ -73,25 +73,25 @@ async function officialMeant(work: Work, unitId: string, body: Body) {
 }
 
 /** Records a request that came by letter. @throws Refusal forbidden, invalid */
-export async function recordRequest(work: Work, deps: Deps, body: Body, uploads: readonly Upload[] = []) {
-  const unitId = await ownProvince(work.db)
-  work.require('record', requestSubject, {unitId})
-  const {officialId, problems} = await officialMeant(work, unitId, body)
-  const {from: _, postNumber: __, ...given} = readForm(alsoBetween(letter, notAhead(work)), body, problems)
-  const id = await receive(work, deps, {...given, unitId, officialId, channel: 'letter'})
-  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: deps.keys})
+export async function recordRequest(tx: Tx, deps: Deps, body: Body, uploads: readonly Upload[] = []) {
+  const unitId = await ownProvince(tx.db)
+  tx.require('record', requestSubject, {unitId})
+  const {officialId, problems} = await officialMeant(tx, unitId, body)
+  const {from: _, postNumber: __, ...given} = readForm(alsoBetween(letter, notAhead(tx)), body, problems)
+  const id = await receive(tx, deps, {...given, unitId, officialId, channel: 'letter'})
+  await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: deps.keys})
   return id
 }
 
 const receipt = z.object({receivedOn: thaiDate(), reason: requiredText(500)})
 
 /** Puts right the day of a letter that still waits. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function correctReceipt(work: Work, deps: Deps, id: string, body: Body): Promise<void> {
-  const row = await requests.held(work, id, 'redate', null)
+export async function correctReceipt(tx: Tx, deps: Deps, id: string, body: Body): Promise<void> {
+  const row = await requests.held(tx, id, 'redate', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
-  const {receivedOn, reason} = readForm(alsoBetween(receipt, notAhead(work)), body)
-  const days = {receivedOn, dueOn: await dueFrom(work, deps, receivedOn)}
-  await requests.change(work, row, days, 'redated', {after: {reason}})
+  const {receivedOn, reason} = readForm(alsoBetween(receipt, notAhead(tx)), body)
+  const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn)}
+  await requests.change(tx, row, days, 'redated', {after: {reason}})
 }
 
 export const outcomes = ['granted', 'refused'] as const
@@ -104,31 +104,31 @@ const answering = z.object({
 })
 
 /** Only a copy that Mukda makes needs no words. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function answerRequest(work: Work, deps: Deps, id: string, body: Body, uploads: readonly Upload[] = []) {
-  const row = await requests.held(work, id, 'answer', null)
+export async function answerRequest(tx: Tx, deps: Deps, id: string, body: Body, uploads: readonly Upload[] = []) {
+  const row = await requests.held(tx, id, 'answer', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
-  const schema = alsoBetween(answering, ({state, answer, answeredOn = work.today}) => [
+  const schema = alsoBetween(answering, ({state, answer, answeredOn = tx.today}) => [
     ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
       ? [problemAt('answer', `dataRequest.problem.${state}`)]
       : []),
-    ...(answeredOn > work.today ? [problemAt('answeredOn', 'privacy.ahead')] : []),
+    ...(answeredOn > tx.today ? [problemAt('answeredOn', 'privacy.ahead')] : []),
     ...(answeredOn < row.receivedOn ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})] : []),
   ])
   const given = readForm(schema, body)
-  await requests.change(work, row, given, 'answered')
-  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
-  await keepIssued(work, deps, answerPaper, id, {on: given.answeredOn})
+  await requests.change(tx, row, given, 'answered')
+  await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
+  await keepIssued(tx, deps, answerPaper, id, {on: given.answeredOn})
 }
 
 /** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */
-export async function noteCopy(work: Work, id: string) {
-  const row = await requests.held(work, id, 'copy', null)
-  if (row.officialId === null || !hasCopy(row, work.today)) throw conflict('dataRequest.problem.noCopy')
-  if (row.copiedOn) requests.tell(work, row, 'exported')
-  else await requests.change(work, row, {copiedOn: work.today}, 'exported')
-  if (work.actor.officialId !== row.officialId) {
-    const {unitId} = await lockOfficial(work.db, row.officialId)
-    work.record({type: 'personnel.official.viewed', subject: 'OfficialFile', subjectId: row.officialId, unitId})
+export async function noteCopy(tx: Tx, id: string) {
+  const row = await requests.held(tx, id, 'copy', null)
+  if (row.officialId === null || !hasCopy(row, tx.today)) throw conflict('dataRequest.problem.noCopy')
+  if (row.copiedOn) requests.tell(tx, row, 'exported')
+  else await requests.change(tx, row, {copiedOn: tx.today}, 'exported')
+  if (tx.actor.officialId !== row.officialId) {
+    const {unitId} = await lockOfficial(tx.db, row.officialId)
+    tx.record({type: 'personnel.official.viewed', subject: 'OfficialFile', subjectId: row.officialId, unitId})
   }
   return {...row, officialId: row.officialId}
 }

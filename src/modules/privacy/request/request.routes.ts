@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork, type Work} from '#core'
+import {canSome, type Deps, type Tx, transact} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showDestroyed} from '#services/disposal'
@@ -61,8 +61,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     }
     show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: today, answeredOn: today}), given.status)
   }
-  const received = async (ctx: Ctx, act: (work: Work) => Promise<string>) => ({
-    location: await inWork(deps, callerOf(ctx), async (work) => requestAddress(await act(work))),
+  const received = async (ctx: Ctx, act: (tx: Tx) => Promise<string>) => ({
+    location: await transact(deps, callerOf(ctx), async (tx) => requestAddress(await act(tx))),
     said: {key: 'dataRequest.received'},
     created: true as const,
   })
@@ -79,7 +79,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
       form(ctx, given, 'own', [field('words', 'textarea', {max: 4000, optional: true})])
     },
-    submit: (ctx) => received(ctx, (work) => askToSee(work, deps, ctx.state.body)),
+    submit: (ctx) => received(ctx, (tx) => askToSee(tx, deps, ctx.state.body)),
   })
   formRoute(router, {
     path: `${requestsAddress}/new`,
@@ -98,7 +98,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
         files,
       ])
     },
-    submit: (ctx) => received(ctx, (work) => recordRequest(work, deps, ctx.state.body, uploadsOf(ctx.state.uploads))),
+    submit: (ctx) => received(ctx, (tx) => recordRequest(tx, deps, ctx.state.body, uploadsOf(ctx.state.uploads))),
   })
   formRoute(router, {
     path: `${one}/answer`,
@@ -123,8 +123,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       )
     },
     submit: (ctx) =>
-      changing(opened, requestAddress)(ctx, deps, 'privacy.saved', (work, id) =>
-        answerRequest(work, deps, id, ctx.state.body, uploadsOf(ctx.state.uploads)),
+      changing(opened, requestAddress)(ctx, deps, 'privacy.saved', (tx, id) =>
+        answerRequest(tx, deps, id, ctx.state.body, uploadsOf(ctx.state.uploads)),
       ),
   })
   formRoute(router, {
@@ -140,8 +140,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       )
     },
     submit: (ctx) =>
-      changing(opened, requestAddress)(ctx, deps, 'privacy.saved', (work, id) =>
-        correctReceipt(work, deps, id, ctx.state.body),
+      changing(opened, requestAddress)(ctx, deps, 'privacy.saved', (tx, id) =>
+        correctReceipt(tx, deps, id, ctx.state.body),
       ),
   })
   router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
@@ -161,7 +161,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
 
 async function taken(ctx: Ctx, deps: Deps) {
   const [{id}, {caller}] = [await opened(ctx, deps, 'copy'), ctx.state]
-  const row = await inWork(deps, caller, (work) => noteCopy(work, id))
+  const row = await transact(deps, caller, (tx) => noteCopy(tx, id))
   return copyOf(deps, caller, {...row, back: requestAddress(id)})
 }
 

@@ -1,6 +1,6 @@
 // A list is made, approved by somebody else, and then carried out record by record.
 import {z} from 'zod'
-import {type Ability, type Deps, inWork, letOthersIn, type Reader, type Work} from '#core'
+import {type Ability, type Deps, letOthersIn, type Reader, type Tx, transact} from '#core'
 import {conflict, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
@@ -74,83 +74,83 @@ export async function runOut(deps: Deps, at: Asking, kind: string) {
 }
 
 /** Holds, periods and lists wait for each other here. Call it before anything is read. */
-export async function lockRetention(work: Work, {db}: Pick<Deps, 'db'>): Promise<string> {
+export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<string> {
   // outside the transaction, whose view of the server would otherwise begin before the lock
   const unitId = (await provinceUnit(db)) ?? ''
-  await lockProvince(work.db, unitId)
+  await lockProvince(tx.db, unitId)
   return unitId
 }
 
 /** Makes a list and sends it up. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
-export async function listForDisposal(work: Work, deps: Deps, kind: string, given: z.output<typeof listInput>) {
-  const unitId = await lockRetention(work, deps)
-  work.require('keep', disposalSubject, {unitId, kind})
-  const {years, records} = await runOut(deps, work, kind)
+export async function listForDisposal(tx: Tx, deps: Deps, kind: string, given: z.output<typeof listInput>) {
+  const unitId = await lockRetention(tx, deps)
+  tx.require('keep', disposalSubject, {unitId, kind})
+  const {years, records} = await runOut(deps, tx, kind)
   const chosen = records.filter(({id}) => given.records.includes(id))
   if (chosen.length < given.records.length) throw invalidField('records', 'disposal.problem.notFree')
-  const year = yearOf(work.today) + buddhistOffset
-  const number = await nextNumber(work.db, year)
-  const disposalId = await disposals.add(work, null, {unitId, kind, year, number, years, state: 'proposed'}, 'proposed')
+  const year = yearOf(tx.today) + buddhistOffset
+  const number = await nextNumber(tx.db, year)
+  const disposalId = await disposals.add(tx, null, {unitId, kind, year, number, years, state: 'proposed'}, 'proposed')
   const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
-  await lines.addAll(work, listed, 'listed', {unitId})
+  await lines.addAll(tx, listed, 'listed', {unitId})
   const route = directKinds.includes(kind) ? 'direct' : null
-  await propose(work, deps, {matter: disposalPaper, subjectId: disposalId, route, note: given.note})
+  await propose(tx, deps, {matter: disposalPaper, subjectId: disposalId, route, note: given.note})
   return disposalId
 }
 
 /** What was not destroyed yet stays, and can be listed again. */
-export async function giveUp(work: Work, deps: Deps, id: string, given: z.output<typeof givingUpInput>) {
-  await lockRetention(work, deps)
-  const list = await disposals.held(work, id, 'keep', given.version)
+export async function giveUp(tx: Tx, deps: Deps, id: string, given: z.output<typeof givingUpInput>) {
+  await lockRetention(tx, deps)
+  const list = await disposals.held(tx, id, 'keep', given.version)
   if (!isLive(list)) throw conflict('disposal.problem.over')
-  await withdrawPaper(work, disposalSubject, id)
-  await disposals.change(work, list, {state: 'given-up'}, 'given-up', {reason: given.reason})
+  await withdrawPaper(tx, disposalSubject, id)
+  await disposals.change(tx, list, {state: 'given-up'}, 'given-up', {reason: given.reason})
 }
 
 /** May be ordered again, should the job have failed. @returns the job's id */
-export async function orderDestruction(work: Work, id: string, {archives, version}: z.output<typeof destroyInput>) {
-  const list = await disposals.held(work, id, 'keep', version)
+export async function orderDestruction(tx: Tx, id: string, {archives, version}: z.output<typeof destroyInput>) {
+  const list = await disposals.held(tx, id, 'keep', version)
   if (list.state !== 'approved') throw conflict('disposal.problem.notApproved')
-  await disposals.change(work, list, {archives}, 'ordered')
-  return planJob(work.db, {
+  await disposals.change(tx, list, {archives}, 'ordered')
+  return planJob(tx.db, {
     kind: destroyJob,
     slot: `${destroyJob} ${id}`,
     payload: {id},
-    accountId: work.actor.accountId,
+    accountId: tx.actor.accountId,
   })
 }
 
-async function fateOf(work: Work, deps: Deps, {kind}: DisposalTable, disposable: Disposable, line: LineTable) {
-  const [now] = await pastPeriod(work, kind, disposable, line.recordId)
+async function fateOf(tx: Tx, deps: Deps, {kind}: DisposalTable, disposable: Disposable, line: LineTable) {
+  const [now] = await pastPeriod(tx, kind, disposable, line.recordId)
   if (now?.endedOn !== line.endedOn || now.reference !== line.reference) return 'changed'
-  return (await heldAmong(deps, work.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
+  return (await heldAmong(deps, tx.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
 }
 
 /** Each record goes whole or not at all, and is looked at again just before. */
 export const destroyListed: JobRunner = async (deps, {payload, caller, progress, signal}) => {
   const id = String(payload.id)
-  const onList = (act: (work: Work, list: DisposalTable) => Promise<void>) =>
-    inWork(deps, caller, async (work) => {
-      await lockRetention(work, deps)
-      const list = await disposals.held(work, id, 'keep', null)
-      if (list.state === 'approved') await act(work, list)
+  const onList = (act: (tx: Tx, list: DisposalTable) => Promise<void>) =>
+    transact(deps, caller, async (tx) => {
+      await lockRetention(tx, deps)
+      const list = await disposals.held(tx, id, 'keep', null)
+      if (list.state === 'approved') await act(tx, list)
       else if (list.state !== 'destroyed') throw conflict('disposal.problem.notApproved')
     })
   const all = await linesOf(deps.db, id)
   for (const [at, {id: lineId}] of all.entries()) {
     if (signal.aborted) return null
     progress(at / all.length)
-    await onList(async (work, list) => {
-      const [line, disposable] = [await lines.locked(work, lineId, null), await disposableOf(deps, list.kind)]
+    await onList(async (tx, list) => {
+      const [line, disposable] = [await lines.locked(tx, lineId, null), await disposableOf(deps, list.kind)]
       if (line.fate !== 'listed') return
-      await disposable.lock(work, line.recordId)
-      const fate = await fateOf(work, deps, list, disposable, line)
-      if (fate === 'destroyed') await disposable.destroy(work, line.recordId)
-      await lines.change(work, line, {fate, settledOn: work.today}, 'settled', {unitId: list.unitId})
+      await disposable.lock(tx, line.recordId)
+      const fate = await fateOf(tx, deps, list, disposable, line)
+      if (fate === 'destroyed') await disposable.destroy(tx, line.recordId)
+      await lines.change(tx, line, {fate, settledOn: tx.today}, 'settled', {unitId: list.unitId})
     })
     await letOthersIn()
   }
-  await onList((work, list) => disposals.change(work, list, {state: 'destroyed', destroyedOn: work.today}, 'destroyed'))
+  await onList((tx, list) => disposals.change(tx, list, {state: 'destroyed', destroyedOn: tx.today}, 'destroyed'))
   const destroyed = (await linesOf(deps.db, id)).filter(({fate}) => fate === 'destroyed').length
   const said = {key: 'disposal.done', values: {destroyed, kept: all.length - destroyed}}
   return {location: disposalAddress(id), open: {key: 'disposal.open'}, said}

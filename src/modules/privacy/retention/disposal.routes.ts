@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Translate, translator} from '#core'
+import {can, type Deps, type Translate, transact, translator} from '#core'
 import {conflict} from '#lib'
 import {decisionAddress, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -42,10 +42,10 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const [{id}, given] = [await openList(ctx, deps, 'keep'), readForm(act.destroyInput, ctx.state.body)]
       return {
-        location: await inWork(
+        location: await transact(
           deps,
           callerOf(ctx),
-          async (work) => `/jobs/${await act.orderDestruction(work, id, given)}`,
+          async (tx) => `/jobs/${await act.orderDestruction(tx, id, given)}`,
         ),
       }
     },
@@ -55,7 +55,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showStep(ctx, deps, given, 'give-up', 'reason'),
     async submit(ctx) {
       const [{id}, given] = [await openList(ctx, deps, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
-      await inWork(deps, callerOf(ctx), (work) => act.giveUp(work, deps, id, given))
+      await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, given))
       return {location: disposalAddress(id), said: {key: 'disposal.give-up.said'}}
     },
   })

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Ability, can, canSome, type Deps, type Work} from '#core'
+import {type Ability, can, canSome, type Deps, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {arabicDigits} from '#thai'
 import {alsoBetween, choice, optionalText, problemAt, readForm, requiredText} from '#web/fields'
@@ -32,18 +32,18 @@ const personInput = alsoBetween(z.object({person: requiredText(240), reason}), (
 type Body = Parameters<typeof readForm>[1]
 
 /** @returns its id @throws Refusal forbidden; invalid */
-export async function placeHold(work: Work, deps: Deps, scope: Scope, body: Body): Promise<string> {
-  const unitId = await lockRetention(work, deps)
+export async function placeHold(tx: Tx, deps: Deps, scope: Scope, body: Body): Promise<string> {
+  const unitId = await lockRetention(tx, deps)
   const add = (given: {reason: string}) =>
-    holds.add(work, 'place', {unitId, scope, kind: null, placedBy: work.actor.accountId, ...given}, 'placed')
+    holds.add(tx, 'place', {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...given}, 'placed')
   if (scope === 'person') return add(readForm(personInput, body))
-  const kinds = await kindsToHold(deps, work.ability, unitId, scope)
+  const kinds = await kindsToHold(deps, tx.ability, unitId, scope)
   if (kinds.length === 0) throw forbidden()
   if (scope === 'kind') return add(readForm(z.object({kind: choice(kinds), reason}), body))
   const kind = kinds.find((each) => each === body.kind)
   const typed = arabicDigits(optionalText(40).safeParse(body.reference).data ?? '').replaceAll(' ', '')
   const recordId =
-    kind && typed && (await (await disposableOf(deps, kind)).numbered(work.db, work.ability, typed, work.today))
+    kind && typed && (await (await disposableOf(deps, kind)).numbered(tx.db, tx.ability, typed, tx.today))
   const unknown = recordId === undefined && kind ? [problemAt('reference', 'hold.problem.unknown')] : []
   const given = readForm(z.object({kind: choice(kinds), reference: requiredText(40), reason}), body, unknown)
   const held = {...given, reference: typed, recordId}
@@ -52,8 +52,8 @@ export async function placeHold(work: Work, deps: Deps, scope: Scope, body: Body
 
 export const releaseInput = z.object({releaseReason: reason, version: z.coerce.number().int().catch(0)})
 
-export async function releaseHold(work: Work, id: string, {version, releaseReason}: z.output<typeof releaseInput>) {
-  const hold = await holds.held(work, id, 'release', version)
+export async function releaseHold(tx: Tx, id: string, {version, releaseReason}: z.output<typeof releaseInput>) {
+  const hold = await holds.held(tx, id, 'release', version)
   if (hold.releasedOn !== null) throw conflict('hold.problem.released')
-  await holds.change(work, hold, {releasedOn: work.today, releaseReason}, 'released')
+  await holds.change(tx, hold, {releasedOn: tx.today, releaseReason}, 'released')
 }

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Translate} from '#core'
+import {can, type Deps, type Translate, transact} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {timelineFor} from '#services/history'
@@ -43,8 +43,8 @@ export function holdRoutes(router: Routes, deps: Deps): void {
       show: (ctx, given) => showForm(ctx, deps, scope, given),
       async submit(ctx) {
         if (!(await offeredTo(ctx, deps, scope))) throw notFound()
-        const location = await inWork(deps, callerOf(ctx), async (work) =>
-          holdAddress(await placeHold(work, deps, scope, ctx.state.body)),
+        const location = await transact(deps, callerOf(ctx), async (tx) =>
+          holdAddress(await placeHold(tx, deps, scope, ctx.state.body)),
         )
         return {location, said: {key: 'hold.said'}, created: true}
       },
@@ -55,7 +55,7 @@ export function holdRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showRelease(ctx, deps, given),
     async submit(ctx) {
       const [{id}, given] = [await openHold(ctx, deps, 'release'), readForm(releaseInput, ctx.state.body)]
-      await inWork(deps, callerOf(ctx), (work) => releaseHold(work, id, given))
+      await transact(deps, callerOf(ctx), (tx) => releaseHold(tx, id, given))
       return {location: holdAddress(id), said: {key: 'hold.release.said'}}
     },
   })

@@ -1,6 +1,6 @@
 // The form in which what has run out is put on a list.
 
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {formatDay} from '#thai'
@@ -34,8 +34,8 @@ export function listingRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showRunOut(ctx, deps, given),
     async submit(ctx) {
       const [kind, given] = [await kindToList(ctx, deps), readForm(act.listInput, ctx.state.body)]
-      const location = await inWork(deps, callerOf(ctx), async (work) =>
-        disposalAddress(await act.listForDisposal(work, deps, kind, given)),
+      const location = await transact(deps, callerOf(ctx), async (tx) =>
+        disposalAddress(await act.listForDisposal(tx, deps, kind, given)),
       )
       return {location, said: {key: 'disposal.new.said'}, created: true}
     },

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Ability, can, canSome, type Deps, inWork} from '#core'
+import {type Ability, can, canSome, type Deps, transact} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {readSetting} from '#services/settings'
@@ -57,12 +57,12 @@ export function periodRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const [{kind}, {version, ...given}] = [kindToSet(ctx), readForm(periodInput, ctx.state.body)]
-      await inWork(deps, callerOf(ctx), async (work) => {
-        const unitId = await lockRetention(work, deps)
-        work.require('keep', periodSubject, {unitId})
-        const own = (await ownPeriods(work.db)).find((each) => each.kind === kind)
+      await transact(deps, callerOf(ctx), async (tx) => {
+        const unitId = await lockRetention(tx, deps)
+        tx.require('keep', periodSubject, {unitId})
+        const own = (await ownPeriods(tx.db)).find((each) => each.kind === kind)
         if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
-        await periods.put(work, own, {unitId, kind, ...given}, 'changed')
+        await periods.put(tx, own, {unitId, kind, ...given}, 'changed')
       })
       return {location: retentionAddress, said: {key: 'retention.said'}}
     },

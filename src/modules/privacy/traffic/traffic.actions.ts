@@ -1,4 +1,4 @@
-import {type Caller, type Deps, differs, inWork, letOthersIn} from '#core'
+import {type Caller, type Deps, differs, letOthersIn, transact} from '#core'
 import {conflict} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {holdsOn, type JobRunner} from '#services/jobs'
@@ -13,14 +13,14 @@ import {dayNow, type LogTable, startOf} from './traffic.ts'
 /** The record in whose history the log stands, begun if need be. @throws Refusal conflict before there are units */
 export async function openLog(deps: Deps, caller: Caller): Promise<LogTable> {
   await writeTraffic(deps)
-  return inWork(deps, caller, async (work) => {
-    const unitId = await lockRetention(work, deps)
-    const there = await theLog(work.db)
+  return transact(deps, caller, async (tx) => {
+    const unitId = await lockRetention(tx, deps)
+    const there = await theLog(tx.db)
     if (there) return there
     if (!unitId) throw conflict('traffic.problem.noUnits')
-    const beganOn = (await firstDayFrom(work.db, null)) ?? dayNow(deps.clock)
+    const beganOn = (await firstDayFrom(tx.db, null)) ?? dayNow(deps.clock)
     const log = {unitId, beganOn, wholeFrom: beganOn, oldestOn: null}
-    return {...log, id: await logs.add(work, null, log, 'begun')}
+    return {...log, id: await logs.add(tx, null, log, 'begun')}
   })
 }
 
@@ -30,23 +30,23 @@ export const forgetTraffic: JobRunner = async (deps, {caller, signal}) => {
   const [{id}, today] = [await openLog(deps, caller), dayNow(deps.clock)]
   const keptFrom = addDays(today, -(await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())))
   const isHeld = (holds: {scope: string}[]) => holds.some(({scope}) => scope === 'kind')
-  const goesOn = await inWork(deps, caller, async (work) => {
-    const log = await logs.locked(work, id, null)
-    const [since, held] = [await wholeSince(work.db, log, today), isHeld(await holdsOn(work.db, 'traffic-log'))]
+  const goesOn = await transact(deps, caller, async (tx) => {
+    const log = await logs.locked(tx, id, null)
+    const [since, held] = [await wholeSince(tx.db, log, today), isHeld(await holdsOn(tx.db, 'traffic-log'))]
     const wholeFrom = held || since > keptFrom ? since : keptFrom
-    const changes = {wholeFrom, oldestOn: await firstDayFrom(work.db, wholeFrom)}
-    if (differs(log, changes)) await logs.change(work, log, changes, 'shortened')
+    const changes = {wholeFrom, oldestOn: await firstDayFrom(tx.db, wholeFrom)}
+    if (differs(log, changes)) await logs.change(tx, log, changes, 'shortened')
     return !held
   })
   let forgotten = 0
   for await (const some of goesOn ? linesBetween(deps.db, '', startOf(keptFrom)) : []) {
     if (signal.aborted) return null
-    forgotten += await inWork(deps, caller, async (work) => {
-      await lockRetention(work, deps)
-      const holds = await holdsOn(work.db, 'traffic-log')
+    forgotten += await transact(deps, caller, async (tx) => {
+      await lockRetention(tx, deps)
+      const holds = await holdsOn(tx.db, 'traffic-log')
       const isFree = (actor: string | null) => !holds.some(({person}) => person && actor && names(actor, person))
       const ids = isHeld(holds) ? [] : some.filter(({actor}) => isFree(actor)).map((line) => line.id)
-      if (ids.length > 0) await deleteLines(work.db, ids)
+      if (ids.length > 0) await deleteLines(tx.db, ids)
       return ids.length
     })
     await letOthersIn()

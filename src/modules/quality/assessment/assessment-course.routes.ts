@@ -1,6 +1,6 @@
 // The steps of an assessment as a whole: begun, drafted, answered, concluded, reported, sent.
 
-import {type Action, can, type Deps, inWork} from '#core'
+import {type Action, can, type Deps, transact} from '#core'
 import {conflict, forbidden} from '#lib'
 import {proposalForm, readerOf} from '#modules/audit'
 import {decisionAddress, proposal} from '#services/approvals'
@@ -47,20 +47,16 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
   const seen = (ctx: Ctx) => Number(ctx.state.body.version) || 0
   actionRoute(router, `${one}/start`, (ctx) => change(ctx, deps, 'started', startAssessment))
   actionRoute(router, `${one}/edition`, (ctx) =>
-    change(ctx, deps, 'adopted', (work, id) => adoptEdition(work, id, seen(ctx))),
+    change(ctx, deps, 'adopted', (tx, id) => adoptEdition(tx, id, seen(ctx))),
   )
-  actionRoute(router, `${one}/draft`, (ctx) =>
-    change(ctx, deps, 'draftSent', (work, id) => sendDraft(work, id, seen(ctx))),
-  )
+  actionRoute(router, `${one}/draft`, (ctx) => change(ctx, deps, 'draftSent', (tx, id) => sendDraft(tx, id, seen(ctx))))
   actionRoute(router, `${one}/answers`, (ctx) => change(ctx, deps, 'returned', returnAnswers))
   actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, deps, 'reopened', reopenAssessment))
   formRoute(router, {
     path: `${one}/conclusion`,
     show: (ctx, given) => showConclusion(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'concluded', (work, id) =>
-        concludeAssessment(work, id, readForm(conclusionText, ctx.state.body)),
-      ),
+      change(ctx, deps, 'concluded', (tx, id) => concludeAssessment(tx, id, readForm(conclusionText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/removal`,
@@ -76,7 +72,7 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
     path: `${one}/sending`,
     show: (ctx, given) => showSending(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'sent', (work, id) => sendAssessment(work, deps, id, readForm(sending, ctx.state.body))),
+      change(ctx, deps, 'sent', (tx, id) => sendAssessment(tx, deps, id, readForm(sending, ctx.state.body))),
   })
   router.get(`${one}/print`, (ctx) => showPaper(ctx as Ctx, deps, 'print'))
   router.get(`${one}/letter`, (ctx) => showPaper(ctx as Ctx, deps, 'letter'))
@@ -110,8 +106,8 @@ async function showGivingUp(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitGivingUp(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = String(ctx.params.id)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await giveUpAssessment(work, id, readForm(givenUp, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await giveUpAssessment(tx, id, readForm(givenUp, ctx.state.body))
     return assessmentsAddress
   })
   return {location, said: {key: 'assessment.said.givenUp'}}
@@ -129,8 +125,8 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await assessmentOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeAssessment(work, deps, id, readForm(proposal, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    decisionAddress(await proposeAssessment(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

@@ -1,4 +1,4 @@
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -10,26 +10,26 @@ import {reportedOf} from './read-report.ts'
 
 /** Sends the report to the governor as it stands. @throws Refusal conflict when the assessment is not concluded */
 export async function proposeAssessment(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
-  const row = await assessments.held(work, id, 'propose', null)
+  const row = await assessments.held(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
-  const document = assessmentDocument(await reportedOf(work.db, row))
-  await assessments.update(work, row, {state: 'proposed', document: JSON.stringify(document)})
-  const decisionId = await propose(work, deps, {matter: assessmentMatter, subjectId: id, ...given})
-  assessments.tell(work, row, 'proposed', {after: {decisionId}})
+  const document = assessmentDocument(await reportedOf(tx.db, row))
+  await assessments.update(tx, row, {state: 'proposed', document: JSON.stringify(document)})
+  const decisionId = await propose(tx, deps, {matter: assessmentMatter, subjectId: id, ...given})
+  assessments.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }
 
 /** Sent back or recalled, the assessment is concluded again and may be reopened. */
-export async function assessmentEnded(work: Work, id: string, {state, on, decisionId}: Ended): Promise<void> {
-  const row = await assessments.locked(work, id, null)
+export async function assessmentEnded(tx: Tx, id: string, {state, on, decisionId}: Ended): Promise<void> {
+  const row = await assessments.locked(tx, id, null)
   const changes =
     state === 'noted' ? {state: 'reported' as const, reportedOn: on} : {state: 'concluded' as const, document: null}
-  await assessments.change(work, row, {...changes, decisionId}, state, {after: {day: on}})
+  await assessments.change(tx, row, {...changes, decisionId}, state, {after: {day: on}})
 }
 
 /**
@@ -37,15 +37,15 @@ export async function assessmentEnded(work: Work, id: string, {state, on, decisi
  * them; invalid at `sentOn`
  */
 export async function sendAssessment(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   {sentOn, sentLetter, version}: Sending,
 ): Promise<void> {
-  const row = await assessments.held(work, id, 'keep', version)
+  const row = await assessments.held(tx, id, 'keep', version)
   if (row.reportedOn === null) throw conflict('assessment.problem.notReported')
-  if (sentOn > work.today) throw invalidField('sentOn', 'assessment.problem.future')
+  if (sentOn > tx.today) throw invalidField('sentOn', 'assessment.problem.future')
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
-  await assessments.change(work, row, {sentOn, sentLetter}, 'sent')
-  await keepIssued(work, deps, assessmentLetter, id, {on: sentOn})
+  await assessments.change(tx, row, {sentOn, sentLetter}, 'sent')
+  await keepIssued(tx, deps, assessmentLetter, id, {on: sentOn})
 }

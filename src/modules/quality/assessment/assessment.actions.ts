@@ -1,4 +1,4 @@
-import {type Action, type Given, type More, unlessThere, type Work} from '#core'
+import {type Action, type Given, type More, type Tx, unlessThere} from '#core'
 import {conflict, invalidField} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {forgetAssessors} from '../assessor/selection.actions.ts'
@@ -14,13 +14,13 @@ import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /** @throws Refusal forbidden; invalid at `year` when there is one of this kind already */
 const begin = (
-  work: Work,
+  tx: Tx,
   action: Action<'QualityAssessment'>,
   row: Given<'qualityAssessment'>,
   verb: string,
   more?: More,
 ) =>
-  unlessThere({execute: () => assessments.add(work, action, row, verb, more)}, () =>
+  unlessThere({execute: () => assessments.add(tx, action, row, verb, more)}, () =>
     invalidField('year', 'assessment.problem.there', {year: row.fiscalYear}),
   )
 
@@ -28,21 +28,21 @@ const begin = (
  * Begins the unit's assessment of itself, by the standards in force. @throws Refusal invalid at `year` when there is
  * one already, or the year has not begun
  */
-export async function beginSelfAssessment(work: Work, unitId: string, year: number): Promise<string> {
-  work.require('prepare', 'QualityAssessment', {unitId})
-  if (year > fiscalYearOf(work.today)) throw invalidField('year', 'assessment.problem.notBegun')
-  const {edition: by} = standardsOn(work.today)
+export async function beginSelfAssessment(tx: Tx, unitId: string, year: number): Promise<string> {
+  tx.require('prepare', 'QualityAssessment', {unitId})
+  if (year > fiscalYearOf(tx.today)) throw invalidField('year', 'assessment.problem.notBegun')
+  const {edition: by} = standardsOn(tx.today)
   const row = {
     unitId,
     kind: selfKind,
     fiscalYear: year,
     edition: by,
     onPaper: 0,
-    startsOn: work.today,
+    startsOn: tx.today,
     state: 'scoring',
   } as const
-  const id = await begin(work, 'prepare', row, 'begun')
-  await addPractices(work, {...row, id})
+  const id = await begin(tx, 'prepare', row, 'begun')
+  await addPractices(tx, {...row, id})
   return id
 }
 
@@ -52,16 +52,16 @@ export async function beginSelfAssessment(work: Work, unitId: string, year: numb
  * invalid at `year` or `dueOn`
  */
 export async function prepareExternalAssessment(
-  work: Work,
+  tx: Tx,
   unitId: string,
   {kind, form, year, dueOn}: NewExternalAssessment,
 ): Promise<string> {
-  work.require('keep', 'QualityAssessment', {unitId})
-  const over = year < fiscalYearOf(work.today)
-  if (dueOn < work.today && !over) throw invalidField('dueOn', 'assessment.problem.past')
-  if (dueOn >= work.today && over) throw invalidField('dueOn', 'assessment.problem.yearOver')
+  tx.require('keep', 'QualityAssessment', {unitId})
+  const over = year < fiscalYearOf(tx.today)
+  if (dueOn < tx.today && !over) throw invalidField('dueOn', 'assessment.problem.past')
+  if (dueOn >= tx.today && over) throw invalidField('dueOn', 'assessment.problem.yearOver')
   const known = externalKind(kind)
-  const startsOn = over ? dueOn : work.today
+  const startsOn = over ? dueOn : tx.today
   const row = {
     unitId,
     kind,
@@ -73,15 +73,15 @@ export async function prepareExternalAssessment(
     dueOn,
     state: over ? 'scoring' : 'preparing',
   } as const
-  const id = await begin(work, 'keep', row, 'prepared', {after: {kind: known?.name.th}})
-  if (over) await addPractices(work, {...row, id})
-  else await steps.insertAll(work, stepsOf({...row, id}, dueOn))
+  const id = await begin(tx, 'keep', row, 'prepared', {after: {kind: known?.name.th}})
+  if (over) await addPractices(tx, {...row, id})
+  else await steps.insertAll(tx, stepsOf({...row, id}, dueOn))
   return id
 }
 
 /** `known`: what has been written about practices before, by their codes. */
 async function addPractices(
-  work: Work,
+  tx: Tx,
   {id, unitId, edition: by}: Pick<QualityAssessmentTable, 'id' | 'unitId' | 'edition'>,
   known = new Map<string, PracticeScoreTable>(),
 ) {
@@ -90,7 +90,7 @@ async function addPractices(
     const of = {assessmentId: id, unitId, standard: standard.code, practice: practice.code}
     return {...of, reason, evidence, gap, remedy}
   })
-  await scores.insertAll(work, rows)
+  await scores.insertAll(tx, rows)
 }
 
 /**
@@ -98,48 +98,48 @@ async function addPractices(
  * start with what the unit wrote about itself, and give scores of their own. @throws Refusal conflict when they have
  * begun already, or there is no self-assessment to validate
  */
-export async function startAssessment(work: Work, id: string): Promise<void> {
-  const row = await assessments.held(work, id, 'keep', null)
+export async function startAssessment(tx: Tx, id: string): Promise<void> {
+  const row = await assessments.held(tx, id, 'keep', null)
   if (row.state !== 'preparing') throw conflict('assessment.problem.state')
-  const started = {edition: standardsOn(work.today).edition, startsOn: work.today, state: 'scoring' as const}
-  const own = row.form === 'validated-self-assessment' ? await ownScores(work, row, started.edition) : undefined
-  await addPractices(work, {...row, ...started}, own)
-  await assessments.change(work, row, started, 'started')
+  const started = {edition: standardsOn(tx.today).edition, startsOn: tx.today, state: 'scoring' as const}
+  const own = row.form === 'validated-self-assessment' ? await ownScores(tx, row, started.edition) : undefined
+  await addPractices(tx, {...row, ...started}, own)
+  await assessments.change(tx, row, started, 'started')
 }
 
-async function ownScores(work: Work, {unitId}: QualityAssessmentTable, by: string) {
-  const latest = await latestSelfAssessment(work.db, unitId, by)
+async function ownScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
+  const latest = await latestSelfAssessment(tx.db, unitId, by)
   if (!latest) throw conflict('assessment.problem.nothingToValidate')
-  return new Map((await scoresOfAssessments(work.db, [latest.id])).map((each) => [each.practice, each]))
+  return new Map((await scoresOfAssessments(tx.db, [latest.id])).map((each) => [each.practice, each]))
 }
 
 /**
  * Changes to the edition that has come into force meanwhile. What was written about practices that it also has is kept;
  * the rest is deleted. @throws Refusal conflict when nothing is being scored, or there is no other edition
  */
-export async function adoptEdition(work: Work, id: string, version: number): Promise<void> {
-  const row = await assessments.held(work, id, 'keep', version)
-  const next = standardsOn(work.today)
+export async function adoptEdition(tx: Tx, id: string, version: number): Promise<void> {
+  const row = await assessments.held(tx, id, 'keep', version)
+  const next = standardsOn(tx.today)
   if (!isOpen(row) || next.edition === row.edition) throw conflict('assessment.problem.state')
-  const rows = await scoresOfAssessments(work.db, [id])
+  const rows = await scoresOfAssessments(tx.db, [id])
   const there = new Set(practicesOf(next).map(({practice}) => practice.code))
   const gone = rows.filter(({practice}) => !there.has(practice))
   const known = new Map(rows.map((each) => [each.practice, each]))
-  await deleteScores(work.db, id)
-  await addPractices(work, {...row, edition: next.edition}, known)
+  await deleteScores(tx.db, id)
+  await addPractices(tx, {...row, edition: next.edition}, known)
   const practices = gone.map(({practice}) => practice).join(', ')
-  await assessments.change(work, row, {edition: next.edition}, 'edition-changed', {before: {practices}})
+  await assessments.change(tx, row, {edition: next.edition}, 'edition-changed', {before: {practices}})
 }
 
 /**
  * Deletes an assessment that was begun by mistake or called off; the reason stays in the trail. @throws Refusal
  * conflict when it is concluded or reported
  */
-export async function giveUpAssessment(work: Work, id: string, {reason, version}: GivenUp): Promise<void> {
-  const row = await assessments.held(work, id, 'keep', version)
+export async function giveUpAssessment(tx: Tx, id: string, {reason, version}: GivenUp): Promise<void> {
+  const row = await assessments.held(tx, id, 'keep', version)
   if (!isBeforeReport(row) || isCompleted(row)) throw conflict('assessment.problem.reported')
-  await forgetAssessors(work, row, reason)
-  await deleteScores(work.db, id)
-  await deleteStepsOf(work.db, id)
-  await assessments.remove(work, row, 'given-up', {reason})
+  await forgetAssessors(tx, row, reason)
+  await deleteScores(tx.db, id)
+  await deleteStepsOf(tx.db, id)
+  await assessments.remove(tx, row, 'given-up', {reason})
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, idsOf, notFound} from '#lib'
 import {ownAuditUnit, ownAuditUnits, paperRefs, readerOf} from '#modules/audit'
 import {timelineFor} from '#services/history'
@@ -90,8 +90,8 @@ const refused = (ctx: Ctx) =>
 async function submitNewSelf(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'prepare', 'QualityAssessment')) throw refused(ctx)
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'prepare', 'QualityAssessment')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    assessmentAddress(await beginSelfAssessment(work, unit.id, readForm(newSelfAssessment, ctx.state.body).year)),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    assessmentAddress(await beginSelfAssessment(tx, unit.id, readForm(newSelfAssessment, ctx.state.body).year)),
   )
   return {location, said: {key: 'assessment.said.begun'}, created: true}
 }
@@ -116,8 +116,8 @@ async function showNewExternal(ctx: Ctx, deps: Deps, given: Given): Promise<void
 async function submitNewExternal(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'QualityAssessment')) throw refused(ctx)
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'QualityAssessment')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    assessmentAddress(await prepareExternalAssessment(work, unit.id, readForm(newExternalAssessment, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    assessmentAddress(await prepareExternalAssessment(tx, unit.id, readForm(newExternalAssessment, ctx.state.body))),
   )
   return {location, said: {key: 'assessment.said.prepared'}, created: true}
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, differs, type Work} from '#core'
+import {assertUnchanged, differs, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem, Refusal} from '#lib'
 import {edition} from '../standard/standard.ts'
 import {assessments} from './assessment.store.ts'
@@ -10,27 +10,27 @@ import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 /**
  * Locks an assessment that is being scored. @throws Refusal not-found; forbidden; conflict when nothing is being scored
  */
-async function scoring(work: Work, id: string): Promise<QualityAssessmentTable> {
-  const row = await assessments.held(work, id, 'score', null)
+async function scoring(tx: Tx, id: string): Promise<QualityAssessmentTable> {
+  const row = await assessments.held(tx, id, 'score', null)
   if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
   return row
 }
 
-const by = ({now, actor}: Work) => ({recordedAt: now, recordedByName: actor.name})
+const by = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
 
 /** What was found about a practice, locked with its assessment. @throws Refusal not-found; conflict */
-async function found(work: Work, id: string, practice: string, version: number): Promise<PracticeScoreTable> {
-  const row = (await scoresOfAssessments(work.db, [id])).find((each) => each.practice === practice)
+async function found(tx: Tx, id: string, practice: string, version: number): Promise<PracticeScoreTable> {
+  const row = (await scoresOfAssessments(tx.db, [id])).find((each) => each.practice === practice)
   if (!row) throw notFound()
   assertUnchanged(row, version)
   return row
 }
 
-export async function writePractice(work: Work, id: string, practice: string, text: PracticeText): Promise<void> {
-  await scoring(work, id)
+export async function writePractice(tx: Tx, id: string, practice: string, text: PracticeText): Promise<void> {
+  await scoring(tx, id)
   const {version, ...given} = text
-  const row = await found(work, id, practice, version)
-  await scores.change(work, row, {...given, ...by(work)}, 'scored')
+  const row = await found(tx, id, practice, version)
+  await scores.change(tx, row, {...given, ...by(tx)}, 'scored')
 }
 
 /** A line of the score table as it was typed; `seen` identifies what it showed before (see `seenOf`). */
@@ -43,9 +43,9 @@ const lineOf = ({practice, score, reason}: Omit<ScoreLine, 'seen'>) =>
  * Writes many scores at once, but only those that were changed. @throws Refusal invalid at each line that somebody else
  * changed meanwhile
  */
-export async function writeScores(work: Work, id: string, lines: readonly ScoreLine[]): Promise<void> {
-  const assessment = await scoring(work, id)
-  const rows = new Map((await scoresOfAssessments(work.db, [id])).map((row) => [row.practice, row]))
+export async function writeScores(tx: Tx, id: string, lines: readonly ScoreLine[]): Promise<void> {
+  const assessment = await scoring(tx, id)
+  const rows = new Map((await scoresOfAssessments(tx.db, [id])).map((row) => [row.practice, row]))
   const problems: Problem[] = []
   const [before, after]: [string[], string[]] = [[], []]
   for (const {practice, seen, ...given} of lines) {
@@ -57,52 +57,52 @@ export async function writeScores(work: Work, id: string, lines: readonly ScoreL
       problems.push({field: `score-${practice}`, message: {key: 'assessment.problem.scoredMeanwhile', values}})
       continue
     }
-    await scores.update(work, row, {...given, ...by(work)})
+    await scores.update(tx, row, {...given, ...by(tx)})
     before.push(lineOf(row))
     after.push(lineOf({practice, ...given}))
   }
   if (problems.length > 0) throw invalid(problems)
-  if (after.length > 0) assessments.tell(work, assessment, 'scored', {before: {scores: before}, after: {scores: after}})
+  if (after.length > 0) assessments.tell(tx, assessment, 'scored', {before: {scores: before}, after: {scores: after}})
 }
 
 /**
  * Sends the draft to the audit unit for its answers.
  * @throws Refusal conflict when a score is missing, or the gap of a low one
  */
-export async function sendDraft(work: Work, id: string, version: number): Promise<void> {
-  const row = await assessments.held(work, id, 'conclude', version)
+export async function sendDraft(tx: Tx, id: string, version: number): Promise<void> {
+  const row = await assessments.held(tx, id, 'conclude', version)
   if (row.state !== 'scoring' || row.kind === 'self') throw conflict('assessment.problem.state')
-  const rows = await scoresOfAssessments(work.db, [id])
+  const rows = await scoresOfAssessments(tx.db, [id])
   if (rows.some(({score}) => score === null)) throw conflict('assessment.problem.incomplete')
   const {scale} = edition(row.edition)
   const codes = rows.filter((each) => lackForDraft(each, scale)).map(({practice}) => practice)
   if (codes.length > 0)
     throw new Refusal('conflict', {key: 'assessment.problem.lowWithoutGap', values: {codes: codes.sort().join(', ')}})
-  await keepDraftScores(work.db, id)
-  await assessments.change(work, row, {state: 'answering'}, 'draft-sent')
+  await keepDraftScores(tx.db, id)
+  await assessments.change(tx, row, {state: 'answering'}, 'draft-sent')
 }
 
-async function answering(work: Work, id: string): Promise<QualityAssessmentTable> {
-  const row = await assessments.held(work, id, 'answer', null)
+async function answering(tx: Tx, id: string): Promise<QualityAssessmentTable> {
+  const row = await assessments.held(tx, id, 'answer', null)
   if (row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
   return row
 }
 
 export async function answerPractice(
-  work: Work,
+  tx: Tx,
   id: string,
   practice: string,
   {answer, version}: {answer: string | null; version: number},
 ): Promise<void> {
-  await answering(work, id)
-  const row = await found(work, id, practice, version)
-  await scores.change(work, row, {answer, answeredByName: answer && work.actor.name}, 'answered')
+  await answering(tx, id)
+  const row = await found(tx, id, practice, version)
+  await scores.change(tx, row, {answer, answeredByName: answer && tx.actor.name}, 'answered')
 }
 
 /** Returns the draft to the assessors. Whatever was not answered counts as accepted. */
-export async function returnAnswers(work: Work, id: string): Promise<void> {
-  const row = await answering(work, id)
-  await assessments.change(work, row, {state: 'finalising'}, 'answers-returned')
+export async function returnAnswers(tx: Tx, id: string): Promise<void> {
+  const row = await answering(tx, id)
+  await assessments.change(tx, row, {state: 'finalising'}, 'answers-returned')
 }
 
 /** The practice at this address, in the words of the assessment's edition. @throws Refusal not-found */

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {filesForMany} from '#services/files'
@@ -89,8 +89,8 @@ function readLines(by: Edition, body: Ctx['state']['body']): ScoreLine[] {
 
 async function submitTable(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await assessmentOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await writeScores(work, row.id, readLines(edition(row.edition), ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await writeScores(tx, row.id, readLines(edition(row.edition), ctx.state.body))
     return assessmentAddress(row.id)
   })
   return {location, said: {key: 'assessment.said.scored'}}
@@ -168,9 +168,9 @@ function nextOpen(row: QualityAssessmentTable, scores: readonly PracticeScoreTab
 async function submitPractice(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await assessmentOf(ctx, deps)
   const {code} = practiceOf(row, String(ctx.params.practice)).practice
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await writePractice(work, row.id, code, readForm(practiceText(edition(row.edition).scale), ctx.state.body))
-    return nextOpen(row, await scoresOfAssessments(work.db, [row.id]), code)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await writePractice(tx, row.id, code, readForm(practiceText(edition(row.edition).scale), ctx.state.body))
+    return nextOpen(row, await scoresOfAssessments(tx.db, [row.id]), code)
   })
   return {location, said: {key: 'assessment.said.practice', values: {code}}}
 }
@@ -178,8 +178,8 @@ async function submitPractice(ctx: Ctx, deps: Deps): Promise<Done> {
 async function submitAnswer(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await assessmentOf(ctx, deps)
   const {code} = practiceOf(row, String(ctx.params.practice)).practice
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await answerPractice(work, row.id, code, readForm(answerText, ctx.state.body))
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await answerPractice(tx, row.id, code, readForm(answerText, ctx.state.body))
     return practiceAddress(row.id, code)
   })
   return {location, said: {key: 'assessment.said.answered'}}

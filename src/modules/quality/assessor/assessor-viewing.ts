@@ -1,5 +1,5 @@
 // Records in the trail every page that an external assessor opens. Once his time is over, he is told so.
-import {type Actor, type Caller, canSome, type Deps, inWork, type RecordKind, type Slice} from '#core'
+import {type Actor, type Caller, canSome, type Deps, type RecordKind, type Slice, transact} from '#core'
 import {dayBegan, forbidden} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {stateOf, teamAddress} from './assessor.ts'
@@ -51,8 +51,8 @@ async function noteView(deps: Deps, caller: Caller, assessmentId: string, path: 
   noted.set(deps.db, known)
   const look = `${caller.actor.accountId} ${path} ${dayBegan(deps.clock.now())}`
   if (known.has(look)) return
-  await inWork(deps, caller, async (work) =>
-    work.record({
+  await transact(deps, caller, async (tx) =>
+    tx.record({
       type: 'quality.assessor.viewed',
       subject: viewSubject,
       subjectId: assessmentId,

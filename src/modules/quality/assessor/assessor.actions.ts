@@ -1,27 +1,27 @@
 // The register of external assessors.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
 import {assessors} from './assessor.store.ts'
 import {type AssessorInput, assessorSubject, namesakesOf} from './assessor.ts'
 
 /** What was typed, as it is stored. @throws Refusal invalid at each field with a day in the future */
-function written(work: Work, {version: _, qualifications, ...given}: AssessorInput) {
+function written(tx: Tx, {version: _, qualifications, ...given}: AssessorInput) {
   for (const field of ['declaredOn', 'workedUntil', 'assessedByUsOn'] as const)
-    if ((given[field] ?? '') > work.today) throw invalidField(field, 'assessor.problem.notYet')
+    if ((given[field] ?? '') > tx.today) throw invalidField(field, 'assessor.problem.notYet')
   return {...given, qualifications: JSON.stringify(qualifications)}
 }
 
 /** @returns the assessor's id */
-export async function registerAssessor(work: Work, given: AssessorInput): Promise<string> {
-  const {id: unitId} = await ownAuditUnit(work.db, work.ability, 'keep', assessorSubject)
-  return assessors.add(work, 'keep', {...written(work, given), unitId, namesakes: '[]'}, 'registered')
+export async function registerAssessor(tx: Tx, given: AssessorInput): Promise<string> {
+  const {id: unitId} = await ownAuditUnit(tx.db, tx.ability, 'keep', assessorSubject)
+  return assessors.add(tx, 'keep', {...written(tx, given), unitId, namesakes: '[]'}, 'registered')
 }
 
-export async function changeAssessor(work: Work, id: string, given: AssessorInput): Promise<void> {
-  const row = await assessors.held(work, id, 'keep', given.version)
-  await assessors.change(work, row, written(work, given))
+export async function changeAssessor(tx: Tx, id: string, given: AssessorInput): Promise<void> {
+  const row = await assessors.held(tx, id, 'keep', given.version)
+  await assessors.change(tx, row, written(tx, given))
 }
 
 /**
@@ -29,12 +29,12 @@ export async function changeAssessor(work: Work, id: string, given: AssessorInpu
  * independence is checked.
  */
 export async function settleNamesake(
-  work: Work,
+  tx: Tx,
   id: string,
   officialId: string,
   {isHe, reason, version}: {isHe: 'yes' | 'no'; reason: string; version: number},
 ): Promise<void> {
-  const row = await assessors.held(work, id, 'keep', version)
+  const row = await assessors.held(tx, id, 'keep', version)
   const others = namesakesOf(row).filter((each) => each !== officialId)
   const changes =
     isHe === 'yes'
@@ -43,5 +43,5 @@ export async function settleNamesake(
           officialId: row.officialId === officialId ? null : row.officialId,
           namesakes: JSON.stringify([...others, officialId]),
         }
-  await assessors.change(work, row, changes, 'namesake-settled', {after: {isHe}, reason})
+  await assessors.change(tx, row, changes, 'namesake-settled', {after: {isHe}, reason})
 }

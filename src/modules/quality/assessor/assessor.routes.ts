@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
@@ -38,15 +38,15 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', assessorForm(row, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'changed', (work, id) => changeAssessor(work, id, readForm(assessorInput, ctx.state.body))),
+      change(ctx, deps, 'changed', (tx, id) => changeAssessor(tx, id, readForm(assessorInput, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/namesakes/:official`,
     show: (ctx, given) => showNamesake(ctx, deps, given),
     submit: async (ctx) => {
       const official = await namesakeOf(ctx, deps, await assessorToKeep(ctx, deps))
-      return change(ctx, deps, 'settled', (work, id) =>
-        settleNamesake(work, id, official.id, readForm(namesakeAnswer, ctx.state.body)),
+      return change(ctx, deps, 'settled', (tx, id) =>
+        settleNamesake(tx, id, official.id, readForm(namesakeAnswer, ctx.state.body)),
       )
     },
   })
@@ -108,8 +108,8 @@ async function showNamesake(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', assessorSubject)) throw refused(ctx)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    assessorAddress(await registerAssessor(work, readForm(assessorInput, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    assessorAddress(await registerAssessor(tx, readForm(assessorInput, ctx.state.body))),
   )
   return {location, said: {key: 'assessor.said.registered'}, created: true}
 }

@@ -1,7 +1,7 @@
 // Chooses the assessors of an assessment, with reasons, and opens their accounts for a limited time and this assessment
 // only.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import {addMonths} from '#thai'
@@ -24,8 +24,8 @@ export const assessorGrant = (assessmentId: string) =>
  * An external assessment whose assessors the actor may choose. @throws Refusal not-found; forbidden; conflict for a
  * self-assessment
  */
-async function assessmentToStaff(work: Work, id: string): Promise<QualityAssessmentTable> {
-  const row = await assessments.held(work, id, 'keep', null)
+async function assessmentToStaff(tx: Tx, id: string): Promise<QualityAssessmentTable> {
+  const row = await assessments.held(tx, id, 'keep', null)
   if (isSelf(row)) throw conflict('assessor.problem.selfAssessment')
   return row
 }
@@ -35,24 +35,24 @@ async function assessmentToStaff(work: Work, id: string): Promise<QualityAssessm
  * sample between two days. @throws Refusal invalid at the fields concerned: he has ties to the office, lacks a
  * qualification or is chosen already, or there is no such account
  */
-export async function selectAssessor(work: Work, id: string, given: Selection): Promise<void> {
-  const assessment = await assessmentToStaff(work, id)
+export async function selectAssessor(tx: Tx, id: string, given: Selection): Promise<void> {
+  const assessment = await assessmentToStaff(tx, id)
   if (isCompleted(assessment)) throw conflict('assessor.problem.completed')
-  const assessor = await assessors.one(work.db, work.ability, given.assessorId)
+  const assessor = await assessors.one(tx.db, tx.ability, given.assessorId)
   if (!assessor || assessor.unitId !== assessment.unitId) throw invalidField('assessorId', 'form.choiceUnknown')
-  const account = await accountFor(work, assessment, given)
-  const problems = [...(await problemsWith(work, assessment, assessor, given)), ...account.problems]
+  const account = await accountFor(tx, assessment, given)
+  const problems = [...(await problemsWith(tx, assessment, assessor, given)), ...account.problems]
   if (problems.length > 0) throw invalid(problems)
   const {accountName: _, fromDay, toDay, role, reason} = given
   if (account.id !== null)
-    await grantOverRecord(work, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
+    await grantOverRecord(tx, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
   const {id: assessorId, unitId, name, office} = assessor
   const part = {assessmentId: id, assessorId, unitId, role, reason, accountId: account.id, fromDay, toDay}
-  await selections.add(work, part, 'assessor-selected', {after: {assessor: name, office}, reason})
+  await selections.add(tx, part, 'assessor-selected', {after: {assessor: name, office}, reason})
 }
 
 async function problemsWith(
-  work: Work,
+  tx: Tx,
   assessment: QualityAssessmentTable,
   assessor: AssessorTable,
   {fromDay, toDay, role}: Selection,
@@ -61,25 +61,25 @@ async function problemsWith(
     field,
     message: {key: `assessor.problem.${key}`, ...(values ? {values} : {})},
   })
-  const ties = (await tiesOn(work.db, assessment.unitId, [assessor], work.today)).get(assessor.id) ?? []
+  const ties = (await tiesOn(tx.db, assessment.unitId, [assessor], tx.today)).get(assessor.id) ?? []
   const problems: Problem[] = obstaclesOf(assessment.kind, assessor, ties).map((message) => ({
     field: 'assessorId',
     message,
   }))
-  const there = (await selectionsOf(work.db, [assessment.id])).filter((part) =>
-    ['on', 'to-come'].includes(stateOf(part, work.today)),
+  const there = (await selectionsOf(tx.db, [assessment.id])).filter((part) =>
+    ['on', 'to-come'].includes(stateOf(part, tx.today)),
   )
   if (there.some(({assessorId}) => assessorId === assessor.id)) problems.push(wrong('assessorId', 'there'))
   if (role === 'lead' && there.some((part) => part.role === 'lead')) problems.push(wrong('role', 'leadThere'))
   if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
-  else if (toDay < work.today) problems.push(wrong('toDay', 'overAlready'))
+  else if (toDay < tx.today) problems.push(wrong('toDay', 'overAlready'))
   else if (toDay > addMonths(fromDay, mostMonths)) problems.push(wrong('toDay', 'tooLong', {months: mostMonths}))
   return problems
 }
 
 /** The account that the administrator made for the assessor; never one that belongs to an official. */
 async function accountFor(
-  work: Work,
+  tx: Tx,
   assessment: QualityAssessmentTable,
   {accountName}: Selection,
 ): Promise<{id: string | null; problems: Problem[]}> {
@@ -88,12 +88,12 @@ async function accountFor(
     problems: [{field: 'accountName', message: {key: `assessor.problem.${key}`}}],
   })
   if (accountName === null) return assessment.onPaper === 1 ? {id: null, problems: []} : refused('accountNeeded')
-  const id = await accountIdOf(work.db, accountName.toLowerCase())
-  const account = id === null ? undefined : await accountOfAssessor(work.db, id)
+  const id = await accountIdOf(tx.db, accountName.toLowerCase())
+  const account = id === null ? undefined : await accountOfAssessor(tx.db, id)
   if (!account) return refused('noAccount')
-  if (account.officialId !== null || account.id === work.actor.accountId) return refused('accountFromHere')
-  const others = (await selectionsOf(work.db, [assessment.id])).filter(({accountId}) => accountId === account.id)
-  if (others.some((part) => ['on', 'to-come'].includes(stateOf(part, work.today)))) return refused('accountTaken')
+  if (account.officialId !== null || account.id === tx.actor.accountId) return refused('accountFromHere')
+  const others = (await selectionsOf(tx.db, [assessment.id])).filter(({accountId}) => accountId === account.id)
+  if (others.some((part) => ['on', 'to-come'].includes(stateOf(part, tx.today)))) return refused('accountTaken')
   return {id: account.id, problems: []}
 }
 
@@ -101,32 +101,31 @@ async function accountFor(
  * Ends an assessor's part. From now on his account shows him nothing; what he wrote is kept. @throws Refusal conflict
  */
 export async function endSelection(
-  work: Work,
+  tx: Tx,
   id: string,
   partId: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  await assessmentToStaff(work, id)
-  const part = await selections.locked(work, partId, version, {assessmentId: id})
+  await assessmentToStaff(tx, id)
+  const part = await selections.locked(tx, partId, version, {assessmentId: id})
   if (part.endedOn !== null) throw conflict('refusal.changed')
-  await closeAccount(work, part, reason)
-  const [assessor] = await assessorsById(work.db, [part.assessorId])
+  await closeAccount(tx, part, reason)
+  const [assessor] = await assessorsById(tx.db, [part.assessorId])
   const after = {assessor: assessor?.name, office: assessor?.office}
-  await selections.change(work, part, {endedOn: work.today, endReason: reason}, 'assessor-ended', {after, reason})
+  await selections.change(tx, part, {endedOn: tx.today, endReason: reason}, 'assessor-ended', {after, reason})
 }
 
 /** Removes the assessors and the sample of an assessment that is given up. */
-export async function forgetAssessors(work: Work, {id}: QualityAssessmentTable, reason: string): Promise<void> {
-  for (const part of await selectionsOf(work.db, [id]))
-    if (part.endedOn === null) await closeAccount(work, part, reason)
-  await deleteSelections(work.db, id)
-  await deleteSample(work.db, id)
+export async function forgetAssessors(tx: Tx, {id}: QualityAssessmentTable, reason: string): Promise<void> {
+  for (const part of await selectionsOf(tx.db, [id])) if (part.endedOn === null) await closeAccount(tx, part, reason)
+  await deleteSelections(tx.db, id)
+  await deleteSample(tx.db, id)
 }
 
 async function closeAccount(
-  work: Work,
+  tx: Tx,
   {accountId, assessmentId, unitId}: AssessmentAssessorTable,
   reason: string,
 ): Promise<void> {
-  if (accountId !== null) await endGrantsOverRecord(work, accountId, assessorGrant(assessmentId), {unitId, reason})
+  if (accountId !== null) await endGrantsOverRecord(tx, accountId, assessorGrant(assessmentId), {unitId, reason})
 }

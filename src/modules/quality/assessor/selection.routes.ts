@@ -23,14 +23,14 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
     action: team,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'selected', (work, id) => selectAssessor(work, id, readForm(selection, ctx.state.body))),
+      change(ctx, deps, 'selected', (tx, id) => selectAssessor(tx, id, readForm(selection, ctx.state.body))),
   })
   formRoute(router, {
     path: `${team}/:part/end`,
     show: (ctx, given) => showEnd(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'ended', (work, id) =>
-        endSelection(work, id, String(ctx.params.part), readForm(selectionEnd, ctx.state.body)),
+      change(ctx, deps, 'ended', (tx, id) =>
+        endSelection(tx, id, String(ctx.params.part), readForm(selectionEnd, ctx.state.body)),
       ),
   })
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isCompleted, isSelf} from '../assessment/assessment.ts'
@@ -10,8 +10,8 @@ import {stepById, steps, stepsOfAssessment} from './cycle-step.store.ts'
  * The assessment whose steps may be changed. @throws Refusal not-found; forbidden; conflict for a self-assessment,
  * which has none
  */
-async function prepared(work: Work, id: string) {
-  const row = await assessments.held(work, id, 'prepare', null)
+async function prepared(tx: Tx, id: string) {
+  const row = await assessments.held(tx, id, 'prepare', null)
   if (isSelf(row)) throw conflict('assessment.problem.state')
   return row
 }
@@ -20,37 +20,37 @@ async function prepared(work: Work, id: string) {
  * What was typed, with the name of the person responsible. @throws Refusal invalid at `ownerId` when he is not of the
  * unit
  */
-async function written(work: Work, unitId: string, {version: _, ...text}: StepText) {
+async function written(tx: Tx, unitId: string, {version: _, ...text}: StepText) {
   if (text.ownerId === null) return {...text, ownerName: null}
-  const owner = (await colleaguesOf(work.db, unitId)).find(({id}) => id === text.ownerId)
+  const owner = (await colleaguesOf(tx.db, unitId)).find(({id}) => id === text.ownerId)
   if (!owner) throw invalidField('ownerId', 'form.choiceUnknown')
   return {...text, ownerName: owner.name}
 }
 
-export async function addStep(work: Work, id: string, text: StepText): Promise<void> {
-  const row = await prepared(work, id)
+export async function addStep(tx: Tx, id: string, text: StepText): Promise<void> {
+  const row = await prepared(tx, id)
   if (isCompleted(row)) throw conflict('assessment.problem.completed')
-  const given = await written(work, row.unitId, text)
-  const place = (await stepsOfAssessment(work.db, id)).length + 1
-  await steps.add(work, {assessmentId: id, unitId: row.unitId, place, ...given}, 'step-added')
+  const given = await written(tx, row.unitId, text)
+  const place = (await stepsOfAssessment(tx.db, id)).length + 1
+  await steps.add(tx, {assessmentId: id, unitId: row.unitId, place, ...given}, 'step-added')
 }
 
 /** Works after the assessment is completed too, because the certificate comes late. */
-export async function changeStep(work: Work, id: string, stepId: string, text: StepText): Promise<void> {
-  const row = await prepared(work, id)
-  const step = await stepById(work.db, id, stepId)
+export async function changeStep(tx: Tx, id: string, stepId: string, text: StepText): Promise<void> {
+  const row = await prepared(tx, id)
+  const step = await stepById(tx.db, id, stepId)
   if (!step) throw notFound()
   assertUnchanged(step, text.version)
-  const given = await written(work, row.unitId, text)
+  const given = await written(tx, row.unitId, text)
   const verb = step.doneOn === null && given.doneOn !== null ? 'step-done' : 'step-changed'
-  await steps.change(work, step, given, verb)
+  await steps.change(tx, step, given, verb)
 }
 
 /** @throws Refusal not-found; forbidden; conflict when the step is done */
-export async function removeStep(work: Work, id: string, stepId: string): Promise<void> {
-  await prepared(work, id)
-  const step = await stepById(work.db, id, stepId)
+export async function removeStep(tx: Tx, id: string, stepId: string): Promise<void> {
+  await prepared(tx, id)
+  const step = await stepById(tx.db, id, stepId)
   if (!step) throw notFound()
   if (step.doneOn !== null) throw conflict('cycle.problem.done')
-  await steps.remove(work, step, 'step-removed')
+  await steps.remove(tx, step, 'step-removed')
 }

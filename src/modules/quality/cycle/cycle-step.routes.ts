@@ -23,16 +23,15 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
     path: `${steps}/new`,
     action: steps,
     show: (ctx, given) => showStep(ctx, deps, given),
-    submit: (ctx) => change(ctx, deps, 'added', (work, id) => addStep(work, id, typed(ctx))),
+    submit: (ctx) => change(ctx, deps, 'added', (tx, id) => addStep(tx, id, typed(ctx))),
   })
   formRoute(router, {
     path: `${steps}/:step`,
     show: (ctx, given) => showStep(ctx, deps, given),
-    submit: (ctx) =>
-      change(ctx, deps, 'changed', (work, id) => changeStep(work, id, String(ctx.params.step), typed(ctx))),
+    submit: (ctx) => change(ctx, deps, 'changed', (tx, id) => changeStep(tx, id, String(ctx.params.step), typed(ctx))),
   })
   actionRoute(router, `${steps}/:step/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (work, id) => removeStep(work, id, String(ctx.params.step))),
+    change(ctx, deps, 'removed', (tx, id) => removeStep(tx, id, String(ctx.params.step))),
   )
 }
 

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Work} from '#core'
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Upload} from '#web'
@@ -9,16 +9,16 @@ type Of = {unitId: string; edition: string; standard: string}
 
 /** @throws Refusal forbidden; invalid when it begins in the future, or a file cannot be stored */
 export async function addEvidence(
-  work: Work,
+  tx: Tx,
   of: Of,
   {conforms, ...given}: NewEvidence,
   uploads: readonly Upload[],
 ): Promise<Attached> {
-  work.require('add', evidenceSubject, of)
-  if (given.fromDay > work.today) throw invalidField('fromDay', 'audit.problem.notYet')
+  tx.require('add', evidenceSubject, of)
+  if (given.fromDay > tx.today) throw invalidField('fromDay', 'audit.problem.notYet')
   const row = {...of, ...given, conforms: conforms === 'yes' ? 1 : 0}
-  const id = await evidence.add(work, 'add', row, 'added', {after: {conforms}})
-  return attachAll(work, uploads, {subject: evidenceSubject, subjectId: id, unitId: of.unitId})
+  const id = await evidence.add(tx, 'add', row, 'added', {after: {conforms}})
+  return attachAll(tx, uploads, {subject: evidenceSubject, subjectId: id, unitId: of.unitId})
 }
 
 /**
@@ -26,13 +26,13 @@ export async function addEvidence(
  * changed meanwhile
  */
 export async function withdrawEvidence(
-  work: Work,
+  tx: Tx,
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = await evidence.held(work, id, 'add', null)
+  const row = await evidence.held(tx, id, 'add', null)
   if (row.withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
   assertUnchanged(row, version)
-  const how = {withdrawnOn: work.today, withdrawnReason: reason, withdrawnByName: work.actor.name}
-  await evidence.change(work, row, how, 'withdrawn', {reason})
+  const how = {withdrawnOn: tx.today, withdrawnReason: reason, withdrawnByName: tx.actor.name}
+  await evidence.change(tx, row, how, 'withdrawn', {reason})
 }

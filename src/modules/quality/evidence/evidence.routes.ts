@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {ownAuditUnit, readerOf} from '#modules/audit'
 import {saidOf, uploadsOf} from '#services/files'
@@ -45,9 +45,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {standard, unitId} = await placeOf(ctx, deps)
   const given = readForm(newEvidence, ctx.state.body)
   const of = {unitId, edition: collectedEdition, standard: standard.code}
-  const attached = await inWork(deps, callerOf(ctx), (work) =>
-    addEvidence(work, of, given, uploadsOf(ctx.state.uploads)),
-  )
+  const attached = await transact(deps, callerOf(ctx), (tx) => addEvidence(tx, of, given, uploadsOf(ctx.state.uploads)))
   return {location: standardAddress(standard.code), said: saidOf('readiness.said.added', attached), created: true}
 }
 
@@ -68,6 +66,6 @@ async function showWithdrawal(ctx: Ctx, deps: Deps, given: Given): Promise<void>
 
 async function submitWithdrawal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id, standard} = await evidenceIn(ctx, deps)
-  await inWork(deps, callerOf(ctx), (work) => withdrawEvidence(work, id, readForm(withdrawal, ctx.state.body)))
+  await transact(deps, callerOf(ctx), (tx) => withdrawEvidence(tx, id, readForm(withdrawal, ctx.state.body)))
   return {location: standardAddress(standard), said: {key: 'readiness.said.withdrawn'}}
 }

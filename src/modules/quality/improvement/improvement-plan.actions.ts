@@ -1,5 +1,5 @@
 // The plan that follows an assessment: its gaps with their remedies, and what earlier plans left open.
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {actionsOfAssessment, deleteAction, followUps, improvements, standingActions} from './improvement.store.ts'
 import {isPlanned, isStanding} from './improvement.ts'
@@ -12,16 +12,16 @@ const needed = (rows: readonly PracticeScoreTable[]): Needed[] =>
 
 /** @returns whether everything has an owner and a day already; this is also true when there is nothing to improve */
 export async function planImprovements(
-  work: Work,
+  tx: Tx,
   assessment: QualityAssessmentTable,
   rows: readonly PracticeScoreTable[],
 ): Promise<boolean> {
-  const own = await actionsOfAssessment(work.db, assessment.id)
-  const earlier = (await standingActions(work.db, assessment.unitId)).filter(
+  const own = await actionsOfAssessment(tx.db, assessment.id)
+  const earlier = (await standingActions(tx.db, assessment.unitId)).filter(
     ({assessmentId}) => assessmentId !== assessment.id,
   )
   const wanted = needed(rows)
-  await renew(work, own, wanted)
+  await renew(tx, own, wanted)
   const fresh = wanted
     .filter(({practice}) => !own.some((each) => each.practice === practice))
     .map((each) =>
@@ -33,21 +33,21 @@ export async function planImprovements(
     )
   const goneOn = new Set(fresh.map(({carriedFromId}) => carriedFromId))
   const carried = earlier.filter(({id}) => !goneOn.has(id)).map((each) => actionOf(assessment, each, each))
-  await improvements.insertAll(work, [...fresh, ...carried])
-  for (const each of earlier) await carry(work, each, assessment)
-  return (await actionsOfAssessment(work.db, assessment.id)).filter(isStanding).every(isPlanned)
+  await improvements.insertAll(tx, [...fresh, ...carried])
+  for (const each of earlier) await carry(tx, each, assessment)
+  return (await actionsOfAssessment(tx.db, assessment.id)).filter(isStanding).every(isPlanned)
 }
 
 /**
  * When an assessment is concluded again, its plan takes over the changes. Improvements that are no longer asked for are
  * deleted, unless somebody has worked on them.
  */
-async function renew(work: Work, own: readonly ImprovementActionTable[], wanted: readonly Needed[]) {
+async function renew(tx: Tx, own: readonly ImprovementActionTable[], wanted: readonly Needed[]) {
   for (const row of own) {
     const now = wanted.find(({practice}) => practice === row.practice)
-    if (!now && row.version === 1 && row.carriedFromId === null) await deleteAction(work.db, row.id)
+    if (!now && row.version === 1 && row.carriedFromId === null) await deleteAction(tx.db, row.id)
     if (now && (now.gap !== row.gap || now.remedy !== row.remedy))
-      await improvements.update(work, row, {gap: now.gap, remedy: now.remedy})
+      await improvements.update(tx, row, {gap: now.gap, remedy: now.remedy})
   }
 }
 
@@ -71,8 +71,8 @@ const actionOf = (
   carriedFromId: before?.id ?? null,
 })
 
-async function carry(work: Work, row: ImprovementActionTable, {fiscalYear}: QualityAssessmentTable): Promise<void> {
+async function carry(tx: Tx, row: ImprovementActionTable, {fiscalYear}: QualityAssessmentTable): Promise<void> {
   const {id: actionId, unitId} = row
-  await followUps.insert(work, {actionId, unitId, kind: 'carried', onDay: work.today, words: String(fiscalYear)})
-  await improvements.change(work, row, {state: 'carried'}, 'carried', {after: {fiscalYear}})
+  await followUps.insert(tx, {actionId, unitId, kind: 'carried', onDay: tx.today, words: String(fiscalYear)})
+  await improvements.change(tx, row, {state: 'carried'}, 'carried', {after: {fiscalYear}})
 }

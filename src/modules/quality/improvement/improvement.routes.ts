@@ -40,8 +40,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
       const colleagues = await colleaguesOf(deps.db, row.unitId)
       show(ctx, deps, 'form', planForm(row, colleagues, given, readerOf(ctx, deps)), given.status)
     },
-    submit: (ctx) =>
-      change(ctx, deps, 'planned', (work, id) => planAction(work, id, readForm(planText, ctx.state.body))),
+    submit: (ctx) => change(ctx, deps, 'planned', (tx, id) => planAction(tx, id, readForm(planText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/follow-ups/new`,
@@ -51,8 +50,8 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', followUpForm(row, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'followed', (work, id) =>
-        followUpAction(work, id, readForm(followUpText, ctx.state.body), uploadsOf(ctx.state.uploads)),
+      change(ctx, deps, 'followed', (tx, id) =>
+        followUpAction(tx, id, readForm(followUpText, ctx.state.body), uploadsOf(ctx.state.uploads)),
       ),
   })
   formRoute(router, {
@@ -63,7 +62,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', verificationForm(row, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, deps, 'verified', (work, id) => verifyAction(work, id, readForm(verificationText, ctx.state.body))),
+      change(ctx, deps, 'verified', (tx, id) => verifyAction(tx, id, readForm(verificationText, ctx.state.body))),
   })
 }
 

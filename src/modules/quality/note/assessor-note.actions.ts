@@ -1,28 +1,28 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {notFound} from '#lib'
 import {notes} from './assessor-note.store.ts'
 import type {NoteInput} from './assessor-note.ts'
 
-export const writeNote = (work: Work, assessmentId: string, {about, words}: NoteInput): Promise<string> =>
+export const writeNote = (tx: Tx, assessmentId: string, {about, words}: NoteInput): Promise<string> =>
   notes.add(
-    work,
+    tx,
     'write',
-    {assessmentId, accountId: work.actor.accountId ?? '', about, words, writtenAt: work.now},
+    {assessmentId, accountId: tx.actor.accountId ?? '', about, words, writtenAt: tx.now},
     'written',
   )
 
-async function ownNote(work: Work, assessmentId: string, id: string, version: number) {
-  const row = await notes.held(work, id, 'write', version)
+async function ownNote(tx: Tx, assessmentId: string, id: string, version: number) {
+  const row = await notes.held(tx, id, 'write', version)
   if (row.assessmentId !== assessmentId) throw notFound()
   return row
 }
 
-export async function changeNote(work: Work, assessmentId: string, id: string, given: NoteInput): Promise<void> {
+export async function changeNote(tx: Tx, assessmentId: string, id: string, given: NoteInput): Promise<void> {
   const {about, words, version} = given
-  const row = await ownNote(work, assessmentId, id, version)
-  await notes.change(work, row, {about, words, writtenAt: work.now})
+  const row = await ownNote(tx, assessmentId, id, version)
+  await notes.change(tx, row, {about, words, writtenAt: tx.now})
 }
 
-export async function removeNote(work: Work, assessmentId: string, id: string, version: number): Promise<void> {
-  await notes.remove(work, await ownNote(work, assessmentId, id, version))
+export async function removeNote(tx: Tx, assessmentId: string, id: string, version: number): Promise<void> {
+  await notes.remove(tx, await ownNote(tx, assessmentId, id, version))
 }

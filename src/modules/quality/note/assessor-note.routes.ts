@@ -23,20 +23,19 @@ export function noteRoutes(router: Routes, deps: Deps): void {
       const assessment = await assessmentNoted(ctx, deps)
       show(ctx, deps, 'form', noteForm(assessment, null, given, readerOf(ctx, deps)), given.status)
     },
-    submit: (ctx) =>
-      change(ctx, deps, 'written', (work, id) => writeNote(work, id, readForm(noteInput, ctx.state.body))),
+    submit: (ctx) => change(ctx, deps, 'written', (tx, id) => writeNote(tx, id, readForm(noteInput, ctx.state.body))),
   })
   formRoute(router, {
     path: `${notes}/:note/edit`,
     show: (ctx, given) => showEdit(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'written', (work, id) =>
-        changeNote(work, id, String(ctx.params.note), readForm(noteInput, ctx.state.body)),
+      change(ctx, deps, 'written', (tx, id) =>
+        changeNote(tx, id, String(ctx.params.note), readForm(noteInput, ctx.state.body)),
       ),
   })
   actionRoute(router, `${notes}/:note/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (work, id) =>
-      removeNote(work, id, String(ctx.params.note), Number(ctx.state.body.version) || 0),
+    change(ctx, deps, 'removed', (tx, id) =>
+      removeNote(tx, id, String(ctx.params.note), Number(ctx.state.body.version) || 0),
     ),
   )
 }

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {completedEngagements, engagementsById} from '#modules/audit'
 import {renewAbilities} from '#services/accounts'
@@ -20,8 +20,8 @@ import type {SampledEngagementTable} from './tables.ts'
  * Locks an assessment whose sample may be changed. @throws Refusal not-found; forbidden; conflict for a
  * self-assessment, or when it is completed
  */
-async function assessmentToSample(work: Work, id: string): Promise<QualityAssessmentTable> {
-  const row = await assessments.held(work, id, 'sample', null)
+async function assessmentToSample(tx: Tx, id: string): Promise<QualityAssessmentTable> {
+  const row = await assessments.held(tx, id, 'sample', null)
   if (isSelf(row)) throw conflict('assessor.problem.selfAssessment')
   if (isCompleted(row)) throw conflict('assessor.problem.completed')
   return row
@@ -32,16 +32,16 @@ async function assessmentToSample(work: Work, id: string): Promise<QualityAssess
  * with its seed and the reason. @throws Refusal conflict; invalid when no engagement was completed in these days, or
  * the reason to draw again is missing
  */
-export async function drawForAssessment(work: Work, id: string, asked: SampleAsked): Promise<void> {
-  const assessment = await assessmentToSample(work, id)
-  const before = await sampleOf(work.db, id)
+export async function drawForAssessment(tx: Tx, id: string, asked: SampleAsked): Promise<void> {
+  const assessment = await assessmentToSample(tx, id)
+  const before = await sampleOf(tx.db, id)
   const {fromDay, toDay, strata, size, reason, version} = asked
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   const problems: Problem[] = []
   if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
   if (before && reason === null) problems.push({field: 'reason', message: {key: 'form.required'}})
   if (problems.length > 0) throw invalid(problems)
-  const population = populationOf(await completedEngagements(work.db, assessment.unitId, fromDay, toDay), strata)
+  const population = populationOf(await completedEngagements(tx.db, assessment.unitId, fromDay, toDay), strata)
   if (population.length === 0) throw invalidField('toDay', 'assessor.problem.nothingCompleted')
   const seed = asked.seed ?? newId()
   const drawn = drawEngagements(population, size, seed)
@@ -56,53 +56,53 @@ export async function drawForAssessment(work: Work, id: string, asked: SampleAsk
     population: JSON.stringify(population),
     populationHash: populationHash(population),
     reason: before ? reason : null,
-    recordedAt: work.now,
-    recordedByName: work.actor.name,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
   }
   const said = {
     after: {sampled: drawn.length, population: population.length},
     ...(before && reason ? {reason} : {}),
   }
-  await deleteSampled(work.db, id)
+  await deleteSampled(tx.db, id)
   await sampled.insertAll(
-    work,
+    tx,
     drawn.map((member) => ({assessmentId: id, engagementId: member.id, stratum: member.stratum, dropped: 0})),
   )
-  if (before) await samples.change(work, before, row, 'sample-drawn', said)
-  else await samples.add(work, row, 'sample-drawn', said)
-  await renewAbilities(work)
+  if (before) await samples.change(tx, before, row, 'sample-drawn', said)
+  else await samples.add(tx, row, 'sample-drawn', said)
+  await renewAbilities(tx)
 }
 
 /** Replaces an engagement that cannot be looked into by the next one that the same seed draws from its stratum. */
-export async function replaceSampled(work: Work, id: string, sampledId: string, {reason}: {reason: string}) {
-  const assessment = await assessmentToSample(work, id)
-  const sample = await sampleOf(work.db, id)
-  const all = await sampledOf(work.db, id)
+export async function replaceSampled(tx: Tx, id: string, sampledId: string, {reason}: {reason: string}) {
+  const assessment = await assessmentToSample(tx, id)
+  const sample = await sampleOf(tx.db, id)
+  const all = await sampledOf(tx.db, id)
   const given = all.find((each) => each.id === sampledId)
   if (!sample || !given) throw notFound()
   if (given.dropped === 1) throw conflict('refusal.changed')
-  const next = given.stratum === null ? null : await nextInStratum(work, sample, given.stratum, all)
+  const next = given.stratum === null ? null : await nextInStratum(tx, sample, given.stratum, all)
   if (given.stratum !== null && next === null) throw conflict('assessor.problem.stratumEmpty')
-  if (next) await sampled.insert(work, {assessmentId: id, engagementId: next.id, stratum: next.stratum, dropped: 0})
-  await sampled.change(work, given, {dropped: 1, reason}, 'sample-replaced', {
+  if (next) await sampled.insert(tx, {assessmentId: id, engagementId: next.id, stratum: next.stratum, dropped: 0})
+  await sampled.change(tx, given, {dropped: 1, reason}, 'sample-replaced', {
     unitId: assessment.unitId,
     before: {engagementId: given.engagementId},
     after: {engagementId: next?.id ?? null},
     reason,
   })
-  await renewAbilities(work)
+  await renewAbilities(tx)
 }
 
 /** Skips engagements that were cancelled or destroyed since the sample was drawn. */
 async function nextInStratum(
-  work: Work,
+  tx: Tx,
   {population, seed}: {population: string; seed: string},
   stratum: string,
   all: readonly SampledEngagementTable[],
 ): Promise<Member | null> {
   const members = JSON.parse(population) as Member[]
   const now = await engagementsById(
-    work.db,
+    tx.db,
     members.map(({id}) => id),
   )
   const gone = members
@@ -116,20 +116,20 @@ async function nextInStratum(
  * in the sample already
  */
 export async function addSampled(
-  work: Work,
+  tx: Tx,
   id: string,
   {engagementId, reason}: {engagementId: string; reason: string},
 ): Promise<void> {
-  const assessment = await assessmentToSample(work, id)
-  work.require('keep', assessmentSubject, assessment)
-  const engagement = (await engagementsById(work.db, [engagementId])).get(engagementId)
+  const assessment = await assessmentToSample(tx, id)
+  tx.require('keep', assessmentSubject, assessment)
+  const engagement = (await engagementsById(tx.db, [engagementId])).get(engagementId)
   const refused = (key: string) => invalidField('engagementId', `assessor.problem.${key}`)
   if (!engagement || engagement.destroyedOn || engagement.unitId !== assessment.unitId)
     throw invalidField('engagementId', 'form.choiceUnknown')
   if (engagement.state === 'cancelled') throw refused('cancelled')
   if (engagement.completedOn === null) throw refused('notCompleted')
-  if ((await sampledOf(work.db, id)).some((each) => each.engagementId === engagementId)) throw refused('sampledAlready')
+  if ((await sampledOf(tx.db, id)).some((each) => each.engagementId === engagementId)) throw refused('sampledAlready')
   const row = {assessmentId: id, engagementId, reason, dropped: 0}
-  await sampled.add(work, row, 'sample-added', {unitId: assessment.unitId, reason})
-  await renewAbilities(work)
+  await sampled.add(tx, row, 'sample-added', {unitId: assessment.unitId, reason})
+  await renewAbilities(tx)
 }

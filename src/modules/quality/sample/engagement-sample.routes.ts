@@ -22,20 +22,20 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     action: sample,
     show: (ctx, given) => showDraw(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'drawn', (work, id) => drawForAssessment(work, id, readForm(sampleAsked, ctx.state.body))),
+      change(ctx, deps, 'drawn', (tx, id) => drawForAssessment(tx, id, readForm(sampleAsked, ctx.state.body))),
   })
   formRoute(router, {
     path: `${sample}/engagements/new`,
     action: `${sample}/engagements`,
     show: (ctx, given) => showAdd(ctx, deps, given),
-    submit: (ctx) => change(ctx, deps, 'added', (work, id) => addSampled(work, id, readForm(askedFor, ctx.state.body))),
+    submit: (ctx) => change(ctx, deps, 'added', (tx, id) => addSampled(tx, id, readForm(askedFor, ctx.state.body))),
   })
   formRoute(router, {
     path: `${sample}/engagements/:sampled/replacement`,
     show: (ctx, given) => showReplacement(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'replaced', (work, id) =>
-        replaceSampled(work, id, String(ctx.params.sampled), readForm(replacement, ctx.state.body)),
+      change(ctx, deps, 'replaced', (tx, id) =>
+        replaceSampled(tx, id, String(ctx.params.sampled), readForm(replacement, ctx.state.body)),
       ),
   })
 }

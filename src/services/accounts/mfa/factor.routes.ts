@@ -1,6 +1,6 @@
 // One's own factors. The page and its buttons ask for a fresh proof.
 
-import {type Deps, inWork, type Translate} from '#core'
+import {type Deps, type Translate, transact} from '#core'
 import {actionRoute, type Ctx, confirmButton, type Routes, show, wordsFor} from '#web'
 import {removeFactor, renewCodes} from './factor.actions.ts'
 import {isDemanded} from './factor.store.ts'
@@ -16,16 +16,16 @@ export function factorRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${own}/codes`, async (ctx) => {
     const visit = await freshVisitOf(ctx, deps)
     let codes: string[] = []
-    await inWork(deps, visit.caller, async (work) => {
-      codes = await renewCodes(work, visit.session)
+    await transact(deps, visit.caller, async (tx) => {
+      codes = await renewCodes(tx, visit.session)
       return own
     })
     return showCodes(ctx, deps, visit, codes)
   })
   actionRoute(router, `${own}/:id/removal`, async (ctx) => {
     const {caller, session} = await freshVisitOf(ctx, deps)
-    const location = await inWork(deps, caller, async (work) => {
-      await removeFactor(work, session, String(ctx.params.id))
+    const location = await transact(deps, caller, async (tx) => {
+      await removeFactor(tx, session, String(ctx.params.id))
       return own
     })
     return {location, said: {key: 'factor.said.removed'}}

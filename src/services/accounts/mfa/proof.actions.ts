@@ -1,6 +1,6 @@
 // Proves who is there: at the gate, and again before factors are changed.
 
-import {type Caller, type Deps, inWork, type Work} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {conflict, hashToken, invalidField, type Message, networkOf, newToken} from '#lib'
 import {passwordHashOf} from '../account.store.ts'
 import {verifyPassword} from '../password.ts'
@@ -23,33 +23,32 @@ import type {Factor} from './tables.ts'
 /** `token`: the new one of a session that has just passed the gate. */
 export type Proven = {token: string | null; said?: Message}
 
-export const tell = (work: Work, accountId: string, verb: string, more: object = {}): void =>
-  work.record({type: `identity.factor.${verb}`, subject: 'Account', subjectId: accountId, ...more})
+export const tell = (tx: Tx, accountId: string, verb: string, more: object = {}): void =>
+  tx.record({type: `identity.factor.${verb}`, subject: 'Account', subjectId: accountId, ...more})
 
 /** The factors of a session's account, locked. @throws Refusal conflict when another request has changed the session */
-export async function heldFor(work: Work, session: Session): Promise<Factor[]> {
-  const factors = await heldFactorsOf(work.db, session.accountId)
-  if ((await sessionById(work.db, session.id))?.provenAt !== session.provenAt)
-    throw conflict('factor.problem.meanwhile')
+export async function heldFor(tx: Tx, session: Session): Promise<Factor[]> {
+  const factors = await heldFactorsOf(tx.db, session.accountId)
+  if ((await sessionById(tx.db, session.id))?.provenAt !== session.provenAt) throw conflict('factor.problem.meanwhile')
   return factors
 }
 
 /** Notes a proof. A session at the gate passes it and gets a new token: a copy of the old one opens nothing. */
-export async function proven(work: Work, session: Session): Promise<Proven> {
+export async function proven(tx: Tx, session: Session): Promise<Proven> {
   const token = session.awaitsSecond ? newToken() : null
   const passed = token && {awaitsSecond: 0, tokenHash: hashToken(token)}
-  await changeSession(work.db, session.id, {provenAt: work.now, lastSeenAt: work.now, ...passed})
-  if (token && (await seeResets(work.db, session.accountId, work.now))) tell(work, session.accountId, 'reset-seen')
+  await changeSession(tx.db, session.id, {provenAt: tx.now, lastSeenAt: tx.now, ...passed})
+  if (token && (await seeResets(tx.db, session.accountId, tx.now))) tell(tx, session.accountId, 'reset-seen')
   return {token}
 }
 
-const passedWith = (work: Work, {accountId}: Session, way: string) =>
-  work.record({type: `identity.sign-in.${way}-proven`, subject: 'SignIn', subjectId: accountId})
+const passedWith = (tx: Tx, {accountId}: Session, way: string) =>
+  tx.record({type: `identity.sign-in.${way}-proven`, subject: 'SignIn', subjectId: accountId})
 
 /** Counts an attempt as failed before its answer is known. @throws Refusal too-many */
 const count = (deps: Deps, caller: Caller, key: Counted) =>
-  inWork(deps, caller, async (work) => {
-    const seconds = await countAttempt(work.db, [key], work.now)
+  transact(deps, caller, async (tx) => {
+    const seconds = await countAttempt(tx.db, [key], tx.now)
     if (seconds > 0) throw tooSoon(seconds)
   })
 
@@ -64,42 +63,42 @@ export async function proveByCode(deps: Deps, caller: Caller, session: Session, 
     ? counted(deps, 'code', `app ${accountId}`)
     : counted(deps, 'code', `recovery ${accountId} ${networkOf(caller.address ?? '')}`)
   await count(deps, caller, key)
-  return inWork(deps, caller, async (work) => {
-    const factors = await heldFor(work, session)
-    const said = isAppCode(code) ? await takeAppCode(deps, work, factors, code) : await spend(work, factors, code)
-    await forgive(work.db, [key], [], work.now)
-    passedWith(work, session, isAppCode(code) ? 'app' : 'recovery')
-    return {...(await proven(work, session)), ...(said && {said})}
+  return transact(deps, caller, async (tx) => {
+    const factors = await heldFor(tx, session)
+    const said = isAppCode(code) ? await takeAppCode(deps, tx, factors, code) : await spend(tx, factors, code)
+    await forgive(tx.db, [key], [], tx.now)
+    passedWith(tx, session, isAppCode(code) ? 'app' : 'recovery')
+    return {...(await proven(tx, session)), ...(said && {said})}
   })
 }
 
-async function takeAppCode({keys}: Deps, work: Work, factors: Factor[], code: string): Promise<null> {
+async function takeAppCode({keys}: Deps, tx: Tx, factors: Factor[], code: string): Promise<null> {
   const app = factors.find(({kind}) => kind === 'app')
   const key = app && keyOf(keys, app)
-  const step = key ? stepOf(key, code, work.now) : null
+  const step = key ? stepOf(key, code, tx.now) : null
   if (!app || step === null) throw invalidField('code', 'factor.problem.wrongCode')
   if (step <= (app.lastStep ?? 0)) throw invalidField('code', 'factor.problem.usedCode')
-  await changeFactor(work.db, app.id, {lastStep: step, usedAt: work.now})
+  await changeFactor(tx.db, app.id, {lastStep: step, usedAt: tx.now})
   return null
 }
 
-async function spend(work: Work, factors: Factor[], code: string): Promise<Message> {
+async function spend(tx: Tx, factors: Factor[], code: string): Promise<Message> {
   const codes = factors.filter(({kind}) => kind === 'recovery')
   const found = codes.find(({accountId, lookupHash}) => lookupHash === recoveryHash(accountId, code))
   if (!found) throw invalidField('code', 'factor.problem.wrongRecovery')
-  await removeFactors(work.db, found.accountId, {id: found.id})
-  tell(work, found.accountId, 'recovery-used')
+  await removeFactors(tx.db, found.accountId, {id: found.id})
+  tell(tx, found.accountId, 'recovery-used')
   return {key: 'factor.said.recovered', values: {left: codes.length - 1}}
 }
 
 /** @throws Refusal invalid */
-export async function proveByPasskey(work: Work, session: Session, answer: string, asking: Asking | null) {
-  const factors = await heldFor(work, session)
+export async function proveByPasskey(tx: Tx, session: Session, answer: string, asking: Asking | null) {
+  const factors = await heldFor(tx, session)
   const signer = asking && (await signerOf(answer, asking, factors))
   if (!signer) throw invalidField('', 'factor.problem.wrongPasskey')
-  await changeFactor(work.db, signer.id, {credential: signer.credential, usedAt: work.now})
-  passedWith(work, session, 'passkey')
-  return proven(work, session)
+  await changeFactor(tx.db, signer.id, {credential: signer.credential, usedAt: tx.now})
+  passedWith(tx, session, 'passkey')
+  return proven(tx, session)
 }
 
 /** The fresh proof of somebody who has no factor yet. @throws Refusal invalid at `password`; too-many */
@@ -108,16 +107,16 @@ export async function proveByPassword(deps: Deps, caller: Caller, session: Sessi
   await count(deps, caller, key)
   const right = await verifyPassword(await passwordHashOf(deps.db, session.accountId), password)
   if (!right) throw invalidField('password', 'factor.problem.wrongPassword')
-  return inWork(deps, caller, async (work) => {
-    if (session.awaitsSecond || (await heldFor(work, session)).length > 0) throw conflict('factor.problem.meanwhile')
-    await forgive(work.db, [key], [], work.now)
-    return proven(work, session)
+  return transact(deps, caller, async (tx) => {
+    if (session.awaitsSecond || (await heldFor(tx, session)).length > 0) throw conflict('factor.problem.meanwhile')
+    await forgive(tx.db, [key], [], tx.now)
+    return proven(tx, session)
   })
 }
 
 /** Lets somebody through the gate who has no factor and need not have one. @throws Refusal conflict */
-export async function goOnWithout(work: Work, session: Session): Promise<Proven> {
-  if ((await heldFor(work, session)).length > 0 || (await isDemanded(work.db, session.accountId, work.today)))
+export async function goOnWithout(tx: Tx, session: Session): Promise<Proven> {
+  if ((await heldFor(tx, session)).length > 0 || (await isDemanded(tx.db, session.accountId, tx.today)))
     throw conflict('factor.problem.demanded')
-  return proven(work, session)
+  return proven(tx, session)
 }

@@ -1,6 +1,6 @@
 // The administrator asks for a reset; a second person decides.
 import {z} from 'zod'
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, invalidField, notFound} from '#lib'
 import {
   type Ctx,
@@ -68,8 +68,8 @@ async function ask(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = idOf(ctx)
   const given = readForm(z.object({reason: requiredText(2000)}), ctx.state.body)
   let said = 'factor.said.reset'
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    if ((await resetFactor(deps, work, id, given.reason)).waits) said = 'factor.said.resetWaits'
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    if ((await resetFactor(deps, tx, id, given.reason)).waits) said = 'factor.said.resetWaits'
     return `/accounts/${id}`
   })
   return {location, said: {key: said}}
@@ -102,9 +102,9 @@ async function showDecision(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function decide(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = idOf(ctx)
   const given = readForm(z.object({answer: choice(answers), reason: optionalText(2000)}), ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    if (given.answer === 'confirmed') await confirmReset(deps, work, id)
-    else if (given.reason) await refuseReset(work, id, given.reason)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    if (given.answer === 'confirmed') await confirmReset(deps, tx, id)
+    else if (given.reason) await refuseReset(tx, id, given.reason)
     else throw invalidField('reason', 'form.required')
     return confirmations
   })

@@ -1,7 +1,7 @@
 // The steps that stand at the gate and behind it alike: a proof, a new app, a new passkey.
 import encodeQR from 'qr'
 import {z} from 'zod'
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {conflict, newId} from '#lib'
 import {type Ctx, type Done, type FieldDefinition, formModel, type Given, show, wordsFor} from '#web'
 import {optionalText, readForm, requiredText} from '#web/fields'
@@ -79,9 +79,9 @@ function prove(ctx: Ctx, deps: Deps, {session, factors, asking, atGate, caller: 
   const {body} = ctx.state
   const caller = {...by, submission: null}
   if (sent(ctx, 'answer'))
-    return inWork(deps, caller, (work) => proveByPasskey(work, session, sent(ctx, 'answer'), asking))
+    return transact(deps, caller, (tx) => proveByPasskey(tx, session, sent(ctx, 'answer'), asking))
   if (factors.length > 0) return proveByCode(deps, caller, session, readForm(codeForm, body).code)
-  if (atGate) return inWork(deps, caller, (work) => goOnWithout(work, session))
+  if (atGate) return transact(deps, caller, (tx) => goOnWithout(tx, session))
   return proveByPassword(deps, caller, session, readForm(z.object({password: typedPassword}), body).password)
 }
 
@@ -112,7 +112,7 @@ async function showApp(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitApp(ctx: Ctx, deps: Deps): Promise<Done | null> {
   const visit = await freshVisitOf(ctx, deps)
   const given = readForm(codeForm, ctx.state.body)
-  return add(ctx, deps, visit, (work) => addApp(work, deps.keys, visit.session, given.code))
+  return add(ctx, deps, visit, (tx) => addApp(tx, deps.keys, visit.session, given.code))
 }
 
 async function showPasskey(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
@@ -134,14 +134,14 @@ async function submitPasskey(ctx: Ctx, deps: Deps): Promise<Done | null> {
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const {key, values} = deviceOf(ctx.get('User-Agent'))
   const name = readForm(z.object({name: optionalText(60)}), ctx.state.body).name ?? wordsFor(ctx)(key, values)
-  return add(ctx, deps, visit, (work) => addPasskey(work, session, {answer: sent(ctx, 'answer'), name}, asking))
+  return add(ctx, deps, visit, (tx) => addPasskey(tx, session, {answer: sent(ctx, 'answer'), name}, asking))
 }
 
 /** Adds a factor and shows the recovery codes that came with it. Sent again, the form leads to one's factors. */
-async function add(ctx: Ctx, deps: Deps, visit: Visit, act: (work: Work) => Promise<Added>): Promise<Done | null> {
+async function add(ctx: Ctx, deps: Deps, visit: Visit, act: (tx: Tx) => Promise<Added>): Promise<Done | null> {
   const added: Added = {token: null, codes: null}
-  const location = await inWork(deps, visit.caller, async (work) => {
-    Object.assign(added, await act(work))
+  const location = await transact(deps, visit.caller, async (tx) => {
+    Object.assign(added, await act(tx))
     return addresses.own
   })
   if (added.token) giveToken(ctx, deps.config, added.token)

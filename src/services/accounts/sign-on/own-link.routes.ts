@@ -1,6 +1,6 @@
 // A person's own link: its card on his account's page, and its end.
 
-import {type Deps, inWork, type Provider, translator} from '#core'
+import {type Deps, type Provider, transact, translator} from '#core'
 import {conflict} from '#lib'
 import type {Lang} from '#thai'
 import {actionRoute, callerOf, confirmButton, type Panel, type Routes} from '#web'
@@ -14,10 +14,10 @@ const action = '/account/sign-on/removal'
 export function ownLinkRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, action, async (ctx) => {
     const {id, sessionId} = ownerOf(ctx)
-    const location = await inWork(deps, callerOf(ctx), async (work) => {
-      if (!(await endLink(work, id))) throw conflict('signOn.own.endedAlready')
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      if (!(await endLink(tx, id))) throw conflict('signOn.own.endedAlready')
       // whoever came in by the link goes with it
-      await endSessions(work.db, id, sessionId)
+      await endSessions(tx.db, id, sessionId)
       return '/account'
     })
     return {location, said: {key: 'signOn.own.ended'}}

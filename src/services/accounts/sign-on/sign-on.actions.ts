@@ -3,13 +3,13 @@
 import {
   type Caller,
   type Deps,
-  inWork,
   isDuplicate,
   type Provider,
   type Reader,
   type Recorded,
+  type Tx,
+  transact,
   translator,
-  type Work,
 } from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {accountOfConfirmedAddress, queueMail} from '#services/mail'
@@ -64,11 +64,11 @@ async function ownerOf(db: Reader, accountId: string) {
 
 /** Signs in whom the provider vouched for, and links him the first time. */
 export async function enter(deps: Deps, caller: Caller, provider: Provider, match: Match, browser: Browser) {
-  return inWork(deps, asOwner(caller, await ownerOf(deps.db, match.accountId)), async (work) => {
-    const owner = await ownerOf(work.db, match.accountId)
-    if (match.next === 'link') await link(deps, work, provider, match)
-    work.record({type: 'identity.sign-in.vouched', subject: 'SignIn', subjectId: owner.id})
-    return startSession(deps, work, owner, browser)
+  return transact(deps, asOwner(caller, await ownerOf(deps.db, match.accountId)), async (tx) => {
+    const owner = await ownerOf(tx.db, match.accountId)
+    if (match.next === 'link') await link(deps, tx, provider, match)
+    tx.record({type: 'identity.sign-in.vouched', subject: 'SignIn', subjectId: owner.id})
+    return startSession(deps, tx, owner, browser)
   })
 }
 
@@ -81,51 +81,49 @@ export const prove = (
   typed: {accountName: string; password: string},
   browser: Browser,
 ): Promise<SignedIn> =>
-  signIn(deps, caller, typed, browser, async (work, {id}) => {
+  signIn(deps, caller, typed, browser, async (tx, {id}) => {
     if (id !== match.accountId) throw invalidField('accountName', 'signOn.proof.other')
-    await link(deps, work, provider, match)
+    await link(deps, tx, provider, match)
   })
 
-async function link(deps: Deps, work: Work, provider: Provider, {next, ...match}: Match): Promise<void> {
+async function link(deps: Deps, tx: Tx, provider: Provider, {next, ...match}: Match): Promise<void> {
   const proven = next === 'prove'
   const issuerHash = issuerHashOf(deps.keys, provider)
-  await putLink(work.db, {...match, id: newId(), issuerHash, proven: Number(proven), linkedAt: work.now}).catch(
-    (error) => {
-      throw isDuplicate(error) ? conflict('signOn.fault.stale') : error
-    },
-  )
+  await putLink(tx.db, {...match, id: newId(), issuerHash, proven: Number(proven), linkedAt: tx.now}).catch((error) => {
+    throw isDuplicate(error) ? conflict('signOn.fault.stale') : error
+  })
   const {accountId, foundBy} = match
   const {name} = provider
   // without the password, dockets treat it as they treat a one-time link
   const type = proven ? 'identity.account.sign-on-proven' : 'identity.account.sign-on-linked'
-  work.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
-  const t = translator((await ownerOf(work.db, accountId)).lang)
-  const [subject, text] = [t('signOn.mail.subject', {name}), t('signOn.mail.text', {name, at: work.now})]
-  await queueMail(work, deps, {to: {accountId}, subject, text})
+  tx.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
+  const t = translator((await ownerOf(tx.db, accountId)).lang)
+  const [subject, text] = [t('signOn.mail.subject', {name}), t('signOn.mail.text', {name, at: tx.now})]
+  await queueMail(tx, deps, {to: {accountId}, subject, text})
 }
 
 /** False when the account had no link. */
-export async function endLink(work: Work, accountId: string): Promise<boolean> {
-  if (!(await endLinksOf(work.db, accountId))) return false
-  work.record({type: 'identity.account.sign-on-ended', subject: 'Account', subjectId: accountId})
+export async function endLink(tx: Tx, accountId: string): Promise<boolean> {
+  if (!(await endLinksOf(tx.db, accountId))) return false
+  tx.record({type: 'identity.account.sign-on-ended', subject: 'Account', subjectId: accountId})
   return true
 }
 
 /** An account that was reset, or tied to another file, may have another owner now. */
-export async function endLinksOfHandedOver(work: Work, events: readonly Recorded[]): Promise<void> {
+export async function endLinksOfHandedOver(tx: Tx, events: readonly Recorded[]): Promise<void> {
   for (const {type, subjectId} of events) {
-    if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await endLink(work, subjectId))) continue
+    if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await endLink(tx, subjectId))) continue
     // a one-time link has ended the sessions already, and opened its owner's
-    if (type.endsWith('tied')) await endSessions(work.db, subjectId)
-    await work.flush()
+    if (type.endsWith('tied')) await endSessions(tx.db, subjectId)
+    await tx.flush()
   }
 }
 
 /** Whoever came in without the password must not be inside when the account gets power. */
-export async function endLinksOfEmpowered(work: Work): Promise<void> {
-  for (const {accountId} of await empoweredUnproven(work.db)) {
-    await endLink(work, accountId)
-    await endSessions(work.db, accountId)
+export async function endLinksOfEmpowered(tx: Tx): Promise<void> {
+  for (const {accountId} of await empoweredUnproven(tx.db)) {
+    await endLink(tx, accountId)
+    await endSessions(tx.db, accountId)
   }
-  await work.flush()
+  await tx.flush()
 }

@@ -1,6 +1,6 @@
 // Signing on: to the provider, back from it, and the password that some accounts ask for once.
 
-import {type Deps, inWork, offered, type Provider} from '#core'
+import {type Deps, offered, type Provider, transact} from '#core'
 import {conflict, forbidden, notFound, Refusal, statusOf} from '#lib'
 import {type Ctx, type Done, done, formModel, type Given, show, wantsJson, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -46,7 +46,7 @@ async function letIn(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   const {caller} = ctx.state
   const person = await whoCame(provider, cameAt(ctx, deps), visit)
   // a visit counts once, like a form, even with a provider that takes a code twice
-  await inWork(deps, {...caller, submission: visit.id}, async () => {}).catch((error) => {
+  await transact(deps, {...caller, submission: visit.id}, async () => {}).catch((error) => {
     throw error instanceof Refusal && error.kind === 'conflict' ? stale() : error
   })
   const match = await matchOf(deps, provider, person)

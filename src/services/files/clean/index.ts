@@ -1,6 +1,6 @@
 // Takes out of a file what it says of its maker: name, device, place and time. What it shows or says stays.
 import {extname} from 'node:path'
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalid, type Problem} from '#lib'
 import {knowFile} from '#lib/file-kinds'
 import type {Upload} from '#web'
@@ -69,11 +69,11 @@ export const hasNeutralName = ({name}: Pick<Upload, 'name'>): boolean => /^à¹„à¸
 
 /** Stores what is not clean with a record that has no readers. @returns the rest, which officers may see */
 export async function setUncleanAside(
-  work: Work,
+  tx: Tx,
   files: readonly CleanedUpload[],
   owner: Omit<Parameters<typeof attachAll>[2], 'unitId'>,
 ): Promise<CleanedUpload[]> {
   const unclean = files.filter(({isClean}) => !isClean)
-  await attachAll(work, unclean, {...owner, unitId: null})
+  await attachAll(tx, unclean, {...owner, unitId: null})
   return files.filter(({isClean}) => isClean)
 }

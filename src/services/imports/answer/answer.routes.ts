@@ -1,6 +1,6 @@
 // The words and headings that an office has explained: to look at, to change, and to forget.
 import {z} from 'zod'
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import {type Choice, ways} from '#lib/tables'
 import {inThaiOrder} from '#thai'
@@ -93,11 +93,11 @@ async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = String(ctx.params.id)
   if (!(await tableAnswers.one(deps.db, ctx.state.caller.ability, id))) throw notFound()
   const {answer, version} = readForm(input, ctx.state.body)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    const row = await tableAnswers.held(work, id, 'keep', version)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    const row = await tableAnswers.held(tx, id, 'keep', version)
     if (!choicesOf(row).some(({value}) => value === answer)) throw invalidField('answer', 'form.choiceRequired')
-    if (answer === forget) await tableAnswers.remove(work, row)
-    else await tableAnswers.change(work, row, {answer, recordedAt: work.now, recordedByName: work.actor.name})
+    if (answer === forget) await tableAnswers.remove(tx, row)
+    else await tableAnswers.change(tx, row, {answer, recordedAt: tx.now, recordedByName: tx.actor.name})
     return answersAddress
   })
   return {location, said: {key: `table.answer.${answer === forget ? 'forgotten' : 'saved'}`}}

@@ -1,6 +1,6 @@
 // What an office said once about a word or a heading, and is not asked again.
 import {createHash} from 'node:crypto'
-import {isDuplicate, noun, type Reader, type Translate, translator, type Work} from '#core'
+import {isDuplicate, noun, type Reader, type Translate, type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import type {Answers, Choice, Question} from '#lib/tables'
 
@@ -65,16 +65,16 @@ export const isLasting = ({lasting, answer, column, choices}: Question): boolean
   lasting === true && !(answer === 'unread' && choices.some(({label}) => label === column))
 
 /** Keeps those answers that hold for later files. @throws Refusal conflict: a colleague answered at the same moment */
-export async function remember(work: Work, {area, unitId}: Office, answered: readonly Question[]): Promise<void> {
+export async function remember(tx: Tx, {area, unitId}: Office, answered: readonly Question[]): Promise<void> {
   for (const {id, column = '', value, answer, choices} of answered.filter(isLasting)) {
     if (answer === null) continue
     const mark = markOf(`${area} ${unitId} ${id}`)
-    const there = await work.db.selectFrom('tableAnswer').selectAll().where('mark', '=', mark).executeTakeFirst()
+    const there = await tx.db.selectFrom('tableAnswer').selectAll().where('mark', '=', mark).executeTakeFirst()
     const isPlain = value === undefined && choices.some((each) => each.value === answer && each.label === column)
     if (there ? there.answer === answer : isPlain) continue
     const about = {question: id, heading: value === undefined ? null : column, written: value ?? column}
     const row = {area, unitId, mark, ...about, answer, choices: JSON.stringify(choices)}
-    await tableAnswers.put(work, there, row, there ? 'changed' : 'added').catch((error) => {
+    await tableAnswers.put(tx, there, row, there ? 'changed' : 'added').catch((error) => {
       throw isDuplicate(error) ? conflict('refusal.changed') : error
     })
   }

@@ -1,5 +1,5 @@
 // Takes a table from a form, and takes it again when its questions were answered.
-import {type Caller, can, type Deps, inWork, type Work} from '#core'
+import {type Caller, can, type Deps, type Tx, transact} from '#core'
 import {invalid, invalidField, type Keys, newId, notFound, Refusal} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {checkFileSize, limits, mediaTypes, readSheets, rowsBeside, sheetKind, tooManyRows} from '#lib/sheets'
@@ -28,7 +28,7 @@ export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, '
 }
 
 /** When a file that is sent now will be deleted. */
-export async function keptUntil({db, now, today}: Pick<Work, 'db' | 'now' | 'today'>): Promise<string> {
+export async function keptUntil({db, now, today}: Pick<Tx, 'db' | 'now' | 'today'>): Promise<string> {
   const keptDays = await readSetting(db, 'imports.keptDays', today)
   return new Date(Date.parse(now) + keptDays * 86_400_000).toISOString()
 }
@@ -45,22 +45,22 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
   const waits = table !== null && !wantsJson(ctx) && needsLook(table, 'atOnce' in intake)
   if (table && !waits) refuseUnread(table)
   const id = newId()
-  const led = await leading(deps, callerOf(ctx), async (work) => {
-    if (table && !waits && 'atOnce' in intake) return intake.take(work, {id, name, again: false}, table)
+  const led = await leading(deps, callerOf(ctx), async (tx) => {
+    if (table && !waits && 'atOnce' in intake) return intake.take(tx, {id, name, again: false}, table)
     const owner = intake.keptWith?.(id) ?? {subject: 'SentTable', subjectId: id, unitId: intake.office.unitId}
-    await storeFile(work, {
+    await storeFile(tx, {
       ...file,
       ...owner,
       id,
       name: file.kept,
       sealWith: deps.keys,
-      ...(!intake.isEvidence && {expiresAt: await keptUntil(work)}),
+      ...(!intake.isEvidence && {expiresAt: await keptUntil(tx)}),
     })
-    const taken = waits ? null : await take(work, intake, {id, name, location: null}, table)
+    const taken = waits ? null : await take(tx, intake, {id, name, location: null}, table)
     const contentSealed = sealContent(deps.keys, {name, about, answers: {}, reading: table?.reading ?? null})
-    const {accountId} = work.actor
+    const {accountId} = tx.actor
     await sentTables.insert(
-      work,
+      tx,
       {...intake.office, kind, accountId, contentSealed, location: taken?.location ?? null},
       id,
     )
@@ -93,33 +93,33 @@ export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answer
   const {bytes, answers} = await keptTable(deps, sent.id)
   const table = 'form' in intake ? await tableIn(deps, bytes, intake.form, {...answers, ...byId(answered)}) : null
   const waits = table && (table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
-  return leading(deps, caller, async (work) => {
-    const row = await sentTables.held(work, sent.id, 'read', sent.version)
-    const forOffice = can(work.ability, 'keep', 'TableAnswer', row)
-    if (forOffice) await remember(work, row, answered)
+  return leading(deps, caller, async (tx) => {
+    const row = await sentTables.held(tx, sent.id, 'read', sent.version)
+    const forOffice = can(tx.ability, 'keep', 'TableAnswer', row)
+    if (forOffice) await remember(tx, row, answered)
     // a preview that exists must not go on showing what an earlier reading gave
-    const taken = waits && row.location === null ? null : await take(work, intake, sent, table)
+    const taken = waits && row.location === null ? null : await take(tx, intake, sent, table)
     const own = {
       ...sent.answers,
       ...byId(answered.filter((each) => each.id in sent.answers || !(isLasting(each) && forOffice))),
     }
     const contentSealed = sealContent(deps.keys, {...sent, answers: own, reading: table?.reading ?? sent.reading})
-    await sentTables.change(work, row, {contentSealed, draft: null, location: taken?.location ?? null}, 'answered')
-    if (taken && 'atOnce' in intake) await removeFile(work, row.id)
+    await sentTables.change(tx, row, {contentSealed, draft: null, location: taken?.location ?? null}, 'answered')
+    if (taken && 'atOnce' in intake) await removeFile(tx, row.id)
     return taken ?? {location: sentAddress(row.id)}
   })
 }
 
-function take(work: Work, intake: Intake, sent: Pick<Sent, 'id' | 'name' | 'location'>, table: Table | null) {
+function take(tx: Tx, intake: Intake, sent: Pick<Sent, 'id' | 'name' | 'location'>, table: Table | null) {
   const taken = {id: sent.id, name: sent.name, again: sent.location !== null}
-  return 'later' in intake ? intake.later(work, taken) : intake.take(work, taken, table as Table)
+  return 'later' in intake ? intake.later(tx, taken) : intake.take(tx, taken, table as Table)
 }
 
 /** A form that is sent twice leads to the same place. */
-async function leading(deps: Deps, caller: Caller, act: (work: Work) => Promise<Led>): Promise<Led> {
+async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Led>): Promise<Led> {
   let led: Led = {location: ''}
-  await inWork(deps, caller, async (work) => {
-    led = await act(work)
+  await transact(deps, caller, async (tx) => {
+    led = await act(tx)
     return led.location
   })
   return led
@@ -147,14 +147,14 @@ export async function tableIn<F extends string>(
 }
 
 /** Keeps how a job read the file. */
-export async function keepReading(work: Work, keys: Keys, id: string, reading: Reading): Promise<void> {
-  const sent = await sentOf({db: work.db, keys}, id)
-  if (sent) await sentTables.update(work, sent, {contentSealed: sealContent(keys, {...sent, reading})})
+export async function keepReading(tx: Tx, keys: Keys, id: string, reading: Reading): Promise<void> {
+  const sent = await sentOf({db: tx.db, keys}, id)
+  if (sent) await sentTables.update(tx, sent, {contentSealed: sealContent(keys, {...sent, reading})})
 }
 
 /** Deletes the file of a preview that is discarded, unless it is gone already. */
-export const dropTable = (work: Work, id: string): Promise<void> =>
-  removeFile(work, id).catch((error) => {
+export const dropTable = (tx: Tx, id: string): Promise<void> =>
+  removeFile(tx, id).catch((error) => {
     if (error.kind !== 'not-found') throw error
   })
 

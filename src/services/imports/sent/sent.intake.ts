@@ -1,6 +1,6 @@
 // What a slice does with the tables that it takes.
 
-import type {Caller, Deps, Work} from '#core'
+import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Table, TableForm} from '#lib/tables'
 import type {Office} from '../answer/answer.ts'
@@ -25,11 +25,11 @@ export type Intake<F extends string = string> = {
       /** It has no preview, so it is taken only when its sender has seen whatever is unusual about it. */
       atOnce?: true
       /** @throws Refusal conflict when it is too late to read it again */
-      take(work: Work, taken: Taken, table: Table<F>): Promise<Led>
+      take(tx: Tx, taken: Taken, table: Table<F>): Promise<Led>
     }
   | {
       /** Plans a job that reads it, and that calls `keepReading`. */
-      later(work: Work, taken: Taken): Promise<Led>
+      later(tx: Tx, taken: Taken): Promise<Led>
     }
 )
 

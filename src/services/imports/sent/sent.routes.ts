@@ -1,6 +1,6 @@
 // The tables that the reader sent, and his answers to their questions.
 import {decodeTime} from 'ulid'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {openQuestions, type Question} from '#lib/tables'
 import {formatInstant} from '#thai'
@@ -95,7 +95,7 @@ async function submitAnswers(ctx: Ctx, deps: Deps): Promise<Done> {
 async function keepDraft(ctx: Ctx, deps: Deps): Promise<void> {
   const sent = await sentAt(ctx, deps)
   const draft = JSON.stringify(Object.fromEntries(answeredIn(ctx, sent).map((each) => [fieldName(each), each.answer])))
-  await inWork(deps, ctx.state.caller, ({db}) =>
+  await transact(deps, ctx.state.caller, ({db}) =>
     db.updateTable('sentTable').set({draft}).where('id', '=', sent.id).where('version', '=', sent.version).execute(),
   )
   ctx.status = 204

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {newId} from '#lib'
 import {conductOn, conductRows} from '#modules/audit'
 import {distribute} from '#modules/audit/report/distribution.actions.ts'
@@ -105,7 +105,7 @@ test('an audit goes with all that was written in it, also what was deleted by ha
   }
   const sent = {recipients: [], others: word, letter: 'ก', sentOn: runOut, way: 'letter'} as never
   await t.throwsAsync(
-    inWork(deps, chief.caller, (work) => distribute(work, idIn(engagement), 'follow-up-report', sent)),
+    transact(deps, chief.caller, (tx) => distribute(tx, idIn(engagement), 'follow-up-report', sent)),
     {message: /distribution.problem.over/},
   )
   t.deepEqual((await everyRow(deps)).get('event'), before)
@@ -250,7 +250,7 @@ test('a deleted paper whose audit no event names goes with the last that it may 
   const {on, destroyed} = await listsOf(t, office)
   await engagementAt(deps, unit, agency, 'fieldwork')
   const removed = {type: 'audit.working-paper.removed', subject: 'WorkingPaper', subjectId: newId(), unitId: unit}
-  await inWork(deps, chief.caller, async (work) => work.record({...removed, before: {paperTitle: word}}))
+  await transact(deps, chief.caller, async (tx) => tx.record({...removed, before: {paperTitle: word}}))
   on(runOut)
   await destroyed()
   t.deepEqual(await tablesWith(deps, word), ['event_payload'])
@@ -263,9 +263,9 @@ test('what assessors are looking into stays, and what was destroyed is not sampl
   const office = await invited(t)
   const {deps, chief, assessment, sampled, others} = office
   const {on, offered, destroyed} = await listsOf(t, office)
-  await past(deps, async (db, work) => {
+  await past(deps, async (db, tx) => {
     await db.updateTable('engagement').set(closed).execute()
-    for (const subjectId of others) work.record({type: 'audit.engagement.closed', subject: 'Engagement', subjectId})
+    for (const subjectId of others) tx.record({type: 'audit.engagement.closed', subject: 'Engagement', subjectId})
   })
   on(runOut)
   t.deepEqual((await offered()).sort(), others.toSorted())

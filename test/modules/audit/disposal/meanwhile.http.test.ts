@@ -1,6 +1,6 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {planJob, runJobs} from '#services/jobs'
 import {listsOf, runOut} from '../../../support/audit-disposals.ts'
 import {idIn} from '../../../support/audit-plans.ts'
@@ -28,7 +28,7 @@ onServer(test)(
       hears: ['Engagement'],
       async listen(_, events) {
         if (meanwhile || !events.some(({type}) => type === 'trail.record.destroyed')) return
-        meanwhile = Promise.all([send('report'), inWork(deps, people.chief.caller, async (work) => work.record(read))])
+        meanwhile = Promise.all([send('report'), transact(deps, people.chief.caller, async (tx) => tx.record(read))])
         await pause(1000)
       },
     })

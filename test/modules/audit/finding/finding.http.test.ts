@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {issueFindings} from '#modules/audit/finding/draft/draft.actions.ts'
 import {beginRemedies} from '#modules/audit/finding/follow-up/follow-up.actions.ts'
 import {read, send} from '../../../support/audit-plans.ts'
@@ -19,7 +19,7 @@ test('a draft finding may lack parts, which are shown; complete and issued it ch
   )
   t.is((await read(auditor, part)).missing, 'สาเหตุ, ผู้รับผิดชอบ, กำหนดแล้วเสร็จ')
   t.like(await rowOf(whole), {wronglyPaid: 1_250_050, toReturn: 1_250_050, returned: null, state: 'draft'})
-  const issued = await inWork(deps, chief.caller, async (work) => issueFindings(work, await engagement(), '2027-01-14'))
+  const issued = await transact(deps, chief.caller, async (tx) => issueFindings(tx, await engagement(), '2027-01-14'))
   t.is(issued, 1, 'only what is complete')
   t.like(await rowOf(whole), {state: 'issued', issuedOn: '2027-01-14'})
   t.is((await rowOf(part)).state, 'draft')
@@ -39,7 +39,7 @@ test('an answered finding is to be remedied once the governor has decided; other
   const idOf = (each: string) => each.split('/').at(-1) ?? ''
   await deps.db.updateTable('finding').set({state: 'responded'}).where('id', '=', idOf(answered)).execute()
   await deps.db.updateTable('finding').set({state: 'issued'}).where('id', '=', idOf(silent)).execute()
-  await inWork(deps, chief.caller, (work) => beginRemedies(work, engagementId))
+  await transact(deps, chief.caller, (tx) => beginRemedies(tx, engagementId))
   t.deepEqual([(await rowOf(answered)).state, (await rowOf(silent)).state], ['in-progress', 'issued'])
 })
 
@@ -194,7 +194,7 @@ test('what the audit unit drafts is nobody else’s: no page, no list, no trail,
       t.notRegex((await client.get('/trail')).text, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, `${when} trail`)
   }
   await tried('before')
-  await inWork(deps, chief.caller, async (work) => issueFindings(work, await engagement(), '2027-01-15'))
+  await transact(deps, chief.caller, async (tx) => issueFindings(tx, await engagement(), '2027-01-15'))
   await tried('after')
   for (const place of places.slice(0, 3)) t.is((await governor.client.get(place)).status, 200, place)
   t.is((await governor.client.get(`${made}/edit`)).status, 403)

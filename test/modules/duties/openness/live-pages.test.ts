@@ -27,8 +27,8 @@ test("the way of a complaint has the law's days, and the page for complaints onl
   const office = await docketOffice(t)
   t.regex(String(await linesOf(office, 'complaint-procedure', 2570)), /แจ้งผู้ร้องภายใน 15 วัน/)
   t.notRegex(String(await linesOf(office, 'complaint-channel', 2570)), /\/report/)
-  await office.bySystem((work) =>
-    changeSetting(work, 'report.open', {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}),
+  await office.bySystem((tx) =>
+    changeSetting(tx, 'report.open', {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}),
   )
   t.regex(String(await linesOf(office, 'complaint-channel', 2570)), /\/report/)
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {recordAppraisalResults} from '#modules/personnel'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
@@ -23,8 +23,8 @@ test('the results of a round stand in the files once, and what a grievance chang
   })
   const caller = await consoleCaller(deps)
   const record = (grade: string, score: string) =>
-    inWork(deps, caller, (work) =>
-      recordAppraisalResults(work, [result(one.id, grade, score), result(other.id, 'ดี', '75.00')], 'ผลการร้องทุกข์'),
+    transact(deps, caller, (tx) =>
+      recordAppraisalResults(tx, [result(one.id, grade, score), result(other.id, 'ดี', '75.00')], 'ผลการร้องทุกข์'),
     )
   t.is(await record('ดี', '79.99'), 2)
   t.is(await record('ดี', '79.99'), 0)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {clockOn, Refusal} from '#lib'
 import {correctEntry, endEntry, recordEntry, removeEntry} from '#modules/personnel/entry/entry.actions.ts'
 import {entriesOf} from '#modules/personnel/entry/entry.store.ts'
@@ -123,20 +123,20 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
     )
   try {
     if (each.do === 'add') {
-      const entryId = await inWork(deps, caller, (work) =>
-        recordEntry(work, place, sent(bodyOf(kind, from, to, each.word))),
+      const entryId = await transact(deps, caller, (tx) =>
+        recordEntry(tx, place, sent(bodyOf(kind, from, to, each.word))),
       )
       ledger.push({id: entryId, kind, from, to, word: each.word, known: now(), until: null})
       return
     }
     if (!target) return
     const asked = {version: await version(target.id), reason: 'ตรวจพบภายหลัง'}
-    if (each.do === 'remove') await inWork(deps, caller, (work) => removeEntry(work, place, target.id, asked))
+    if (each.do === 'remove') await transact(deps, caller, (tx) => removeEntry(tx, place, target.id, asked))
     else if (each.do === 'end')
-      await inWork(deps, caller, (work) => endEntry(work, place, target.id, {...asked, validTo: thai(day(each.to))}))
+      await transact(deps, caller, (tx) => endEntry(tx, place, target.id, {...asked, validTo: thai(day(each.to))}))
     else
-      await inWork(deps, caller, (work) =>
-        correctEntry(work, place, target.id, sent({...bodyOf(kind, from, to, each.word), ...asked})),
+      await transact(deps, caller, (tx) =>
+        correctEntry(tx, place, target.id, sent({...bodyOf(kind, from, to, each.word), ...asked})),
       )
     target.until = now()
     if (each.do === 'end') ledger.push({...target, to: day(each.to), known: now(), until: null})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {resetFactor} from '#services/accounts'
 import {tokensAddress} from '#services/api/token.ts'
 import {consoleCaller} from '../../../support/console.ts'
@@ -70,7 +70,7 @@ test('the command line frees an administrator, and is no second person', async (
   await person(deps, {roles: ['governor']})
   await demand(['administrator'])
   const caller = await consoleCaller(deps)
-  const reset = (id: string) => inWork(deps, caller, (work) => resetFactor(deps, work, id, reason))
+  const reset = (id: string) => transact(deps, caller, (tx) => resetFactor(deps, tx, id, reason))
   t.deepEqual([await reset(admin.accountId), await reset(auditor.accountId)], [{waits: false}, {waits: true}])
   t.true(await isIn((await addApp(await signIn(admin))).client))
   t.true(await isIn(auditor.client))

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {grantRole, linkFor} from '#services/accounts'
 import {tieAccount} from '#services/accounts/account.actions.ts'
 import {codeOf} from '../../../support/factor.ts'
@@ -75,7 +75,7 @@ test('a link made without the password ends with its sessions and tokens once th
   } as const
   // as by a command that knows of no provider
   deps.config.provider = null
-  await inWork(deps, admin.caller, (work) => grantRole(work, somchai.accountId, grant))
+  await transact(deps, admin.caller, (tx) => grantRole(tx, somchai.accountId, grant))
   deps.config.provider = provider.config
   t.is((await program.get('/personnel/officials')).status, 401)
   t.is((await his.go('/account')).at.pathname, '/sign-in')
@@ -86,7 +86,7 @@ test('whoever came in by a file is out once the account is tied to another', asy
   const {deps, pid, browser, somchai, admin} = await office(t)
   const his = browser()
   await his.signOn(pid)
-  await inWork(deps, admin.caller, (work) => tieAccount(work, somchai.accountId, {officialId: null}))
+  await transact(deps, admin.caller, (tx) => tieAccount(tx, somchai.accountId, {officialId: null}))
   t.is((await his.go('/account')).at.pathname, '/sign-in')
 })
 
@@ -126,7 +126,7 @@ test('a second person with the id of a linked account, and the first after he en
 test('a reset of the password ends the link, and a closed account lets nobody in', async (t) => {
   const {deps, client, pid, browser, somchai, admin} = await office(t)
   await browser().signOn(pid)
-  const {token} = await inWork(deps, admin.caller, (work) => linkFor(work, somchai.accountId))
+  const {token} = await transact(deps, admin.caller, (tx) => linkFor(tx, somchai.accountId))
   await browser().go(`/links/${token}`, {password, passwordAgain: password})
   const his = browser()
   t.is((await his.signOn(pid)).at.pathname, proof)

@@ -19,9 +19,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
     path: `${findingsAddress}/:id/reply`,
     show: (ctx, given) => showReply(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'answer.said.replied', (work, id) =>
-        replyToAnswer(work, id, readForm(replyGiven, ctx.state.body)),
-      ),
+      change(ctx, deps, 'answer.said.replied', (tx, id) => replyToAnswer(tx, id, readForm(replyGiven, ctx.state.body))),
   })
 }
 

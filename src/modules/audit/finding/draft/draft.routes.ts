@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {
   actionRoute,
@@ -50,27 +50,26 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     action: one,
     show: async (ctx, given) => showFindingForm(ctx, deps, await editable(ctx, deps, given), given),
     submit: (ctx) =>
-      change(ctx, deps, 'finding.said.changed', (work, id) =>
-        changeFinding(work, id, readForm(findingInput, ctx.state.body)),
+      change(ctx, deps, 'finding.said.changed', (tx, id) =>
+        changeFinding(tx, id, readForm(findingInput, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/withdrawal`,
     show: (ctx, given) => showStep(ctx, deps, 'withdrawal', given),
     submit: (ctx) =>
-      change(ctx, deps, 'finding.said.withdrawn', (work, id) =>
-        withdrawFinding(work, id, readForm(withdrawal, ctx.state.body)),
+      change(ctx, deps, 'finding.said.withdrawn', (tx, id) =>
+        withdrawFinding(tx, id, readForm(withdrawal, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/files/new`,
     action: `${one}/files`,
     show: (ctx, given) => showStep(ctx, deps, 'files', given),
-    submit: (ctx) =>
-      change(ctx, deps, 'finding.said.attached', (work, id) => attachToFinding(work, id, ctx.state.uploads)),
+    submit: (ctx) => change(ctx, deps, 'finding.said.attached', (tx, id) => attachToFinding(tx, id, ctx.state.uploads)),
   })
   actionRoute(router, `${one}/files/:file/removal`, (ctx) =>
-    change(ctx, deps, 'finding.said.fileRemoved', (work, id) => removeFromFinding(work, id, String(ctx.params.file))),
+    change(ctx, deps, 'finding.said.fileRemoved', (tx, id) => removeFromFinding(tx, id, String(ctx.params.file))),
   )
 }
 
@@ -140,8 +139,8 @@ async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | Findi
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await inspectedEngagement(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    findingAddress(await addFinding(work, id, readForm(findingInput, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    findingAddress(await addFinding(tx, id, readForm(findingInput, ctx.state.body))),
   )
   return {location, said: {key: 'finding.said.drafted'}, created: true}
 }

@@ -1,6 +1,6 @@
 // Files of a finding: evidence, or the letter by which it was reported.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -10,29 +10,29 @@ import {requireUnbarred} from '../bars.ts'
 import {inspectedFinding} from '../finding.store.ts'
 
 /** @throws Refusal not-found, forbidden; conflict: over; invalid at `file`: none, too large, or not an accepted type */
-export async function attachToFinding(work: Work, id: string, uploads: readonly Upload[]): Promise<void> {
-  const row = await attachable(work, id)
+export async function attachToFinding(tx: Tx, id: string, uploads: readonly Upload[]): Promise<void> {
+  const row = await attachable(tx, id)
   const upload = uploads.find(({field}) => field === 'file')
   if (!upload) throw invalidField('file', 'form.required')
   const {name, bytes} = upload
-  await storeFile(work, {name, bytes, subject: 'Finding', subjectId: id, unitId: row.unitId})
+  await storeFile(tx, {name, bytes, subject: 'Finding', subjectId: id, unitId: row.unitId})
 }
 
 /** Only while the finding is a draft: files that were issued with it stay. */
-export async function removeFromFinding(work: Work, id: string, fileId: string): Promise<void> {
-  const row = await attachable(work, id)
+export async function removeFromFinding(tx: Tx, id: string, fileId: string): Promise<void> {
+  const row = await attachable(tx, id)
   if (row.state !== 'draft') throw conflict('finding.problem.notADraft')
-  const files = await filesOfRecord(work.db, 'Finding', id)
+  const files = await filesOfRecord(tx.db, 'Finding', id)
   if (!files.some((file) => file.id === fileId)) throw notFound()
-  await removeFile(work, fileId)
+  await removeFile(tx, fileId)
 }
 
-async function attachable(work: Work, id: string) {
-  const row = await inspectedFinding(work.db, work.ability, id)
+async function attachable(tx: Tx, id: string) {
+  const row = await inspectedFinding(tx.db, tx.ability, id)
   if (!row) throw notFound()
-  work.require('draft', 'Finding', row)
-  await requireUnbarred(work, row)
+  tx.require('draft', 'Finding', row)
+  await requireUnbarred(tx, row)
   if (row.state === 'closed' || row.state === 'withdrawn') throw conflict('finding.problem.over')
-  if (row.engagementId !== null) await requireTeam(work, await engagementFor(work, row.engagementId, 'work', null))
+  if (row.engagementId !== null) await requireTeam(tx, await engagementFor(tx, row.engagementId, 'work', null))
   return row
 }

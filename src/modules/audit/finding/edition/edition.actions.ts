@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, type Deps, type Work} from '#core'
+import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, notFound, Refusal} from '#lib'
 import {type Ended, propose, withdrawReturned} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -35,41 +35,41 @@ import {
 } from './edition.ts'
 
 /** An issued finding, locked, of which the actor may propose an edition. @throws Refusal not-found, forbidden, conflict */
-async function findingToRevise(work: Work, id: string, version: number): Promise<FindingTable> {
-  const seen = await findings.one(work.db, work.ability, id)
+async function findingToRevise(tx: Tx, id: string, version: number): Promise<FindingTable> {
+  const seen = await findings.one(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
-  const engagement = await engagementOfTeam(work, seen.engagementId)
-  const finding = await findings.held(work, id, 'draft', null)
-  await requireUnimpaired(work, engagement)
+  const engagement = await engagementOfTeam(tx, seen.engagementId)
+  const finding = await findings.held(tx, id, 'draft', null)
+  await requireUnimpaired(tx, engagement)
   const why = whyNoEdition(finding, engagement)
   if (why) throw new Refusal('conflict', why)
-  if ((await editionsOf(work.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
+  if ((await editionsOf(tx.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
   assertUnchanged(finding, version)
   return finding
 }
 
 type Proposed = Pick<FindingEditionTable, 'kind' | 'reason' | 'answerDays'>
 
-function addEdition(work: Work, finding: FindingTable, proposed: Proposed, changes: Partial<Wording>): Promise<string> {
+function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: Partial<Wording>): Promise<string> {
   const row = {
     ...proposed,
     findingId: finding.id,
     edition: editionOf(finding) + 1,
     content: JSON.stringify({was: wordingOf(finding), changes}),
     state: 'proposed',
-    proposedBy: work.actor.accountId,
-    proposedOn: work.today,
+    proposedBy: tx.actor.accountId,
+    proposedOn: tx.today,
   } as const
   const told = {...findings.changed(finding, changes), unitId: finding.unitId, reason: proposed.reason}
-  return editions.add(work, row, 'edition-proposed', told)
+  return editions.add(tx, row, 'edition-proposed', told)
 }
 
 /** @returns the id of the edition. @throws Refusal invalid: nothing changes, or less is due than was repaid */
-export async function proposeAmendment(work: Work, id: string, given: Amendment): Promise<string> {
+export async function proposeAmendment(tx: Tx, id: string, given: Amendment): Promise<string> {
   const {reason, answerDays, version, ...wording} = given
-  const finding = await findingToRevise(work, id, version)
+  const finding = await findingToRevise(tx, id, version)
   const changes = changesTo(finding, wording)
-  const known = [...(await severitiesOn(work.db, work.today)), finding.severity]
+  const known = [...(await severitiesOn(tx.db, tx.today)), finding.severity]
   const problems = [
     ...(Object.keys(changes).length === 0 ? [problemAt('reason', 'edition.problem.unchanged')] : []),
     ...(known.includes(wording.severity) ? [] : [problemAt('severity', 'form.choiceUnknown')]),
@@ -78,83 +78,83 @@ export async function proposeAmendment(work: Work, id: string, given: Amendment)
       : []),
   ]
   if (problems.length > 0) throw invalid(problems)
-  return addEdition(work, finding, {kind: 'amendment', reason, answerDays}, changes)
+  return addEdition(tx, finding, {kind: 'amendment', reason, answerDays}, changes)
 }
 
 /** @returns the id of the edition */
-export async function proposeWithdrawal(work: Work, id: string, given: {reason: string; version: number}) {
-  const finding = await findingToRevise(work, id, given.version)
-  return addEdition(work, finding, {kind: 'withdrawal', reason: given.reason, answerDays: null}, {})
+export async function proposeWithdrawal(tx: Tx, id: string, given: {reason: string; version: number}) {
+  const finding = await findingToRevise(tx, id, given.version)
+  return addEdition(tx, finding, {kind: 'withdrawal', reason: given.reason, answerDays: null}, {})
 }
 
 type Held = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}
 
 /** An edition with its finding and engagement, all locked. @throws Refusal not-found, forbidden */
-async function heldEdition(work: Work, id: string, action: Action<'Engagement'>): Promise<Held> {
-  const seen = await findings.one(work.db, work.ability, (await editionById(work.db, id))?.findingId ?? '')
+async function heldEdition(tx: Tx, id: string, action: Action<'Engagement'>): Promise<Held> {
+  const seen = await findings.one(tx.db, tx.ability, (await editionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
-  const engagement = await engagementFor(work, seen.engagementId, action, null)
-  const finding = await findings.held(work, seen.id, 'draft', null)
-  return {engagement, finding, edition: await editions.locked(work, id, null)}
+  const engagement = await engagementFor(tx, seen.engagementId, action, null)
+  const finding = await findings.held(tx, seen.id, 'draft', null)
+  return {engagement, finding, edition: await editions.locked(tx, id, null)}
 }
 
 async function proposedEdition(
-  work: Work,
+  tx: Tx,
   id: string,
   action: Action<'Engagement'>,
   version: number | null,
 ): Promise<Held> {
-  const held = await heldEdition(work, id, action)
+  const held = await heldEdition(tx, id, action)
   if (!isProposed(held.edition)) throw conflict('edition.problem.notProposed')
   if (version !== null) assertUnchanged(held.edition, version)
   return held
 }
 
-const wayFor = async (work: Work, {engagement, edition}: Held) =>
-  wayOf(await editionReviewAsked(work.db, engagement, edition, work.today), work.actor.accountId)
+const wayFor = async (tx: Tx, {engagement, edition}: Held) =>
+  wayOf(await editionReviewAsked(tx.db, engagement, edition, tx.today), tx.actor.accountId)
 
 /** The second person issues the edition to the agency. @throws Refusal forbidden: it is not for the actor to do so */
 export async function issueEdition(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   {letter, version}: {letter: string | null; version: number},
 ): Promise<void> {
-  const held = await proposedEdition(work, id, 'work', version)
+  const held = await proposedEdition(tx, id, 'work', version)
   if (needsGovernor(held.engagement)) throw conflict('edition.problem.governor')
-  const way = await wayFor(work, held)
+  const way = await wayFor(tx, held)
   if (way === null || way === 'peer') throw forbidden('edition.problem.secondPerson')
-  await putInForce(work, held, {way, letter, endedByName: work.actor.name})
-  await keepIssued(work, deps, editionLetter, id, {on: work.today})
+  await putInForce(tx, held, {way, letter, endedByName: tx.actor.name})
+  await keepIssued(tx, deps, editionLetter, id, {on: tx.today})
 }
 
 /** Puts the number that the registry gave on the letter. @throws Refusal conflict: it has one, or is not out */
-export async function numberLetter(work: Work, deps: Deps, id: string, {letter}: {letter: string}): Promise<void> {
-  const {finding, edition} = await heldEdition(work, id, 'work')
+export async function numberLetter(tx: Tx, deps: Deps, id: string, {letter}: {letter: string}): Promise<void> {
+  const {finding, edition} = await heldEdition(tx, id, 'work')
   if (!lacksLetter(edition, finding)) throw conflict('edition.problem.numbered')
-  await editions.change(work, edition, {letter}, 'edition-numbered', {unitId: finding.unitId})
-  await keepIssued(work, deps, editionLetter, id, {on: work.today, reason: 'ลงเลขที่หนังสือ'})
+  await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId})
+  await keepIssued(tx, deps, editionLetter, id, {on: tx.today, reason: 'ลงเลขที่หนังสือ'})
 }
 
 /** Gives the edition up. The agency never learns of it. */
-export async function dropEdition(work: Work, id: string, {words, version}: {words: string; version: number}) {
-  const held = await proposedEdition(work, id, 'work', version)
-  if ((await wayFor(work, held)) === null) await requireTeam(work, held.engagement)
-  await drop(work, held, words, work.actor.name)
-  await withdrawReturned(work, editionSubject, id)
+export async function dropEdition(tx: Tx, id: string, {words, version}: {words: string; version: number}) {
+  const held = await proposedEdition(tx, id, 'work', version)
+  if ((await wayFor(tx, held)) === null) await requireTeam(tx, held.engagement)
+  await drop(tx, held, words, tx.actor.name)
+  await withdrawReturned(tx, editionSubject, id)
 }
 
 /** Nobody could issue or drop an edition after its engagement is cancelled. */
-export async function dropEditionsIn(work: Work, engagement: EngagementTable, words: string): Promise<void> {
-  for (const finding of await findingsOf(work.db, engagement.id)) {
-    const edition = (await editionsOf(work.db, finding.id)).find(isWaiting)
-    if (edition) await drop(work, {engagement, finding, edition}, words, work.actor.name)
+export async function dropEditionsIn(tx: Tx, engagement: EngagementTable, words: string): Promise<void> {
+  for (const finding of await findingsOf(tx.db, engagement.id)) {
+    const edition = (await editionsOf(tx.db, finding.id)).find(isWaiting)
+    if (edition) await drop(tx, {engagement, finding, edition}, words, tx.actor.name)
   }
 }
 
-function drop(work: Work, {finding, edition}: Held, words: string | null, endedByName: string | null): Promise<void> {
-  const changes = {state: 'dropped', endedOn: work.today, endedByName, droppedWords: words} as const
-  return editions.change(work, edition, changes, 'edition-dropped', {
+function drop(tx: Tx, {finding, edition}: Held, words: string | null, endedByName: string | null): Promise<void> {
+  const changes = {state: 'dropped', endedOn: tx.today, endedByName, droppedWords: words} as const
+  return editions.change(tx, edition, changes, 'edition-dropped', {
     unitId: finding.unitId,
     ...(words && {reason: words}),
   })
@@ -162,57 +162,57 @@ function drop(work: Work, {finding, edition}: Held, words: string | null, endedB
 
 /** Asks the governor to approve the edition of a finding he has decided on. @returns the id of the paper */
 export async function sendEditionUp(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
-  const {engagement, finding, edition} = await proposedEdition(work, id, 'propose', null)
+  const {engagement, finding, edition} = await proposedEdition(tx, id, 'propose', null)
   if (!needsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
-  const decisionId = await propose(work, deps, {matter: editionMatter, subjectId: id, ...given})
+  const decisionId = await propose(tx, deps, {matter: editionMatter, subjectId: id, ...given})
   const told = {unitId: finding.unitId, after: {decisionId}}
-  await editions.change(work, edition, {state: 'with-governor'}, 'edition-sent-up', told)
+  await editions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', told)
   return decisionId
 }
 
 /** Applies what the governor did with the edition, or its recall. */
-export async function editionEnded(work: Work, id: string, {state, words}: Ended): Promise<void> {
-  const seen = await findingById(work.db, (await editionById(work.db, id))?.findingId ?? '')
+export async function editionEnded(tx: Tx, id: string, {state, words}: Ended): Promise<void> {
+  const seen = await findingById(tx.db, (await editionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
   const held = {
-    engagement: await engagements.locked(work, seen.engagementId, null),
-    finding: await findings.locked(work, seen.id, null),
-    edition: await editions.locked(work, id, null),
+    engagement: await engagements.locked(tx, seen.engagementId, null),
+    finding: await findings.locked(tx, seen.id, null),
+    edition: await editions.locked(tx, id, null),
   }
-  if (state === 'approved') return putInForce(work, held, {way: 'governor'})
-  if (state === 'rejected') return drop(work, held, words, null)
+  if (state === 'approved') return putInForce(tx, held, {way: 'governor'})
+  if (state === 'rejected') return drop(tx, held, words, null)
   const told = {unitId: seen.unitId, ...(words && {reason: words})}
-  await editions.change(work, held.edition, {state: 'proposed'}, 'edition-came-back', told)
+  await editions.change(tx, held.edition, {state: 'proposed'}, 'edition-came-back', told)
 }
 
 /** Makes it the finding's edition, which the agency sees from now on. */
-async function putInForce(work: Work, held: Held, how: Partial<FindingEditionTable>): Promise<void> {
+async function putInForce(tx: Tx, held: Held, how: Partial<FindingEditionTable>): Promise<void> {
   const {finding, edition} = held
   const {changes} = contentOf(edition)
   const content = JSON.stringify({was: wordingOf(finding), changes})
-  const issued = {...how, content, state: 'issued', endedOn: work.today} as const
-  await editions.change(work, edition, issued, 'edition-issued', {unitId: finding.unitId})
-  const step = {onDay: work.today, words: edition.reason, newDueOn: changes.dueOn ?? null}
+  const issued = {...how, content, state: 'issued', endedOn: tx.today} as const
+  await editions.change(tx, edition, issued, 'edition-issued', {unitId: finding.unitId})
+  const step = {onDay: tx.today, words: edition.reason, newDueOn: changes.dueOn ?? null}
   // what was reported or verified as put right was so for the earlier words
   const anew = {edition: edition.edition, doneAwaitsHeadOn: null, doneReportedOn: null, verifiedOn: null}
   if (edition.kind === 'withdrawal') {
-    await keepFollowUp(work, finding, 'withdrawn', step, {...anew, state: 'withdrawn', extensionAskedOn: null})
+    await keepFollowUp(tx, finding, 'withdrawn', step, {...anew, state: 'withdrawn', extensionAskedOn: null})
     return
   }
-  await keepFollowUp(work, finding, 'amended', step, {
+  await keepFollowUp(tx, finding, 'amended', step, {
     ...anew,
     ...changes,
     state: 'issued',
-    answerDueOn: answerDue(held, work.today),
-    ...(finding.respondedOn === null && {reissuedOn: work.today}),
-    ...(changes.severity !== undefined && {seriousNotedOn: await notedOn(work, finding, changes.severity)}),
+    answerDueOn: answerDue(held, tx.today),
+    ...(finding.respondedOn === null && {reissuedOn: tx.today}),
+    ...(changes.severity !== undefined && {seriousNotedOn: await notedOn(tx, finding, changes.severity)}),
   })
-  await returnWaitingAnswer(work, finding)
+  await returnWaitingAnswer(tx, finding)
 }
 
 /** An amendment never shortens the agency's time. */
@@ -223,16 +223,16 @@ function answerDue({engagement, finding, edition}: Held, today: Day): Day {
 }
 
 /** A finding that becomes serious is to be reported to the governor from today. */
-async function notedOn(work: Work, finding: FindingTable, severity: string): Promise<Day | null> {
+async function notedOn(tx: Tx, finding: FindingTable, severity: string): Promise<Day | null> {
   if (finding.seriousReportedOn !== null) return finding.seriousNotedOn
-  return isSerious(severity, await severitiesOn(work.db, work.today)) ? (finding.seriousNotedOn ?? work.today) : null
+  return isSerious(severity, await severitiesOn(tx.db, tx.today)) ? (finding.seriousNotedOn ?? tx.today) : null
 }
 
 /** The head of an agency does not confirm an answer to words that no longer stand: its contact looks at it again. */
-async function returnWaitingAnswer(work: Work, {id, unitId}: FindingTable): Promise<void> {
-  const waiting = (await responsesOf(work.db, id)).find((row) => !isConfirmed(row))
+async function returnWaitingAnswer(tx: Tx, {id, unitId}: FindingTable): Promise<void> {
+  const waiting = (await responsesOf(tx.db, id)).find((row) => !isConfirmed(row))
   if (!waiting || waiting.returnedOn !== null) return
   const returnedWords = 'ข้อตรวจพบมีการแก้ไขเพิ่มเติม โปรดทบทวนคำชี้แจงตามฉบับใหม่ แล้วบันทึกอีกครั้ง'
-  const returned = {returnedByName: 'หน่วยตรวจสอบภายใน', returnedOn: work.today, returnedWords}
-  await answers.change(work, waiting, returned, 'response-returned', {unitId, reason: returnedWords})
+  const returned = {returnedByName: 'หน่วยตรวจสอบภายใน', returnedOn: tx.today, returnedWords}
+  await answers.change(tx, waiting, returned, 'response-returned', {unitId, reason: returnedWords})
 }

@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, inWork, type Work} from '#core'
+import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -60,23 +60,21 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${ofFinding}/amendment`,
     show: (ctx, given) => showAmendment(ctx, deps, given),
-    submit: (ctx) =>
-      submitNew(ctx, deps, (work, id) => proposeAmendment(work, id, readForm(amendment, ctx.state.body))),
+    submit: (ctx) => submitNew(ctx, deps, (tx, id) => proposeAmendment(tx, id, readForm(amendment, ctx.state.body))),
   })
   formRoute(router, {
     path: `${ofFinding}/withdrawal`,
     show: async (ctx, given) =>
       show(ctx, deps, 'form', withdrawalForm(await revisable(ctx, deps, given), given, wordsFor(ctx)), given.status),
-    submit: (ctx) =>
-      submitNew(ctx, deps, (work, id) => proposeWithdrawal(work, id, readForm(withdrawal, ctx.state.body))),
+    submit: (ctx) => submitNew(ctx, deps, (tx, id) => proposeWithdrawal(tx, id, readForm(withdrawal, ctx.state.body))),
   })
   formRoute(router, {
     path: one,
     action: `${one}/issue`,
     show: (ctx, given) => showEdition(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'edition.said.issued', async (work, id) => {
-        await issueEdition(work, deps, id, readForm(editionIssue, ctx.state.body))
+      change(ctx, deps, 'edition.said.issued', async (tx, id) => {
+        await issueEdition(tx, deps, id, readForm(editionIssue, ctx.state.body))
         return editionAddress(id)
       }),
   })
@@ -84,8 +82,8 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     path: `${one}/drop`,
     show: (ctx, given) => showDrop(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'edition.said.dropped', async (work, id) => {
-        await dropEdition(work, id, readForm(editionDrop, ctx.state.body))
+      change(ctx, deps, 'edition.said.dropped', async (tx, id) => {
+        await dropEdition(tx, id, readForm(editionDrop, ctx.state.body))
         return editionAddress(id)
       }),
   })
@@ -93,16 +91,16 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     path: `${one}/proposal`,
     show: (ctx, given) => showProposal(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'edition.said.sentUp', async (work, id) =>
-        decisionAddress(await sendEditionUp(work, deps, id, readForm(proposal, ctx.state.body))),
+      change(ctx, deps, 'edition.said.sentUp', async (tx, id) =>
+        decisionAddress(await sendEditionUp(tx, deps, id, readForm(proposal, ctx.state.body))),
       ),
   })
   formRoute(router, {
     path: `${one}/letter`,
     show: (ctx, given) => showNumbering(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'edition.said.numbered', async (work, id) => {
-        await numberLetter(work, deps, id, readForm(letterNumber, ctx.state.body))
+      change(ctx, deps, 'edition.said.numbered', async (tx, id) => {
+        await numberLetter(tx, deps, id, readForm(letterNumber, ctx.state.body))
         return editionAddress(id)
       }),
   })
@@ -142,17 +140,17 @@ async function showAmendment(ctx: Ctx, deps: Deps, given: Given): Promise<void> 
   show(ctx, deps, 'form', amendmentForm({...asked, severities, usualDays, from}, given, wordsFor(ctx)), given.status)
 }
 
-type Act = (work: Work, id: string) => Promise<string>
+type Act = (tx: Tx, id: string) => Promise<string>
 
 async function submitNew(ctx: Ctx, deps: Deps, add: Act): Promise<Done> {
   const {id} = await findingOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => editionAddress(await add(work, id)))
+  const location = await transact(deps, callerOf(ctx), async (tx) => editionAddress(await add(tx, id)))
   return {location, said: {key: 'edition.said.proposed'}, created: true}
 }
 
 async function change(ctx: Ctx, deps: Deps, key: string, act: Act): Promise<Done> {
   const {edition} = await editionOf(ctx, deps)
-  return {location: await inWork(deps, callerOf(ctx), (work) => act(work, edition.id)), said: {key}}
+  return {location: await transact(deps, callerOf(ctx), (tx) => act(tx, edition.id)), said: {key}}
 }
 
 async function showEdition(ctx: Ctx, deps: Deps, given: Given): Promise<void> {

@@ -1,4 +1,4 @@
-import type {Action, Work} from '#core'
+import type {Action, Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Day} from '#thai'
@@ -28,16 +28,16 @@ type Followed = FindingTable & Pick<FindingRow, 'responseDueOn'>
  * @throws Refusal not-found, forbidden; conflict: changed meanwhile
  */
 export async function findingToFollow(
-  work: Work,
+  tx: Tx,
   id: string,
   action: Action<'Finding'>,
   version: number,
 ): Promise<Followed> {
-  const seen = await findingFor(work.db, work.ability, 'inspect', id)
+  const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
   if (!seen) throw notFound()
-  work.require(action, 'Finding', seen)
-  await requireUnbarred(work, seen)
-  const row = await findings.locked(work, id, version)
+  tx.require(action, 'Finding', seen)
+  await requireUnbarred(tx, seen)
+  const row = await findings.locked(tx, id, version)
   return {...row, responseDueOn: seen.responseDueOn}
 }
 
@@ -55,17 +55,17 @@ type Step = Pick<FollowUpTable, 'onDay' | 'words'> & Partial<Pick<FollowUpTable,
 
 /** Adds a step to the history of a finding and updates the finding. @returns the id of the step */
 export async function keepFollowUp(
-  work: Work,
+  tx: Tx,
   finding: FindingTable,
   kind: FollowUpKind,
   step: Step,
   changes: Partial<FindingTable>,
 ): Promise<string> {
-  const {accountId, officialId} = work.actor
-  const {id, said} = await followUps.insert(work, {...step, findingId: finding.id, kind, accountId, officialId})
+  const {accountId, officialId} = tx.actor
+  const {id, said} = await followUps.insert(tx, {...step, findingId: finding.id, kind, accountId, officialId})
   // what the head of an agency returns to its contact is recorded where the auditors do not read it
   const within = kind === 'done-returned' ? {subject: agencyFinding, unitId: finding.agencyId} : {}
-  await findings.change(work, finding, changes, kind, {...said, ...within, ...(step.words && {reason: step.words})})
+  await findings.change(tx, finding, changes, kind, {...said, ...within, ...(step.words && {reason: step.words})})
   return id
 }
 
@@ -84,19 +84,19 @@ const onward = ({state}: FindingTable): Partial<FindingTable> => (state === 'res
 const repaid = (returned: number | null) => (returned === null ? {} : {returned})
 
 /** After the governor's decision, findings that were answered are to be put right. */
-export async function beginRemedies(work: Work, engagementId: string): Promise<void> {
-  for (const row of await lockedFindingsOf(work.db, engagementId, 'responded')) {
-    await findings.change(work, row, {state: 'in-progress'}, 'in-progress')
+export async function beginRemedies(tx: Tx, engagementId: string): Promise<void> {
+  for (const row of await lockedFindingsOf(tx.db, engagementId, 'responded')) {
+    await findings.change(tx, row, {state: 'in-progress'}, 'in-progress')
   }
 }
 
 /** Records what an auditor found when following up. */
-export async function recordFollowUp(work: Work, id: string, {version, returned, ...step}: FollowedUp) {
-  const finding = await findingToFollow(work, id, 'follow-up', version)
+export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...step}: FollowedUp) {
+  const finding = await findingToFollow(tx, id, 'follow-up', version)
   assertFollowedUp(finding)
-  assertDay(finding, step.onDay, work.today)
+  assertDay(finding, step.onDay, tx.today)
   await keepFollowUp(
-    work,
+    tx,
     finding,
     'followed-up',
     {...step, returned},
@@ -108,30 +108,30 @@ export async function recordFollowUp(work: Work, id: string, {version, returned,
  * Grants the extension, to the day asked for or to another one, or refuses it.
  * @throws Refusal conflict: none was asked for
  */
-export async function decideExtension(work: Work, id: string, given: ExtensionDecision): Promise<void> {
+export async function decideExtension(tx: Tx, id: string, given: ExtensionDecision): Promise<void> {
   const {outcome, newDueOn, words, version} = given
-  const finding = await findingToFollow(work, id, 'extend', version)
+  const finding = await findingToFollow(tx, id, 'extend', version)
   assertFollowedUp(finding)
   if (finding.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
-  const step = {onDay: work.today, words}
+  const step = {onDay: tx.today, words}
   if (outcome === 'refuse' || newDueOn === null) {
-    await keepFollowUp(work, finding, 'extension-refused', step, {extensionAskedOn: null})
+    await keepFollowUp(tx, finding, 'extension-refused', step, {extensionAskedOn: null})
     return
   }
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
-  await keepFollowUp(work, finding, 'extension-granted', {...step, newDueOn}, {dueOn: newDueOn, extensionAskedOn: null})
+  await keepFollowUp(tx, finding, 'extension-granted', {...step, newDueOn}, {dueOn: newDueOn, extensionAskedOn: null})
 }
 
 /**
  * An auditor who worked at the agency within a year, or is impaired otherwise, may not judge.
  * @throws Refusal forbidden
  */
-async function assertUnbiased(work: Work, finding: FindingTable): Promise<void> {
-  const {kind, officialId} = work.actor
+async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<void> {
+  const {kind, officialId} = tx.actor
   if (kind === 'account' && officialId === null) throw forbidden('followUp.problem.unknownOfficial')
   if (officialId === null) return
-  const [bar] = await barsOf(work.db, finding, officialId, work.today)
+  const [bar] = await barsOf(tx.db, finding, officialId, tx.today)
   if (bar) throw forbidden('followUp.problem.barred', {what: bar.what})
 }
 
@@ -140,21 +140,21 @@ async function assertUnbiased(work: Work, finding: FindingTable): Promise<void> 
  * @throws Refusal conflict: the agency still has time to answer; forbidden: barred; invalid: no evidence
  */
 export async function verifyFinding(
-  work: Work,
+  tx: Tx,
   id: string,
   {outcome, version, returned, ...step}: Verification,
   uploads: readonly Upload[],
 ): Promise<Attached> {
-  const finding = await findingToFollow(work, id, 'verify', version)
+  const finding = await findingToFollow(tx, id, 'verify', version)
   assertFollowedUp(finding)
-  assertHeard(finding, work.today)
-  await assertUnbiased(work, finding)
-  assertDay(finding, step.onDay, work.today)
+  assertHeard(finding, tx.today)
+  await assertUnbiased(tx, finding)
+  assertDay(finding, step.onDay, tx.today)
   const verified = outcome === 'verified'
-  if (verified && uploads.length === 0 && !(await hasEvidence(work.db, id)))
+  if (verified && uploads.length === 0 && !(await hasEvidence(tx.db, id)))
     throw invalidField('files', 'followUp.problem.noEvidence')
   const row = await keepFollowUp(
-    work,
+    tx,
     finding,
     outcome,
     {...step, returned},
@@ -167,38 +167,38 @@ export async function verifyFinding(
       ...repaid(returned),
     },
   )
-  return attachAll(work, uploads, {subject: auditorFiles, subjectId: row, unitId: finding.unitId})
+  return attachAll(tx, uploads, {subject: auditorFiles, subjectId: row, unitId: finding.unitId})
 }
 
 type Said = {words: string; version: number}
 
 /** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred */
-export async function closeFinding(work: Work, id: string, {words, version}: Said): Promise<void> {
-  const finding = await findingToFollow(work, id, 'close', version)
+export async function closeFinding(tx: Tx, id: string, {words, version}: Said): Promise<void> {
+  const finding = await findingToFollow(tx, id, 'close', version)
   assertFollowedUp(finding)
-  assertHeard(finding, work.today)
+  assertHeard(finding, tx.today)
   if (finding.verifiedOn === null) throw conflict('followUp.problem.notVerified')
-  if ((await editionsOf(work.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
-  await assertUnbiased(work, finding)
+  if ((await editionsOf(tx.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
+  await assertUnbiased(tx, finding)
   const closed: Partial<FindingTable> = {
     state: 'closed',
-    closedOn: work.today,
+    closedOn: tx.today,
     closureVerified: 1,
     extensionAskedOn: null,
   }
-  await keepFollowUp(work, finding, 'closed', {onDay: work.today, words}, closed)
-  await keepInSight(work, finding)
+  await keepFollowUp(tx, finding, 'closed', {onDay: tx.today, words}, closed)
+  await keepInSight(tx, finding)
 }
 
 /**
  * Reopens a finding that recurred or was not put right after all.
  * @throws Refusal conflict: not closed, or its engagement is closed
  */
-export async function reopenFinding(work: Work, id: string, {words, version}: Said): Promise<void> {
-  const seen = await findingFor(work.db, work.ability, 'inspect', id)
+export async function reopenFinding(tx: Tx, id: string, {words, version}: Said): Promise<void> {
+  const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
   // locks the engagement first, in the same order as closing it does: a closed engagement has no open findings
-  const engagement = seen?.engagementId ? await engagements.locked(work, seen.engagementId, null) : undefined
-  const finding = await findingToFollow(work, id, 'close', version)
+  const engagement = seen?.engagementId ? await engagements.locked(tx, seen.engagementId, null) : undefined
+  const finding = await findingToFollow(tx, id, 'close', version)
   if (finding.state !== 'closed') throw conflict('followUp.problem.notClosed')
   if (engagement?.state === 'closed') throw conflict('followUp.problem.engagementClosed')
   const reopened: Partial<FindingTable> = {
@@ -209,5 +209,5 @@ export async function reopenFinding(work: Work, id: string, {words, version}: Sa
     doneReportedOn: null,
     percent: null,
   }
-  await keepFollowUp(work, finding, 'reopened', {onDay: work.today, words}, reopened)
+  await keepFollowUp(tx, finding, 'reopened', {onDay: tx.today, words}, reopened)
 }

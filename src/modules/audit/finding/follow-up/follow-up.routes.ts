@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, inWork, type Work} from '#core'
+import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, type Message, notFound, Refusal} from '#lib'
 import {uploadsOf} from '#services/files'
 import {type Day, formatDay} from '#thai'
@@ -29,7 +29,7 @@ type Way = {
   blocked(finding: FindingRow, today: Day): Message | null
   /** `hasFiles`: the agency has sent evidence already. */
   fields(finding: FindingRow, reader: PageReader, hasFiles: boolean): FieldDefinition[]
-  act(work: Work, id: string, ctx: Ctx): Promise<unknown>
+  act(tx: Tx, id: string, ctx: Ctx): Promise<unknown>
 }
 
 const because = (key: string): Message => ({key: `followUp.problem.${key}`})
@@ -66,7 +66,7 @@ const ways: Way[] = [
     action: 'follow-up',
     blocked: notOpen,
     fields: (finding) => [onDay, words('follow-ups', 8000), ...returned(finding)],
-    act: (work, id, ctx) => recordFollowUp(work, id, readForm(followedUp, ctx.state.body)),
+    act: (tx, id, ctx) => recordFollowUp(tx, id, readForm(followedUp, ctx.state.body)),
   },
   {
     end: 'extension',
@@ -83,7 +83,7 @@ const ways: Way[] = [
       },
       words('extension'),
     ],
-    act: (work, id, ctx) => decideExtension(work, id, readForm(extensionDecision, ctx.state.body)),
+    act: (tx, id, ctx) => decideExtension(tx, id, readForm(extensionDecision, ctx.state.body)),
   },
   {
     end: 'verification',
@@ -96,8 +96,7 @@ const ways: Way[] = [
       ...returned(finding),
       hasFiles ? evidenceField : {...evidenceField, optional: false, help: 'followUp.form.verification.filesNeeded'},
     ],
-    act: (work, id, ctx) =>
-      verifyFinding(work, id, readForm(verification, ctx.state.body), uploadsOf(ctx.state.uploads)),
+    act: (tx, id, ctx) => verifyFinding(tx, id, readForm(verification, ctx.state.body), uploadsOf(ctx.state.uploads)),
   },
   {
     end: 'closure',
@@ -105,7 +104,7 @@ const ways: Way[] = [
     blocked: (finding, today) =>
       notOpen(finding) ?? notHeard(finding, today) ?? (finding.verifiedOn === null ? because('notVerified') : null),
     fields: () => [words('closure')],
-    act: (work, id, ctx) => closeFinding(work, id, readForm(closure, ctx.state.body)),
+    act: (tx, id, ctx) => closeFinding(tx, id, readForm(closure, ctx.state.body)),
   },
   {
     end: 'reopening',
@@ -115,7 +114,7 @@ const ways: Way[] = [
       return engagementState === 'closed' ? because('engagementClosed') : null
     },
     fields: () => [words('reopening')],
-    act: (work, id, ctx) => reopenFinding(work, id, readForm(reopening, ctx.state.body)),
+    act: (tx, id, ctx) => reopenFinding(tx, id, readForm(reopening, ctx.state.body)),
   },
 ]
 
@@ -172,8 +171,8 @@ async function showWay(ctx: Ctx, deps: Deps, way: Way, given: Given): Promise<vo
 
 async function submitWay(ctx: Ctx, deps: Deps, way: Way): Promise<Done> {
   const {id} = await findingOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await way.act(work, id, ctx)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await way.act(tx, id, ctx)
     return findingAddress(id)
   })
   return {location, said: {key: `followUp.form.${way.end}.said`}}

@@ -1,4 +1,4 @@
-import {differs, type Work} from '#core'
+import {differs, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {attachAll} from '#services/files'
 import type {Upload} from '#web'
@@ -26,41 +26,40 @@ import {
  * @throws Refusal forbidden; invalid, with all fields at once
  */
 export async function registerFinding(
-  work: Work,
+  tx: Tx,
   unitId: string,
   given: OtherFinding,
   scans: readonly Upload[] = [],
 ): Promise<string> {
-  const unit = (await auditUnits(work.db)).find(({id}) => id === unitId)
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
-  work.require('draft', 'Finding', {unitId})
-  const problems = await problemsOf(work, given, null)
+  tx.require('draft', 'Finding', {unitId})
+  const problems = await problemsOf(tx, given, null)
   if (problems.length > 0) throw invalid(problems)
-  await requireUnbarred(work, {unitId, agencyId: given.agencyId, engagementId: null})
+  await requireUnbarred(tx, {unitId, agencyId: given.agencyId, engagementId: null})
   const {provinceId} = unit
   const row = {...given, unitId, provinceId, number: 0, state: 'issued', closureVerified: 0} as const
-  const id = await findings.add(work, 'draft', row, 'registered')
-  await attachAll(work, scans, {subject: 'Finding', subjectId: id, unitId})
+  const id = await findings.add(tx, 'draft', row, 'registered')
+  await attachAll(tx, scans, {subject: 'Finding', subjectId: id, unitId})
   return id
 }
 
 /** Checks what the form alone cannot tell. A severity or agency that was there already may stay. */
-async function problemsOf(work: Work, given: OtherFinding, current: FindingTable | null): Promise<Problem[]> {
+async function problemsOf(tx: Tx, given: OtherFinding, current: FindingTable | null): Promise<Problem[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  const agencies = await agenciesById(work.db, work.ability)
+  const agencies = await agenciesById(tx.db, tx.ability)
   const agency = agencies.get(given.agencyId)
   const sameAgency = given.agencyId === current?.agencyId
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
   else if (agency.closedOn !== null && !sameAgency) wrong('agencyId', 'audit.problem.agencyClosed')
-  if (given.issuedOn > work.today) wrong('issuedOn', 'audit.problem.notYet')
-  if (given.receivedOn !== null && given.receivedOn > work.today) wrong('receivedOn', 'audit.problem.notYet')
-  const subject = await subjectOf(work.db, work.ability, given.auditableId)
+  if (given.issuedOn > tx.today) wrong('issuedOn', 'audit.problem.notYet')
+  if (given.receivedOn !== null && given.receivedOn > tx.today) wrong('receivedOn', 'audit.problem.notYet')
+  const subject = await subjectOf(tx.db, tx.ability, given.auditableId)
   if (given.auditableId !== null && !subject) wrong('auditableId', 'form.choiceUnknown')
   if (subject && agency && agencies.get(subject.agencyId)?.officeId !== agency.officeId)
     wrong('auditableId', 'others.problem.otherAgency')
-  const known =
-    given.severity === current?.severity || (await severitiesOn(work.db, work.today)).includes(given.severity)
+  const known = given.severity === current?.severity || (await severitiesOn(tx.db, tx.today)).includes(given.severity)
   if (!known) wrong('severity', 'form.choiceUnknown')
   return problems
 }
@@ -73,30 +72,30 @@ async function problemsOf(work: Work, given: OtherFinding, current: FindingTable
  * invalid, with all fields at once
  */
 export async function correctOtherFinding(
-  work: Work,
+  tx: Tx,
   id: string,
   {version, reason, ...given}: OtherFindingCorrection,
 ): Promise<void> {
-  const row = await findingToFollow(work, id, 'draft', version)
+  const row = await findingToFollow(tx, id, 'draft', version)
   if (row.engagementId !== null) throw notFound()
   assertFollowedUp(row)
-  const problems = [...(await problemsOf(work, given, row)), ...(await tooLate(work, row, given))]
+  const problems = [...(await problemsOf(tx, given, row)), ...(await tooLate(tx, row, given))]
   if (problems.length > 0) throw invalid(problems)
   if (!differs(row, given)) throw conflict('followUp.problem.nothingCorrected')
-  await findings.change(work, row, given, 'corrected', {reason})
+  await findings.change(tx, row, given, 'corrected', {reason})
 }
 
 /** Fields that can no longer change because of what has been done since. */
-async function tooLate(work: Work, row: FindingTable, given: OtherFinding): Promise<Problem[]> {
-  const steps = await followUpsOf(work.db, row.id)
-  const responses = await responsesOf(work.db, row.id)
+async function tooLate(tx: Tx, row: FindingTable, given: OtherFinding): Promise<Problem[]> {
+  const steps = await followUpsOf(tx.db, row.id)
+  const responses = await responsesOf(tx.db, row.id)
   const days = [...steps.map(({onDay}) => onDay), ...responses.map(({givenOn}) => givenOn)].sort()
   const problems: Problem[] = []
   if (given.agencyId !== row.agencyId && days.length > 0)
     problems.push({field: 'agencyId', message: {key: 'followUp.problem.agencyAtWork'}})
   if (days[0] !== undefined && given.issuedOn > days[0])
     problems.push({field: 'issuedOn', message: {key: 'followUp.problem.issuedAfterWork', values: {day: days[0]}}})
-  const [replied] = (await repliesTo(work.db, [row.id])).filter(({withdrawnReason}) => withdrawnReason === null)
+  const [replied] = (await repliesTo(tx.db, [row.id])).filter(({withdrawnReason}) => withdrawnReason === null)
   if (replied && given.issuedOn > replied.sentOn)
     problems.push({field: 'issuedOn', message: {key: 'others.problem.afterReply', values: {day: replied.sentOn}}})
   if (given.toReturn !== row.toReturn && (given.toReturn ?? 0) < (row.returned ?? 0))
@@ -109,8 +108,8 @@ async function tooLate(work: Work, row: FindingTable, given: OtherFinding): Prom
   return problems
 }
 
-async function toReplyTo(work: Work, id: string, version: number): Promise<FindingTable> {
-  const row = await findingToFollow(work, id, 'follow-up', version)
+async function toReplyTo(tx: Tx, id: string, version: number): Promise<FindingTable> {
+  const row = await findingToFollow(tx, id, 'follow-up', version)
   if (row.engagementId !== null) throw notFound()
   return row
 }
@@ -119,32 +118,32 @@ async function toReplyTo(work: Work, id: string, version: number): Promise<Findi
  * Records a reply, also for the findings of the same letter that it answers. A closed finding can still owe one.
  * @throws Refusal not-found: none, or it belongs to an engagement; forbidden; conflict: changed meanwhile; invalid
  */
-export async function recordReply(work: Work, id: string, given: Reply, uploads: readonly Upload[]): Promise<void> {
-  const row = await toReplyTo(work, id, given.version)
-  const same = new Set((await ofSameLetter(work.db, row)).map((other) => other.id))
+export async function recordReply(tx: Tx, id: string, given: Reply, uploads: readonly Upload[]): Promise<void> {
+  const row = await toReplyTo(tx, id, given.version)
+  const same = new Set((await ofSameLetter(tx.db, row)).map((other) => other.id))
   const problems = [
-    ...replyProblems(given, row, work.today),
+    ...replyProblems(given, row, tx.today),
     ...(given.also.every((other) => same.has(other)) ? [] : [problemAt('also', 'form.choiceUnknown')]),
   ]
   if (problems.length > 0) throw invalid(problems)
   const {letter, sentOn, words, nextDueOn} = given
   for (const findingId of [id, ...given.also]) {
-    const each = await findings.locked(work, findingId, null)
-    await requireUnbarred(work, each)
-    const reply = await replies.insert(work, {findingId, letter, sentOn, words, wasDueOn: each.replyDueOn})
-    await findings.change(work, each, {replyDueOn: nextDueOn}, 'source-replied', {
+    const each = await findings.locked(tx, findingId, null)
+    await requireUnbarred(tx, each)
+    const reply = await replies.insert(tx, {findingId, letter, sentOn, words, wasDueOn: each.replyDueOn})
+    await findings.change(tx, each, {replyDueOn: nextDueOn}, 'source-replied', {
       ...reply.said,
       ...(words && {reason: words}),
     })
-    await attachAll(work, uploads, {subject: replyFiles, subjectId: reply.id, unitId: each.unitId})
+    await attachAll(tx, uploads, {subject: replyFiles, subjectId: reply.id, unitId: each.unitId})
   }
 }
 
 /** Withdraws the last reply, which was recorded by mistake. It is owed again by the day it was. */
-export async function withdrawReply(work: Work, id: string, {reason, version}: {reason: string; version: number}) {
-  const row = await toReplyTo(work, id, version)
-  const reply = lastReply(await repliesTo(work.db, [id]))
+export async function withdrawReply(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
+  const row = await toReplyTo(tx, id, version)
+  const reply = lastReply(await repliesTo(tx.db, [id]))
   if (!reply) throw conflict('others.problem.noReply')
-  const said = await replies.update(work, reply, {withdrawnReason: reason})
-  await findings.change(work, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...said, reason})
+  const said = await replies.update(tx, reply, {withdrawnReason: reason})
+  await findings.change(tx, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...said, reason})
 }

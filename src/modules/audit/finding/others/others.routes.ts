@@ -1,4 +1,4 @@
-import {can, type Deps, inWork} from '#core'
+import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {uploadsOf} from '#services/files'
 import {fiscalYearOf} from '#thai'
@@ -37,8 +37,8 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     path: `${findingsAddress}/:id/correction`,
     show: (ctx, given) => showCorrection(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'corrected', (work, id) =>
-        correctOtherFinding(work, id, readForm(otherFindingCorrection, ctx.state.body)),
+      change(ctx, deps, 'corrected', (tx, id) =>
+        correctOtherFinding(tx, id, readForm(otherFindingCorrection, ctx.state.body)),
       ),
   })
   replyRoutes(router, deps)
@@ -85,9 +85,9 @@ async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void>
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Finding')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
     findingAddress(
-      await registerFinding(work, unit.id, readForm(otherFinding, ctx.state.body), uploadsOf(ctx.state.uploads)),
+      await registerFinding(tx, unit.id, readForm(otherFinding, ctx.state.body), uploadsOf(ctx.state.uploads)),
     ),
   )
   return {location, said: {key: 'followUp.said.registered'}, created: true}

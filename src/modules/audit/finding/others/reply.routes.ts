@@ -30,8 +30,8 @@ export function replyRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const row = await ofOthers(ctx, deps)
       const schema = alsoBetween(reply, (read) => replyProblems(read, row, deps.clock.today()))
-      return change(ctx, deps, 'replied', (work, id) =>
-        recordReply(work, id, readForm(schema, ctx.state.body), uploadsOf(ctx.state.uploads)),
+      return change(ctx, deps, 'replied', (tx, id) =>
+        recordReply(tx, id, readForm(schema, ctx.state.body), uploadsOf(ctx.state.uploads)),
       )
     },
   })
@@ -39,7 +39,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
     path: `${findingsAddress}/:id/source-reply/withdrawal`,
     show: (ctx, given) => showWithdrawal(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'withdrawn', (work, id) => withdrawReply(work, id, readForm(replyWithdrawal, ctx.state.body))),
+      change(ctx, deps, 'withdrawn', (tx, id) => withdrawReply(tx, id, readForm(replyWithdrawal, ctx.state.body))),
   })
 }
 

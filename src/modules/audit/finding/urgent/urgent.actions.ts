@@ -1,6 +1,6 @@
 // A serious finding is reported to the governor at once, by letter.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {keepIssued} from '#services/documents'
 import {engagementOfTeam} from '../../engagement/engagement.actions.ts'
@@ -13,20 +13,20 @@ import type {UrgentReport} from './urgent.ts'
  * @throws Refusal invalid: before the finding was noted, or in the future; conflict: not serious, or reported already
  */
 export async function reportUrgently(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   id: string,
   {reportedOn, letter, version}: UrgentReport,
 ): Promise<void> {
-  const seen = await inspectedFinding(work.db, work.ability, id)
+  const seen = await inspectedFinding(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
-  await engagementOfTeam(work, seen.engagementId)
-  const row = await findings.held(work, id, 'draft', version)
+  await engagementOfTeam(tx, seen.engagementId)
+  const row = await findings.held(tx, id, 'draft', version)
   if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
   if (row.seriousReportedOn !== null) throw conflict('finding.problem.reportedAlready')
-  if (reportedOn > work.today) throw invalidField('reportedOn', 'audit.problem.notYet')
+  if (reportedOn > tx.today) throw invalidField('reportedOn', 'audit.problem.notYet')
   if (reportedOn < row.seriousNotedOn)
     throw invalidField('reportedOn', 'finding.problem.beforeNoted', {day: row.seriousNotedOn})
-  await findings.change(work, row, {seriousReportedOn: reportedOn, seriousLetter: letter}, 'serious-reported')
-  await keepIssued(work, deps, urgentLetter, id, {on: reportedOn})
+  await findings.change(tx, row, {seriousReportedOn: reportedOn, seriousLetter: letter}, 'serious-reported')
+  await keepIssued(tx, deps, urgentLetter, id, {on: reportedOn})
 }

@@ -34,8 +34,8 @@ export function urgentRoutes(router: Routes, deps: Deps): void {
     path: report,
     show: (ctx, given) => showReport(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'finding.said.told', (work, id) =>
-        reportUrgently(work, deps, id, readForm(urgentReport, ctx.state.body)),
+      change(ctx, deps, 'finding.said.told', (tx, id) =>
+        reportUrgently(tx, deps, id, readForm(urgentReport, ctx.state.body)),
       ),
   })
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {
   actionRoute,
@@ -39,15 +39,13 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
     action: one,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, deps, 'templateChanged', (work, id) =>
-        changeTemplate(work, id, readForm(templateForm, ctx.state.body)),
-      ),
+      change(ctx, deps, 'templateChanged', (tx, id) => changeTemplate(tx, id, readForm(templateForm, ctx.state.body))),
   })
   actionRoute(router, `${one}/withdrawal`, (ctx) =>
-    change(ctx, deps, 'withdrawn', (work, id) => withdrawTemplate(work, id, true)),
+    change(ctx, deps, 'withdrawn', (tx, id) => withdrawTemplate(tx, id, true)),
   )
   actionRoute(router, `${one}/restoration`, (ctx) =>
-    change(ctx, deps, 'restored', (work, id) => withdrawTemplate(work, id, false)),
+    change(ctx, deps, 'restored', (tx, id) => withdrawTemplate(tx, id, false)),
   )
 }
 
@@ -83,8 +81,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'MatrixTemplate')
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    templateAddress(await addTemplate(work, unit.id, readForm(templateForm, ctx.state.body))),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    templateAddress(await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))),
   )
   return {location, said: {key: 'programme.said.templateAdded'}, created: true}
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Action, can, type Deps, inWork} from '#core'
+import {type Action, can, type Deps, transact} from '#core'
 import {notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {directoryFor, isGroup} from '#modules/personnel'
@@ -44,7 +44,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const {unitId, year} = await askedIn(ctx, deps, 'keep', 0)
       const {version, ...given} = readForm(resultInput, ctx.state.body)
-      await inWork(deps, callerOf(ctx), (work) => recordResult(work, {...given, unitId, fiscalYear: year}, version))
+      await transact(deps, callerOf(ctx), (tx) => recordResult(tx, {...given, unitId, fiscalYear: year}, version))
       return {location: measuresOfYear(year + 1), said: {key: 'measure.said.result'}}
     },
   })
@@ -54,8 +54,8 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const {unitId, year} = await askedIn(ctx, deps, 'keep')
       const {version: _, ...given} = readMeasure(ctx, year, deps.clock.today())
-      const location = await inWork(deps, callerOf(ctx), async (work) => {
-        await measures.add(work, 'keep', {...given, unitId, fiscalYear: year})
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        await measures.add(tx, 'keep', {...given, unitId, fiscalYear: year})
         return measuresOfYear(year)
       })
       return {location, said: {key: 'measure.said.saved'}, created: true}
@@ -72,16 +72,16 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const {id, fiscalYear} = await measureIn(ctx, deps)
       const {version, ...given} = readMeasure(ctx, fiscalYear, deps.clock.today())
-      await inWork(deps, callerOf(ctx), async (work) =>
-        measures.change(work, await measures.held(work, id, 'keep', version), given),
+      await transact(deps, callerOf(ctx), async (tx) =>
+        measures.change(tx, await measures.held(tx, id, 'keep', version), given),
       )
       return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.saved'}}
     },
   })
   actionRoute(router, `${measuresAddress}/:id/remove`, async (ctx) => {
     const {id, fiscalYear} = await measureIn(ctx, deps)
-    await inWork(deps, callerOf(ctx), async (work) =>
-      measures.remove(work, await measures.held(work, id, 'keep', Number(ctx.state.body.version))),
+    await transact(deps, callerOf(ctx), async (tx) =>
+      measures.remove(tx, await measures.held(tx, id, 'keep', Number(ctx.state.body.version))),
     )
     return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.removed'}}
   })

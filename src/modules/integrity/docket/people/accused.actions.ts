@@ -36,9 +36,9 @@ export const accusation = peopleForm({
     official && accused.some(({officialId}) => officialId === official.officialId)
       ? [problem('official', 'accusedAlready', {name: official.name})]
       : [],
-  async act(work, at, {official}) {
+  async act(tx, at, {official}) {
     requireOpen(at)
-    requireKeeper(at, await addAccused(work, at, official))
+    requireKeeper(at, await addAccused(tx, at, official))
   },
 })
 
@@ -64,11 +64,11 @@ export const outsider = peopleForm({
     const isThere = accused.some((each) => each.officialId === null && isCalled(each.name, name))
     return isThere ? [problem('name', 'accusedAlready', {name})] : []
   },
-  async act(work, at, {rank, personnelType, ...typed}) {
+  async act(tx, at, {rank, personnelType, ...typed}) {
     requireOpen(at)
     const [positionType = null, positionLevel = null] = rank?.split(' ') ?? []
     const person = {...typed, positionType, positionLevel, ...(personnelType && {personnelType})}
-    requireKeeper(at, await addAccused(work, at, person))
+    requireKeeper(at, await addAccused(tx, at, person))
   },
 })
 
@@ -85,13 +85,13 @@ export const removal = peopleForm({
   by: 'keep',
   about: ({accused, row}) => rowAmong(accused, row).name,
   asks: () => ({reason: ask.lines(1000, {label: 'docket.field.removedReason'})}),
-  async act(work, at, {reason}) {
+  async act(tx, at, {reason}) {
     const {accused, row, docket} = at
     if (!mayRemove(at, row)) throw conflict('dockets.problem.proceeded')
-    await accusedRows.change(work, rowAmong(accused, row), {removedReason: reason}, 'unaccused', {
+    await accusedRows.change(tx, rowAmong(accused, row), {removedReason: reason}, 'unaccused', {
       unitId: docket.unitId,
     })
-    await restand(work, docket.id)
+    await restand(tx, docket.id)
   },
 })
 
@@ -101,11 +101,11 @@ export const ownAdmission = peopleForm({
   by: 'keep',
   about: ({accused, row}) => rowAmong(accused, row).name,
   asks: () => ({reason: ask.text(240, {label: 'dockets.field.checked'})}),
-  async act(work, {accused, row, docket}, {reason}) {
+  async act(tx, {accused, row, docket}, {reason}) {
     const who = rowAmong(accused, row)
-    const accountId = who.officialId && (await accountOfOfficial(work.db, who.officialId))
+    const accountId = who.officialId && (await accountOfOfficial(tx.db, who.officialId))
     if (!accountId || accountId === who.accountId) throw conflict('dockets.problem.nothingToAdmit')
-    await accusedRows.change(work, who, {accountId}, 'admitted', {unitId: docket.unitId, reason})
+    await accusedRows.change(tx, who, {accountId}, 'admitted', {unitId: docket.unitId, reason})
   },
 })
 
@@ -125,16 +125,16 @@ export const correction = peopleForm({
   }),
   problems: ({docket}, {title, category}) =>
     differs(docket, {title, category}) ? [] : [problem('title', 'unchanged')],
-  async act(work, at, {reason, ...changes}) {
+  async act(tx, at, {reason, ...changes}) {
     const {title, category} = at.docket
-    await dockets.change(work, at.docket, changes, 'corrected')
+    await dockets.change(tx, at.docket, changes, 'corrected')
     const said = [
       ...(title === changes.title ? [] : [{label: 'dockets.correction.titleWas', value: title}]),
       ...(category === changes.category
         ? []
         : [{label: 'dockets.correction.categoryWas', value: {key: `docket.category.${category}`}}]),
     ]
-    await writeStep(work, at, {kind: 'note', details: {}, words: reason, said})
-    await guardKept(work, at)
+    await writeStep(tx, at, {kind: 'note', details: {}, words: reason, said})
+    await guardKept(tx, at)
   },
 })

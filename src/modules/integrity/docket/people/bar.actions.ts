@@ -28,9 +28,9 @@ export const barring = peopleForm({
       given,
       (person, field) => isBarred(at, person) && problem(field, 'barredAlready', {name: person.name}),
     ),
-  async act(work, at, {why, reason, ...given}) {
-    await addBar(work, at.docket, (await whoIs(at, given)) as Somebody, why, reason)
-    await guardKept(work, at)
+  async act(tx, at, {why, reason, ...given}) {
+    await addBar(tx, at.docket, (await whoIs(at, given)) as Somebody, why, reason)
+    await guardKept(tx, at)
   },
 })
 
@@ -39,9 +39,9 @@ export const recusal = peopleForm({
   path: 'recusal',
   by: 'read',
   asks: () => ({reason: reason()}),
-  async act(work, at, {reason}) {
-    await addBar(work, at.docket, work.actor, 'recused', reason)
-    await guardKept(work, at)
+  async act(tx, at, {reason}) {
+    await addBar(tx, at.docket, tx.actor, 'recused', reason)
+    await guardKept(tx, at)
   },
 })
 
@@ -54,13 +54,13 @@ export const lifting = peopleForm({
   by: 'assign',
   about: ({bars, row}) => rowAmong(bars, row).name,
   asks: () => ({reason: ask.lines(1000, {label: 'docket.field.liftedReason'})}),
-  async act(work, at, {reason}) {
+  async act(tx, at, {reason}) {
     const [bar, {id, unitId}] = [rowAmong(at.bars, at.row), at.docket]
     if (isAccused(at, bar)) throw conflict('dockets.problem.isAccused')
     if (bar.liftedReason !== null) throw conflict('dockets.problem.liftedAlready')
     for (const each of at.bars.filter((other) => other.liftedReason === null && (other === bar || isSame(other, bar))))
-      await bars.change(work, each, {liftedReason: reason}, 'unbarred', {unitId})
-    await guard(work, id)
-    await renewAbilities(work)
+      await bars.change(tx, each, {liftedReason: reason}, 'unbarred', {unitId})
+    await guard(tx, id)
+    await renewAbilities(tx)
   },
 })

@@ -30,7 +30,7 @@ export const assignment = peopleForm({
   by: 'assign',
   asks: (at) => askWhom(at, ['hr-officer']),
   problems: (at, given) => unfit(at, given, 'officer'),
-  act: async (work, at, given) => giveDuty(work, at, (await whoIs(at, given)) as Somebody, 'officer'),
+  act: async (tx, at, given) => giveDuty(tx, at, (await whoIs(at, given)) as Somebody, 'officer'),
 })
 
 export const reader = peopleForm({
@@ -47,10 +47,10 @@ export const reader = peopleForm({
     const isWithin = untilOn >= at.today && untilOn <= last
     return [...(await unfit(at, given, 'reader')), ...(isWithin ? [] : [problem('untilOn', 'within', {last})])]
   },
-  async act(work, at, {letter, untilOn, ...given}) {
-    for (const duty of at.duties) if (isLapsed(duty, at.today)) await endDuty(work, at, duty)
+  async act(tx, at, {letter, untilOn, ...given}) {
+    for (const duty of at.duties) if (isLapsed(duty, at.today)) await endDuty(tx, at, duty)
     const person = (await whoIs(at, given)) as Somebody
-    await giveDuty(work, await lockDocket(work, at.docket.id), {...person, letter, untilOn}, 'reader')
+    await giveDuty(tx, await lockDocket(tx, at.docket.id), {...person, letter, untilOn}, 'reader')
   },
 })
 
@@ -60,11 +60,11 @@ export const ending = peopleForm({
   by: 'assign',
   about: ({duties, row}) => rowAmong(duties, row).name,
   asks: () => ({reason: ask.lines(1000, {label: 'dockets.field.reason'})}),
-  async act(work, at, {reason}) {
+  async act(tx, at, {reason}) {
     const duty = rowAmong(at.duties, at.row)
     if (duty.duty === 'investigator') throw conflict('dockets.problem.byOrder')
-    await endDuty(work, at, duty, reason)
-    await guardKept(work, at)
+    await endDuty(tx, at, duty, reason)
+    await guardKept(tx, at)
   },
 })
 
@@ -75,18 +75,18 @@ export const admission = peopleForm({
   by: 'assign',
   about: ({duties, row}) => rowAmong(duties, row).name,
   asks: () => ({reason: ask.text(240, {label: 'dockets.field.checked'})}),
-  async act(work, {docket, row}, {reason}) {
-    const here = await dutiesToAdmit(work.db, work.ability, {docketId: docket.id})
+  async act(tx, {docket, row}, {reason}) {
+    const here = await dutiesToAdmit(tx.db, tx.ability, {docketId: docket.id})
     const {accountId} = here.find(({id}) => id === row) ?? {}
     if (!accountId) throw conflict('dockets.problem.nothingToAdmit')
-    for (const {id, docketId} of await dutiesToAdmit(work.db, work.ability, {accountId})) {
-      const {unitId} = (await lockDocket(work, docketId)).docket
-      await duties.change(work, await duties.locked(work, id, null), {accountId, restedOn: null}, 'admitted', {
+    for (const {id, docketId} of await dutiesToAdmit(tx.db, tx.ability, {accountId})) {
+      const {unitId} = (await lockDocket(tx, docketId)).docket
+      await duties.change(tx, await duties.locked(tx, id, null), {accountId, restedOn: null}, 'admitted', {
         unitId,
         reason,
       })
-      await guard(work, docketId)
+      await guard(tx, docketId)
     }
-    await renewAbilities(work)
+    await renewAbilities(tx)
   },
 })

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, type Work} from '#core'
+import {assertUnchanged, type Deps, type Tx} from '#core'
 import {type Ctx, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {memberAdmission} from '../../resolution/admission.ts'
 import {fieldOf, readAsks} from '../../step/step-form.ts'
@@ -20,18 +20,18 @@ export function peopleRoutes(router: Routes, deps: Deps): void {
       path: formAddress(form, ':id'),
       show: (ctx, given) => showForm(ctx, deps, form, given),
       submit: (ctx) =>
-        changeDocket(ctx, deps, `dockets.${form.name}.said`, (work, id) => submit(ctx, deps, form, work, id)),
+        changeDocket(ctx, deps, `dockets.${form.name}.said`, (tx, id) => submit(ctx, deps, form, tx, id)),
     })
 }
 
-async function submit(ctx: Ctx, deps: Deps, form: PeopleForm, work: Work, id: string): Promise<void> {
+async function submit(ctx: Ctx, deps: Deps, form: PeopleForm, tx: Tx, id: string): Promise<void> {
   const {body} = ctx.state
-  const at = {...atWork(work, deps, await holdDocket(work, id, form.by)), row: ctx.params.row ?? ''}
+  const at = {...atWork(tx, deps, await holdDocket(tx, id, form.by)), row: ctx.params.row ?? ''}
   form.about?.(at)
   if (form.versioned) assertUnchanged(at.docket, Number(body.version))
   const {answers, problems} = await readAsks(await form.asks(at), body)
   refuseAll([...problems, ...((await form.problems?.(at, answers)) ?? [])])
-  await form.act(work, at, answers)
+  await form.act(tx, at, answers)
 }
 
 async function showForm(ctx: Ctx, deps: Deps, form: PeopleForm, given: Given): Promise<void> {

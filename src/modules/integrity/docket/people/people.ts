@@ -1,6 +1,6 @@
 // The forms that say whom a docket is against, who works on it, and who may not know of it.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {invalid, type Message, notFound, type Problem} from '#lib'
 import type {Answers, Asks} from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
@@ -23,7 +23,7 @@ export type PeopleForm<A extends Asks = Asks> = {
   asks(at: AtRow): A | Promise<A>
   /** What does not fit together, among the answers that could be read. */
   problems?(at: AtRow, given: Partial<Answers<A>>): Problem[] | Promise<Problem[]>
-  act(work: Work, at: AtRow, given: Answers<A>): Promise<unknown>
+  act(tx: Tx, at: AtRow, given: Answers<A>): Promise<unknown>
 }
 
 export const peopleForm = <A extends Asks>(form: PeopleForm<A>) => form as unknown as PeopleForm

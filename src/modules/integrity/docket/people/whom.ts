@@ -1,5 +1,5 @@
 // Asks for a person: one of those who usually come into question, or anybody of the register.
-import type {Role, Work} from '#core'
+import type {Role, Tx} from '#core'
 import {conflict, type Problem} from '#lib'
 import * as ask from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
@@ -63,4 +63,4 @@ export function requireKeeper(before: Dossier, {docket, duties}: Dossier): void 
   if (docket.desk === null && !hasOfficer && loses) throw conflict('dockets.problem.nobodyLeft')
 }
 
-export const guardKept = async (work: Work, at: At) => requireKeeper(at, await guard(work, at.docket.id))
+export const guardKept = async (tx: Tx, at: At) => requireKeeper(at, await guard(tx, at.docket.id))

@@ -1,6 +1,6 @@
 // Keeps dockets closed while offices, accounts and families change.
 
-import {inWork, letOthersIn, type Reader, type Recorded, type Work} from '#core'
+import {letOthersIn, type Reader, type Recorded, type Tx, transact} from '#core'
 import {relativesOf} from '#modules/personnel'
 import {holders, renewAbilities} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
@@ -47,28 +47,28 @@ async function* unguarded(db: Reader, today: Day, watchers: Watcher[], whose: Wh
   }
 }
 
-async function rest(work: Work, held: Awaited<ReturnType<typeof dutiesOf>>): Promise<void> {
-  for (const {unitId, ...duty} of held) await duties.change(work, duty, {restedOn: work.today}, 'duty-rested', {unitId})
-  if (held.length > 0) await renewAbilities(work)
+async function rest(tx: Tx, held: Awaited<ReturnType<typeof dutiesOf>>): Promise<void> {
+  for (const {unitId, ...duty} of held) await duties.change(tx, duty, {restedOn: tx.today}, 'duty-rested', {unitId})
+  if (held.length > 0) await renewAbilities(tx)
 }
 
 /** Whoever made the link, tied the account or wrote the national id may be the one who signs in now. */
-async function distrust(work: Work, accountIds: string[]): Promise<void> {
+async function distrust(tx: Tx, accountIds: string[]): Promise<void> {
   if (accountIds.length === 0) return
-  await rest(work, await dutiesOf(work.db, accountIds))
-  for (const {unitId, ...row} of await accusedWith(work.db, accountIds))
-    await accusedRows.change(work, row, {accountId: null}, 'duty-rested', {unitId})
+  await rest(tx, await dutiesOf(tx.db, accountIds))
+  for (const {unitId, ...row} of await accusedWith(tx.db, accountIds))
+    await accusedRows.change(tx, row, {accountId: null}, 'duty-rested', {unitId})
 }
 
 /** An officer does not take his dockets with him out of the HR group. */
-async function restFormerOfficers(work: Work, grants: Awaited<ReturnType<typeof grantsAmong>>): Promise<void> {
+async function restFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof grantsAmong>>): Promise<void> {
   const lost = grants.filter(({role, revokedAt}) => revokedAt !== null && ofHr.some((each) => each === role))
   if (lost.length === 0) return
-  const still = new Set((await holders(work.db, ofHr, work.today).execute()).map(({accountId}) => accountId))
+  const still = new Set((await holders(tx.db, ofHr, tx.today).execute()).map(({accountId}) => accountId))
   const gone = lost.map(({accountId}) => accountId).filter((id) => !still.has(id))
-  const held = await dutiesOf(work.db, ['', ...gone])
+  const held = await dutiesOf(tx.db, ['', ...gone])
   await rest(
-    work,
+    tx,
     held.filter(({duty}) => duty === 'officer'),
   )
 }
@@ -77,41 +77,41 @@ async function restFormerOfficers(work: Work, grants: Awaited<ReturnType<typeof 
 const mostNamed = 500
 
 /** Within the work that made the change, so that no docket is open for a moment; its maker is told nothing. */
-export async function followChanges(work: Work, events: readonly Recorded[]): Promise<void> {
+export async function followChanges(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const idsOf = (types: RegExp) => [
     ...new Set(events.flatMap(({type, subjectId}) => (types.test(type) ? subjectId : []))),
   ]
   const accountIds = idsOf(/^identity\.account\.(renamed|tied|closed|reopened)$/)
   const entryIds = idsOf(/^personnel\.entry\./)
-  const grants = await grantsAmong(work.db, idsOf(/^identity\.role-grant\./))
-  await distrust(work, idsOf(/^identity\.account\.(link-used|tied|sign-on-linked)$/))
-  await restFormerOfficers(work, grants)
+  const grants = await grantsAmong(tx.db, idsOf(/^identity\.role-grant\./))
+  await distrust(tx, idsOf(/^identity\.account\.(link-used|tied|sign-on-linked)$/))
+  await restFormerOfficers(tx, grants)
   const ofOffice =
     grants.some(({role}) => desks.some((desk) => desk === role)) ||
-    (await isOfOffice(work.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), work.today))
+    (await isOfOffice(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))
   if (ofOffice || accountIds.length + entryIds.length > 0) {
-    const watchers = await watchersOn(work.db, work.today)
-    const officialIds = entryIds.length > mostNamed ? null : await officialsOfEntries(work.db, entryIds)
+    const watchers = await watchersOn(tx.db, tx.today)
+    const officialIds = entryIds.length > mostNamed ? null : await officialsOfEntries(tx.db, entryIds)
     const isTouched = ({accountId, officialId}: Watcher) =>
       accountIds.includes(accountId ?? '') || officialIds?.includes(officialId ?? '')
     const whose = ofOffice || !officialIds || watchers.some(isTouched) ? null : {officialIds, accountIds}
-    for await (const id of unguarded(work.db, work.today, watchers, whose)) await guard(work, id)
+    for await (const id of unguarded(tx.db, tx.today, watchers, whose)) await guard(tx, id)
   }
-  await work.flush()
+  await tx.flush()
 }
 
 /** The nightly job: offices and duties that begin or end with a day, and whatever no event told. */
 export const guardAll: JobRunner = async (deps, {caller, signal}) => {
   const {db} = deps
   const today = deps.clock.today()
-  await inWork(deps, caller, async (work) => {
-    const over = await dutiesOver(work.db, today)
-    for (const {unitId, ...duty} of over) await duties.change(work, duty, {endedOn: today}, 'duty-ended', {unitId})
-    if (over.length > 0) await renewAbilities(work)
+  await transact(deps, caller, async (tx) => {
+    const over = await dutiesOver(tx.db, today)
+    for (const {unitId, ...duty} of over) await duties.change(tx, duty, {endedOn: today}, 'duty-ended', {unitId})
+    if (over.length > 0) await renewAbilities(tx)
   })
   for await (const id of unguarded(db, today, await watchersOn(db, today), null)) {
     if (signal.aborted) return null
-    await inWork(deps, caller, (work) => guard(work, id))
+    await transact(deps, caller, (tx) => guard(tx, id))
   }
   return {}
 }

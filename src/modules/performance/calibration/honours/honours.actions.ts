@@ -1,4 +1,4 @@
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {keepIssued} from '#services/documents'
 import {requireOwnNumber, roundKept} from '../../round/round.actions.ts'
@@ -12,22 +12,22 @@ import {type HonoursInput, honoursForm} from './honours.ts'
  * earlier publication. @throws Refusal conflict: nobody has been told their result yet
  */
 export async function publishHonours(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   roundId: string,
   read: (form: ReturnType<typeof honoursForm>) => HonoursInput,
 ): Promise<void> {
-  const round = await roundKept(work, roundId, 'open', 'told')
+  const round = await roundKept(tx, roundId, 'open', 'told')
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   const {percents, version, ...published} = read(honoursForm(bandsOf(round)))
-  if (published.publishedOn > work.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
+  if (published.publishedOn > tx.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
   if (published.publishedOn < round.toldOn)
     throw invalidField('publishedOn', 'appraisal.problem.beforeTold', {day: round.toldOn})
-  const before = await honoursHeld(work.db, roundId)
+  const before = await honoursHeld(tx.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (published.number && published.number !== before?.number)
-    await requireOwnNumber(work, round, 'number', {text: published.number, on: published.publishedOn})
+    await requireOwnNumber(tx, round, 'number', {text: published.number, on: published.publishedOn})
   const given = {roundId, ...published, percents: JSON.stringify(percents)}
-  await honours.put(work, before, given, 'names-published', {unitId: round.unitId})
-  await keepIssued(work, deps, honoursList, roundId, {on: published.publishedOn})
+  await honours.put(tx, before, given, 'names-published', {unitId: round.unitId})
+  await keepIssued(tx, deps, honoursList, roundId, {on: published.publishedOn})
 }

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, inWork} from '#core'
+import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showIssued} from '#services/documents'
@@ -23,8 +23,8 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showPublication(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await followedRound(ctx, deps)
-      await inWork(deps, callerOf(ctx), (work) =>
-        publishHonours(work, deps, id, (form) => readForm(form, ctx.state.body)),
+      await transact(deps, callerOf(ctx), (tx) =>
+        publishHonours(tx, deps, id, (form) => readForm(form, ctx.state.body)),
       )
       return {location: addressWith(honoursAddress, {round: id}), said: {key: 'calibration.said.honours'}}
     },

@@ -1,4 +1,4 @@
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {actionRoute, type Ctx, callerOf, type Routes, show} from '#web'
@@ -18,7 +18,7 @@ export function progressRoutes(router: Routes, deps: Deps): void {
     const {id = '', step: given = ''} = ctx.params
     const step = remindable.find((each) => each === given)
     if (!idPattern.test(id) || !step) throw notFound()
-    const count = await inWork(deps, callerOf(ctx), (work) => remind(work, id, step))
+    const count = await transact(deps, callerOf(ctx), (tx) => remind(tx, id, step))
     return {
       location: addressWith(progressAddress, {round: id}),
       said: {key: 'calibration.remind.said', values: {count}},

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, forbidden, newId} from '#lib'
 import {rounds} from '../../round/round.store.ts'
 import {type Step, stepOf} from '../step.ts'
@@ -6,9 +6,9 @@ import {countForms} from './progress.store.ts'
 import {insertReminders} from './reminder.store.ts'
 
 /** Reminds everybody for whom forms wait at a step. They see it on their first page. @returns how many forms wait */
-export async function remind(work: Work, roundId: string, step: Step): Promise<number> {
-  const round = await rounds.held(work, roundId, 'remind', null)
-  const counts = await countForms(work.db, work.ability, roundId)
+export async function remind(tx: Tx, roundId: string, step: Step): Promise<number> {
+  const round = await rounds.held(tx, roundId, 'remind', null)
+  const counts = await countForms(tx.db, tx.ability, roundId)
   const waiting = counts
     .map(({unitId, state, count, agreeing}) => ({
       unitId,
@@ -18,12 +18,12 @@ export async function remind(work: Work, roundId: string, step: Step): Promise<n
   const total = waiting.reduce((sum, {count}) => sum + count, 0)
   if (total === 0) throw conflict('calibration.problem.nobodyWaits')
   if (round.state !== 'open' && round.state !== 'told') throw forbidden()
-  const recorded = {sentOn: work.today, recordedAt: work.now, recordedByName: work.actor.name}
+  const recorded = {sentOn: tx.today, recordedAt: tx.now, recordedByName: tx.actor.name}
   const units = [...new Set(waiting.map(({unitId}) => unitId))]
   await insertReminders(
-    work.db,
+    tx.db,
     units.map((unitId) => ({id: newId(), roundId, step, unitId, ...recorded})),
   )
-  rounds.tell(work, round, 'reminded', {after: {step, count: total}})
+  rounds.tell(tx, round, 'reminded', {after: {step, count: total}})
   return total
 }

@@ -1,4 +1,4 @@
-import {can, type More, type Work} from '#core'
+import {can, type More, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {bangkokDay} from '#thai'
@@ -27,27 +27,23 @@ import {type AnswerInput, type OpinionInput, type ScreeningInput, screeningKind,
  * Names the committee that screens a round. It can be replaced as long as it has given no opinion.
  * @throws Refusal invalid, conflict
  */
-export async function nameCommittee(
-  work: Work,
-  roundId: string,
-  {committeeId, version}: ScreeningInput,
-): Promise<void> {
-  const round = await roundKept(work, roundId, 'open')
-  const committee = (await committeesOfKind(work.db, work.ability, screeningKind)).find(({id}) => id === committeeId)
+export async function nameCommittee(tx: Tx, roundId: string, {committeeId, version}: ScreeningInput): Promise<void> {
+  const round = await roundKept(tx, roundId, 'open')
+  const committee = (await committeesOfKind(tx.db, tx.ability, screeningKind)).find(({id}) => id === committeeId)
   if (!committee) throw invalidField('committeeId', 'form.choiceUnknown')
-  const before = await screeningHeld(work.db, roundId)
+  const before = await screeningHeld(tx.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
-  if (before && (await opinionsOf(work.db, roundId)).length > 0) throw conflict('calibration.problem.spoken')
+  if (before && (await opinionsOf(tx.db, roundId)).length > 0) throw conflict('calibration.problem.spoken')
   const {unitId} = round
   const given = {roundId, unitId, committeeId, committeeUnitId: committee.unitId}
-  await screenings.put(work, before, given, 'committee-named', {unitId})
+  await screenings.put(tx, before, given, 'committee-named', {unitId})
 }
 
 /** The screening of a round, for somebody who may record opinions. @throws Refusal not-found, forbidden */
-async function screeningFor(work: Work, roundId: string): Promise<AppraisalScreeningTable> {
-  const screening = await visibleScreening(work.db, work.ability, roundId)
+async function screeningFor(tx: Tx, roundId: string): Promise<AppraisalScreeningTable> {
+  const screening = await visibleScreening(tx.db, tx.ability, roundId)
   if (!screening) throw notFound()
-  if (!can(work.ability, 'opine', screeningSubject, screening)) throw forbidden()
+  if (!can(tx.ability, 'opine', screeningSubject, screening)) throw forbidden()
   return screening
 }
 
@@ -55,22 +51,22 @@ async function screeningFor(work: Work, roundId: string): Promise<AppraisalScree
  * Records an opinion that the committee gave in one of its meetings. @throws Refusal not-found, forbidden, invalid,
  * conflict
  */
-export async function recordOpinion(work: Work, roundId: string, given: OpinionInput): Promise<void> {
-  const screening = await screeningFor(work, roundId)
-  const round = await rounds.locked(work, roundId, null)
+export async function recordOpinion(tx: Tx, roundId: string, given: OpinionInput): Promise<void> {
+  const screening = await screeningFor(tx, roundId)
+  const round = await rounds.locked(tx, roundId, null)
   if (round.destroyedOn) throw notFound()
-  const meeting = (await meetingsHeld(work.db, screening.committeeId)).find(({id}) => id === given.meetingId)
+  const meeting = (await meetingsHeld(tx.db, screening.committeeId)).find(({id}) => id === given.meetingId)
   if (!meeting) throw invalidField('meetingId', 'form.choiceUnknown')
-  if (given.form !== null && !(await nameOnForm(work.db, roundId, given.form)))
+  if (given.form !== null && !(await nameOnForm(tx.db, roundId, given.form)))
     throw invalidField('form', 'form.choiceUnknown')
-  const form = given.form === null ? null : await forms.locked(work, given.form, null)
-  if (form && form.officialId === work.actor.officialId) throw forbidden()
+  const form = given.form === null ? null : await forms.locked(tx, given.form, null)
+  if (form && form.officialId === tx.actor.officialId) throw forbidden()
   if (form && !underScreening.includes(form.state)) throw conflict('calibration.problem.notScored')
-  const scoredAt = form ? form.scoredAt : await firstScoredAt(work.db, roundId)
+  const scoredAt = form ? form.scoredAt : await firstScoredAt(tx.db, roundId)
   const day = scoredAt && bangkokDay(scoredAt)
   if (day && meeting.heldOn < day) throw invalidField('meetingId', 'calibration.problem.beforeScores', {day})
   const about = {appraisalId: form?.id ?? null, unitId: form ? null : given.unit}
-  const said = await opinionsOf(work.db, roundId)
+  const said = await opinionsOf(tx.db, roundId)
   const isSaid = said.some(
     (each) => each.appraisalId === about.appraisalId && each.unitId === about.unitId && each.meetingId === meeting.id,
   )
@@ -85,34 +81,34 @@ export async function recordOpinion(work: Work, roundId: string, given: OpinionI
     opinion: given.opinion,
   }
   const {unitId} = form ?? round
-  await opinionsAbout(form).add(work, row, 'screened', {unitId, ...(about.unitId && {after: {unitId: about.unitId}})})
+  await opinionsAbout(form).add(tx, row, 'screened', {unitId, ...(about.unitId && {after: {unitId: about.unitId}})})
 }
 
 /** An opinion on a form stands in the history of its result, any other in that of the round. */
 const opinionsAbout = (form: AppraisalTable | null) => (form ? opinionsOnForms : opinionsOnLists)
 
 /** Records what was decided on an objection. A form that is to be reconsidered goes back to its assessor. */
-export async function answerOpinion(work: Work, roundId: string, id: string, given: AnswerInput): Promise<void> {
-  const round = await roundKept(work, roundId, 'open', 'told')
-  const row = await opinionHeld(work.db, roundId, id)
+export async function answerOpinion(tx: Tx, roundId: string, id: string, given: AnswerInput): Promise<void> {
+  const round = await roundKept(tx, roundId, 'open', 'told')
+  const row = await opinionHeld(tx.db, roundId, id)
   if (!row || row.agrees === 1) throw notFound()
   const {version, ...answer} = given
   if (row.version !== version || row.answer !== null) throw conflict('refusal.changed')
-  if (answer.answeredOn > work.today) throw invalidField('answeredOn', 'appraisal.problem.notYet')
+  if (answer.answeredOn > tx.today) throw invalidField('answeredOn', 'appraisal.problem.notYet')
   if (answer.answeredOn < row.heldOn)
     throw invalidField('answeredOn', 'calibration.problem.beforeMeeting', {day: row.heldOn})
-  const form = row.appraisalId === null ? null : await forms.locked(work, row.appraisalId, null)
-  if (form) work.require('keep', 'Appraisal', form)
-  const said = form && answer.answer === 'reconsidered' ? await sendBack(work, form) : {}
-  await opinionsAbout(form).change(work, row, answer, 'opinion-answered', {...said, unitId: (form ?? round).unitId})
+  const form = row.appraisalId === null ? null : await forms.locked(tx, row.appraisalId, null)
+  if (form) tx.require('keep', 'Appraisal', form)
+  const said = form && answer.answer === 'reconsidered' ? await sendBack(tx, form) : {}
+  await opinionsAbout(form).change(tx, row, answer, 'opinion-answered', {...said, unitId: (form ?? round).unitId})
 }
 
 /** Reopens a form. @throws Refusal conflict: the result has been told */
-async function sendBack(work: Work, form: AppraisalTable): Promise<More> {
+async function sendBack(tx: Tx, form: AppraisalTable): Promise<More> {
   if (!underScreening.includes(form.state)) throw conflict('calibration.problem.notScored')
-  const shares = await sharesOfForm(work.db, form.id)
+  const shares = await sharesOfForm(tx.db, form.id)
   return takeBack(
-    work,
+    tx,
     form,
     shares.filter(({state}) => state === 'scored'),
   )

@@ -1,4 +1,4 @@
-import {can, type Deps, inWork, type Work} from '#core'
+import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {directoryFor} from '#modules/personnel'
@@ -26,29 +26,29 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     path: screeningAddress(':id'),
     show: (ctx, given) => showCommittee(ctx, deps, given),
     submit: (ctx) =>
-      changing(ctx, deps, 'committee', (work, id) => nameCommittee(work, id, readForm(screeningForm, ctx.state.body))),
+      changing(ctx, deps, 'committee', (tx, id) => nameCommittee(tx, id, readForm(screeningForm, ctx.state.body))),
   })
   formRoute(router, {
     path: opinionsAddress(':id'),
     show: (ctx, given) => showOpinion(ctx, deps, given),
     submit: (ctx) =>
-      changing(ctx, deps, 'opinion', (work, id) => recordOpinion(work, id, readForm(opinionForm, ctx.state.body))),
+      changing(ctx, deps, 'opinion', (tx, id) => recordOpinion(tx, id, readForm(opinionForm, ctx.state.body))),
   })
   formRoute(router, {
     path: answerAddress(':id', ':opinion'),
     show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: (ctx) =>
-      changing(ctx, deps, 'answer', (work, id) =>
-        answerOpinion(work, id, ctx.params.opinion ?? '', readForm(answerForm, ctx.state.body)),
+      changing(ctx, deps, 'answer', (tx, id) =>
+        answerOpinion(tx, id, ctx.params.opinion ?? '', readForm(answerForm, ctx.state.body)),
       ),
   })
 }
 
-type Act = (work: Work, roundId: string) => Promise<unknown>
+type Act = (tx: Tx, roundId: string) => Promise<unknown>
 
 async function changing(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
   const {id} = await followedRound(ctx, deps)
-  await inWork(deps, callerOf(ctx), (work) => act(work, id))
+  await transact(deps, callerOf(ctx), (tx) => act(tx, id))
   return {location: addressWith(spreadAddress, {round: id}), said: {key: `calibration.said.${said}`}}
 }
 

@@ -1,6 +1,6 @@
 // Most officials have no account, and most superiors sign on paper. Here HR records many printed signatures at once.
 import {z} from 'zod'
-import {canSome, type Deps, inWork} from '#core'
+import {canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Ctx, callerOf, formRoute, type Given, type Routes, show} from '#web'
@@ -25,10 +25,10 @@ export function signedFormsRoutes(router: Routes, deps: Deps): void {
       if (!round) throw notFound()
       const {on, forms} = readForm(signedForms, ctx.state.body)
       const seen = seenForms(forms.join())
-      await inWork(deps, callerOf(ctx), async (work) => {
+      await transact(deps, callerOf(ctx), async (tx) => {
         for (const {id, version} of seen)
-          if (step === 'review') await recordReviewOnPaper(work, id, {agrees: true, on, reason: null, version})
-          else await recordToldOnPaper(work, id, {signed: true, on, witness: null, reason: null, version})
+          if (step === 'review') await recordReviewOnPaper(tx, id, {agrees: true, on, reason: null, version})
+          else await recordToldOnPaper(tx, id, {signed: true, on, witness: null, reason: null, version})
       })
       return {
         location: addressWith(waitingAddress, {round: round.id, step}),

@@ -1,6 +1,6 @@
 // Documents in an official's file: scans of orders and of his record, stored encrypted.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {invalidField, notFound} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -11,12 +11,12 @@ import {documentSubject} from './read-file.ts'
 const kinds = ['pdf', 'jpg', 'png'] as const
 
 /** @throws Refusal not-found, forbidden; invalid when the file is missing, too large or of another kind */
-export async function attachDocument(work: Work, {keys}: Pick<Deps, 'keys'>, id: string, uploads: Upload[]) {
-  const row = await correctable(work, id)
+export async function attachDocument(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string, uploads: Upload[]) {
+  const row = await correctable(tx, id)
   const upload = uploads.find(({field}) => field === 'document')
   if (!upload) throw invalidField('document', 'official.document.missing')
   const {name, bytes} = upload
-  await storeFile(work, {
+  await storeFile(tx, {
     name,
     bytes,
     subject: documentSubject,
@@ -29,16 +29,16 @@ export async function attachDocument(work: Work, {keys}: Pick<Deps, 'keys'>, id:
 }
 
 /** Deletes a document for good. @throws Refusal not-found, forbidden */
-export async function removeDocument(work: Work, id: string, fileId: string): Promise<void> {
-  const row = await correctable(work, id)
-  const files = await filesOfRecord(work.db, documentSubject, row.id)
+export async function removeDocument(tx: Tx, id: string, fileId: string): Promise<void> {
+  const row = await correctable(tx, id)
+  const files = await filesOfRecord(tx.db, documentSubject, row.id)
   if (!files.some((file) => file.id === fileId)) throw notFound()
-  await removeFile(work, fileId)
+  await removeFile(tx, fileId)
 }
 
-async function correctable(work: Work, id: string) {
-  const row = await visibleOfficialHeld(work.db, work.ability, id)
+async function correctable(tx: Tx, id: string) {
+  const row = await visibleOfficialHeld(tx.db, tx.ability, id)
   if (!row) throw notFound()
-  requireCorrect(work, row)
+  requireCorrect(tx, row)
   return row
 }

@@ -1,4 +1,4 @@
-import {canSome, type Deps, inWork, type Work} from '#core'
+import {canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
@@ -36,16 +36,16 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   })
   actionRoute(router, `${one}/revelation`, (ctx) => reveal(ctx, deps))
   actionRoute(router, `${one}/forthcoming/:row/withdrawal`, (ctx) =>
-    change(ctx, deps, 'official.said.withdrawn', (work, id) => withdraw(work, id, String(ctx.params.row))),
+    change(ctx, deps, 'official.said.withdrawn', (tx, id) => withdraw(tx, id, String(ctx.params.row))),
   )
   formRoute(router, {
     path: `${one}/documents`,
     show: async (ctx, upload) => showFile(ctx, deps, await officialOf(ctx, deps), {upload}, upload.status),
     submit: (ctx) =>
-      change(ctx, deps, 'official.said.attached', (work, id) => attachDocument(work, deps, id, ctx.state.uploads)),
+      change(ctx, deps, 'official.said.attached', (tx, id) => attachDocument(tx, deps, id, ctx.state.uploads)),
   })
   actionRoute(router, `${one}/documents/:file/removal`, (ctx) =>
-    change(ctx, deps, 'official.said.removed', (work, id) => removeDocument(work, id, String(ctx.params.file))),
+    change(ctx, deps, 'official.said.removed', (tx, id) => removeDocument(tx, id, String(ctx.params.file))),
   )
 }
 
@@ -82,8 +82,8 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const location = await inWork(deps, callerOf(ctx), async (work) =>
-    officialAddress(await createOfficial(work, deps.keys, ctx.state.body)),
+  const location = await transact(deps, callerOf(ctx), async (tx) =>
+    officialAddress(await createOfficial(tx, deps.keys, ctx.state.body)),
   )
   return {location, said: {key: 'official.said.created'}, created: true}
 }
@@ -103,20 +103,20 @@ async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void>
 
 async function submitCorrection(ctx: Ctx, deps: Deps): Promise<Done> {
   let answers = false
-  const done = await change(ctx, deps, 'official.said.corrected', async (work, id) => {
-    await correctOfficial(work, deps.keys, id, ctx.state.body)
-    answers = await answerByCorrection(work, id, answerOf(ctx))
+  const done = await change(ctx, deps, 'official.said.corrected', async (tx, id) => {
+    await correctOfficial(tx, deps.keys, id, ctx.state.body)
+    answers = await answerByCorrection(tx, id, answerOf(ctx))
   })
   return answers ? {...done, said: {key: 'entry.owner.saidCorrected'}} : done
 }
 
-type Change = (work: Work, id: string) => Promise<void>
+type Change = (tx: Tx, id: string) => Promise<void>
 
 /** Changes the official at this address, and returns to his file. */
 async function change(ctx: Ctx, deps: Deps, said: string, act: Change): Promise<Done> {
   const row = await officialOf(ctx, deps)
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work, row.id)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx, row.id)
     return officialAddress(row.id)
   })
   return {location, said: {key: said}}
@@ -129,8 +129,8 @@ async function change(ctx: Ctx, deps: Deps, said: string, act: Change): Promise<
 async function reveal(ctx: Ctx, deps: Deps): Promise<null> {
   const row = await officialOf(ctx, deps)
   let revealed: string | undefined
-  await inWork(deps, callerOf(ctx), async (work) => {
-    revealed = await revealNationalId(work, deps.keys, row.id)
+  await transact(deps, callerOf(ctx), async (tx) => {
+    revealed = await revealNationalId(tx, deps.keys, row.id)
     return officialAddress(row.id)
   })
   if (revealed !== undefined) await showFile(ctx, deps, row, {revealed})

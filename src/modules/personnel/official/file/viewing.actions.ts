@@ -20,8 +20,8 @@ export async function noteFileViewed(deps: Deps, caller: Caller, row: OfficialRo
   noted.set(deps.db, known)
   if (known.has(look) || !can(ability, 'read', 'Official', row, 'enteredOn')) return
   if (!(await isViewNoted(deps.db, row.id, actor.accountId, since)))
-    await recordSeen(deps, caller, async (work) =>
-      work.record({
+    await recordSeen(deps, caller, async (tx) =>
+      tx.record({
         type: 'personnel.official.viewed',
         subject: fileSubject,
         subjectId: row.id,

@@ -1,5 +1,5 @@
 // Whoever leaves service, is suspended or goes to another office loses what he had because of his duty, from that day.
-import {inBatches, type Reader, type Recorded, type Work} from '#core'
+import {inBatches, type Reader, type Recorded, type Tx} from '#core'
 import {endSessionsOf, endWithDuty} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
 import type {Day} from '#thai'
@@ -11,32 +11,32 @@ const withoutDuty: readonly string[] = [leftService, suspended]
 /** Events after which an official may have another status or unit. A merger moves whole units with their people. */
 const moving = /^personnel\.official\.(corrected|imported|import-reversed|ordered|took-effect)$/
 
-export async function endDutiesOfChanged(work: Work, officials: readonly Recorded[]): Promise<void> {
+export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[]): Promise<void> {
   const changed = officials.filter(({type}) => moving.test(type))
-  if (changed.length > 0) await endDuties(work, [...new Set(changed.map(({subjectId}) => subjectId))])
+  if (changed.length > 0) await endDuties(tx, [...new Set(changed.map(({subjectId}) => subjectId))])
 }
 
 /** Ends the roles and mandates of those among these officials who lost the duty for which they had them. */
-export async function endDuties(work: Work, officialIds: readonly string[]): Promise<void> {
-  const holders = await holdersAmong(work.db, officialIds)
+export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise<void> {
+  const holders = await holdersAmong(tx.db, officialIds)
   const gone = holders.filter(({status}) => withoutDuty.includes(status))
   if (gone.length > 0)
     await endOfOfficials(
-      work,
+      tx,
       gone.map(({officialId}) => officialId),
-      work.today,
+      tx.today,
     )
   for (const {accountId, status} of gone) {
-    await endWithDuty(work, accountId, {before: null, reason: status})
-    await endSessionsOf(work.db, accountId)
+    await endWithDuty(tx, accountId, {before: null, reason: status})
+    await endSessionsOf(tx.db, accountId)
   }
   for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
-    const before = await movedOn(work.db, officialId)
+    const before = await movedOn(tx.db, officialId)
     if (before === null) continue
-    await endOfOfficials(work, [officialId], work.today, before)
-    await endWithDuty(work, accountId, {before, reason: 'ย้ายสังกัด'})
+    await endOfOfficials(tx, [officialId], tx.today, before)
+    await endWithDuty(tx, accountId, {before, reason: 'ย้ายสังกัด'})
   }
-  await work.flush()
+  await tx.flush()
 }
 
 /** The officials who hold a role: for those whose duty ended before the program ended roles with it. */

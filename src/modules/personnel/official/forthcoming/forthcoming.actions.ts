@@ -1,6 +1,6 @@
 // Changes recorded for a future day: they take effect when the day has come, or are withdrawn before.
 
-import {inWork, type Work} from '#core'
+import {type Tx, transact} from '#core'
 import {conflict, notFound} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import type {Dated} from '../../tables.ts'
@@ -21,22 +21,22 @@ import {derivedAnew, type OfficialRow} from '../official-row.ts'
 import {endDuties, officialsWithRole} from './duty.actions.ts'
 
 /** Applies all changes of an official whose day has come. */
-export async function takeEffect(work: Work, officialId: string): Promise<void> {
-  const row = (await officialsHeld(work.db, [officialId])).get(officialId)
+export async function takeEffect(tx: Tx, officialId: string): Promise<void> {
+  const row = (await officialsHeld(tx.db, [officialId])).get(officialId)
   if (!row) return
-  const rows = await datedRowsOf(work.db, officialId)
+  const rows = await datedRowsOf(tx.db, officialId)
   const isDue = ({pending, validFrom, supersededAt}: Dated) =>
-    pending === 1 && supersededAt === null && validFrom !== null && validFrom <= work.today
+    pending === 1 && supersededAt === null && validFrom !== null && validFrom <= tx.today
   const due = datedKinds.map((kind) => ({kind, ids: rows[kind].filter(isDue).map(({id}) => id)}))
   if (due.every(({ids}) => ids.length === 0)) return
-  for (const {kind, ids} of due) await beginDated(work.db, kind, ids)
-  const next = rowOn(row, rows, work)
-  if (!(await updateOfficial(work.db, row, next))) throw conflict('refusal.changed')
-  work.record({...happened('took-effect', next), ...fieldsChanged(row, next)})
+  for (const {kind, ids} of due) await beginDated(tx.db, kind, ids)
+  const next = rowOn(row, rows, tx)
+  if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')
+  tx.record({...happened('took-effect', next), ...fieldsChanged(row, next)})
 }
 
 /** The official's row with the values that his dated rows have today. */
-function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Work, 'today' | 'now'>): OfficialRow {
+function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 'today' | 'now'>): OfficialRow {
   const values = datedKinds.flatMap((kind) => {
     const holds = rows[kind].find(
       ({supersededAt, validFrom}) => supersededAt === null && (validFrom === null || validFrom <= today),
@@ -55,19 +55,19 @@ const columnsOfKind = (kind: DatedKind): string[] =>
  * Withdraws a change recorded for a future day.
  * @throws Refusal not-found, forbidden; conflict when it has taken effect
  */
-export async function withdraw(work: Work, officialId: string, rowId: string): Promise<void> {
-  const row = await visibleOfficialHeld(work.db, work.ability, officialId)
+export async function withdraw(tx: Tx, officialId: string, rowId: string): Promise<void> {
+  const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
-  requireCorrect(work, row)
-  const rows = await datedRowsOf(work.db, officialId)
+  requireCorrect(tx, row)
+  const rows = await datedRowsOf(tx.db, officialId)
   for (const kind of datedKinds) {
     const found = rows[kind].find(({id}) => id === rowId)
     if (!found) continue
     if (found.pending === 0 || found.supersededAt !== null) throw conflict('official.dated.tooLate')
-    await supersedeDated(work.db, kind, [rowId], work.now)
-    if (!(await updateOfficial(work.db, row, {...row, changedAt: work.now}))) throw conflict('refusal.changed')
+    await supersedeDated(tx.db, kind, [rowId], tx.now)
+    if (!(await updateOfficial(tx.db, row, {...row, changedAt: tx.now}))) throw conflict('refusal.changed')
     const before = fieldsOfKind[kind].map((field) => [field, (found as Record<string, unknown>)[field]])
-    work.record({
+    tx.record({
       ...happened('withdrawn', row),
       before: {...Object.fromEntries(before), [`${kind}Since`]: found.validFrom},
     })
@@ -81,8 +81,8 @@ export const takeEffectNightly: JobRunner = async (deps, {caller, signal}) => {
   const due = await officialsWithDue(deps.db, deps.clock.today())
   for (const [done, id] of due.entries()) {
     if (signal.aborted) return done < due.length ? null : {officials: due.length}
-    await inWork(deps, caller, (work) => takeEffect(work, id))
+    await transact(deps, caller, (tx) => takeEffect(tx, id))
   }
-  await inWork(deps, caller, async (work) => endDuties(work, await officialsWithRole(work.db)))
+  await transact(deps, caller, async (tx) => endDuties(tx, await officialsWithRole(tx.db)))
   return {officials: due.length}
 }

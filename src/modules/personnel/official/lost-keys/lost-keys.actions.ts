@@ -1,6 +1,6 @@
 // The way on when the key file is lost for good: the register stays, and a workbook gives the national ids back.
 
-import {adoptKeys, type Caller, canSome, type Deps, inWork} from '#core'
+import {adoptKeys, type Caller, canSome, type Deps, transact} from '#core'
 import {forbidden} from '#lib'
 import {answersOf} from '#services/imports'
 import {importDirectory} from '../../import/import-directory.ts'
@@ -28,11 +28,11 @@ export async function adoptNewKeys(
   const answers = await answersOf(db, await officeOfSender(db, caller.actor))
   const {rows} = workbook ? await readOfficialsFile(workbook, {units, answers, today: clock.today()}) : {rows: []}
   const known = Map.groupBy(rows, ({official}) => whoIs(official))
-  return inWork(deps, caller, async (work) => {
-    await adoptKeys(work.db, keys)
-    await expireImports(work.db, work.now)
+  return transact(deps, caller, async (tx) => {
+    await adoptKeys(tx.db, keys)
+    await expireImports(tx.db, tx.now)
     const told = {given: 0, missing: 0}
-    for (const row of await identities(work.db)) {
+    for (const row of await identities(tx.db)) {
       if (readableNationalId(keys, row) !== null) continue
       const [found, ...others] = known.get(whoIs(row)) ?? []
       if (!found || others.length > 0) {
@@ -44,8 +44,8 @@ export async function adoptNewKeys(
         nationalIdSealed: sealNationalId(keys, nationalId),
         nationalIdIndex: nationalIdIndex(keys, nationalId),
       }
-      await storeNationalId(work.db, row.id, sealed)
-      work.record({
+      await storeNationalId(tx.db, row.id, sealed)
+      tx.record({
         type: 'personnel.official.id-given-back',
         subject: 'Official',
         subjectId: row.id,
@@ -53,7 +53,7 @@ export async function adoptNewKeys(
       })
       told.given++
     }
-    work.record({
+    tx.record({
       type: 'backup.key.renewed',
       subject: 'Backup',
       subjectId: caller.requestId ?? 'keys',

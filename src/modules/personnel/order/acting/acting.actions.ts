@@ -1,5 +1,5 @@
 // Checks acting orders against the current data, and gives the power when an order takes effect.
-import type {Reader, Work} from '#core'
+import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import {endByOrder, giveByOrder, mandatesBetween} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
@@ -63,9 +63,9 @@ async function accountsOf(db: Reader, lines: readonly OrderLineTable[]): Promise
  * decided in his own favour, must be confirmed by a second person. An order that undoes another ends the power that
  * the other gave.
  */
-export async function givePower(work: Work, order: OrderTable): Promise<void> {
-  if (undoes(order.kind)) await endByOrder(work, order.correctsOrderId ?? '', order.effectiveOn)
-  await givePowerOf(work, order, await linesOf(work.db, order.id))
+export async function givePower(tx: Tx, order: OrderTable): Promise<void> {
+  if (undoes(order.kind)) await endByOrder(tx, order.correctsOrderId ?? '', order.effectiveOn)
+  await givePowerOf(tx, order, await linesOf(tx.db, order.id))
 }
 
 /** How a mandate cites its order. */
@@ -75,20 +75,20 @@ export const citedAs = (order: OrderTable) => ({
 })
 
 /** Records the mandates of some lines. */
-export async function givePowerOf(work: Work, order: OrderTable, lines: readonly OrderLineTable[]): Promise<void> {
+export async function givePowerOf(tx: Tx, order: OrderTable, lines: readonly OrderLineTable[]): Promise<void> {
   const acting = lines.filter(({action}) => actsAs(action) !== null)
   if (acting.length === 0) return
   const people = await officialsByIds(
-    work.db,
+    tx.db,
     acting.map(({officialId}) => officialId),
   )
-  const accounts = await accountsOf(work.db, acting)
-  const deciders = order.origin === 'own' ? await decidersOf(work.db, order.decisionId) : null
+  const accounts = await accountsOf(tx.db, acting)
+  const deciders = order.origin === 'own' ? await decidersOf(tx.db, order.decisionId) : null
   for (const line of acting) {
     const [kind, power, row] = [actsAs(line.action), powerOf(line), people.get(line.officialId)]
     const accountId = accounts.get(line.officialId)
     if (!kind || !power || !row || !accountId || line.toUnitId === null) continue
-    await giveByOrder(work, {
+    await giveByOrder(tx, {
       id: line.id,
       kind,
       office: power.office,

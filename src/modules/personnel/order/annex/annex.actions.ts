@@ -1,7 +1,7 @@
 // Adds many people to a draft from a workbook. The workbook is read and checked again each time somebody looks at it,
 // because the register may have changed meanwhile.
 
-import {type Caller, can, type Deps, type Reader, type Work} from '#core'
+import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, notFound} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {type About, type Intake, markOf} from '#services/imports'
@@ -135,8 +135,8 @@ export async function annexIntake(
     from: {label: 'annex.title', href: annexesAddress(orderId)},
     keptWith: () => ({subject: annexSubject, subjectId: orderId, unitId: order.unitId}),
     form: await formOf(db, order),
-    async take(work, {id}) {
-      await draftOf(work, orderId)
+    async take(tx, {id}) {
+      await draftOf(tx, orderId)
       return {location: `${annexesAddress(orderId)}/${id}`, said: {key: 'annex.said.read'}}
     },
   }
@@ -153,15 +153,15 @@ export function versionOf({rows}: Table<ReadField>): number {
  * @returns how many there were
  * @throws Refusal conflict when the order is no longer a draft, or when no row is free of problems
  */
-export async function takeAnnex(work: Work, keys: Keys, orderId: string, table: Table<ReadField>): Promise<number> {
-  const order = await draftOf(work, orderId)
-  const {accepted} = await checkAnnex(work, keys, order, table)
+export async function takeAnnex(tx: Tx, keys: Keys, orderId: string, table: Table<ReadField>): Promise<number> {
+  const order = await draftOf(tx, orderId)
+  const {accepted} = await checkAnnex(tx, keys, order, table)
   if (accepted.length === 0) throw conflict('annex.problem.nothing')
-  const last = lastPlace(await linesOf(work.db, orderId))
+  const last = lastPlace(await linesOf(tx.db, orderId))
   await insertLines(
-    work.db,
+    tx.db,
     accepted.map(({line}, at) => ({...line, place: last + at + 1})),
   )
-  orders.tell(work, order, 'lines-added', {after: {lines: accepted.length}})
+  orders.tell(tx, order, 'lines-added', {after: {lines: accepted.length}})
   return accepted.length
 }

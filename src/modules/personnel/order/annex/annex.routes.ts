@@ -1,7 +1,7 @@
 // The annex of a draft from a workbook: it is sent and checked, its good rows are added to the draft, and the others
 // are returned with the reasons.
 
-import {type Deps, inWork, recordSeen} from '#core'
+import {type Deps, recordSeen, transact} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {keptTable, readingPanel, receiveTable, refusedWorkbook, sentOf, tableIn, versionSeen} from '#services/imports'
@@ -75,8 +75,8 @@ async function submitAnnex(ctx: Ctx, deps: Deps): Promise<Done> {
   const version = versionSeen(ctx.state.body)
   if (version !== null && version !== versionOf(table)) throw conflict('listed.readAgain')
   let count = 0
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    count = await takeAnnex(work, deps.keys, order.id, table)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    count = await takeAnnex(tx, deps.keys, order.id, table)
     return orderAddress(order.id)
   })
   return {location, said: {key: 'annex.said.taken', values: {count}}}
@@ -97,8 +97,8 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
     row,
     problems: problems.map(({column, problem, todo}) => ({column, problem, hint: todo})),
   }))
-  await recordSeen(deps, caller, async (work) =>
-    orders.tell(work, order, 'annex-downloaded', {after: {refused: refused.length}}),
+  await recordSeen(deps, caller, async (tx) =>
+    orders.tell(tx, order, 'annex-downloaded', {after: {refused: refused.length}}),
   )
   const name = `${wordsFor(ctx)('import.page.refusedName')} ${file.name.replace(/\.[^.]*$/, '')}`
   sendWorkbook(ctx, name, await refusedWorkbook(table.plain(rows.map(({row}) => row)), rows, lang))

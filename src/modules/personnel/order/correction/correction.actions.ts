@@ -1,6 +1,6 @@
 // Corrects what was recorded from a paper and is in force already: its heading, or one of its lines.
 
-import {type Deps, differs, type Work} from '#core'
+import {type Deps, differs, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
 import {planJob} from '#services/jobs'
 import {citeAnew} from '#services/mandates'
@@ -20,8 +20,8 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {isCorrectable, type Reasoned} from './correction.ts'
 import {type Redo, redo} from './redo.actions.ts'
 
-async function correctable(work: Work, id: string, version: number): Promise<OrderTable> {
-  const order = await orders.held(work, id, 'draft', null)
+async function correctable(tx: Tx, id: string, version: number): Promise<OrderTable> {
+  const order = await orders.held(tx, id, 'draft', null)
   if (!isCorrectable(order)) throw conflict('order.problem.notCorrectable')
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   return order
@@ -33,32 +33,31 @@ const unchanged = () => invalidField('', 'official.form.nothingChanged')
  * Another day of effect moves what the order did in every file; if that day has not come, the order waits for it again.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function correctHeading(work: Work, deps: Deps, id: string, given: OrderHeading & Reasoned) {
+export async function correctHeading(tx: Tx, deps: Deps, id: string, given: OrderHeading & Reasoned) {
   const {version, reason, ...heading} = given
-  const order = await correctable(work, id, version)
-  if (heading.orderedOn && heading.orderedOn > work.today) throw invalidField('orderedOn', 'order.problem.notYet')
+  const order = await correctable(tx, id, version)
+  if (heading.orderedOn && heading.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const said = {...heading, ...storedHead(order.kind, heading), correctsOrderId: order.correctsOrderId}
   if (!differs(order, said)) throw unchanged()
-  const waits = heading.effectiveOn > work.today
+  const waits = heading.effectiveOn > tx.today
   const changes = {...said, heldUp: null, ...(waits && {state: 'in-force' as const, appliedAt: null})}
   const next = {...order, ...changes}
-  await assertMovable(work, order, next)
-  if (order.issuer !== next.issuer || writtenOrder(order) !== writtenOrder(next))
-    await renumber(work, deps, order, next)
-  await orders.change(work, order, changes, 'heading-changed', {reason})
-  if (heading.secret) await sealScans(work, deps.keys, order)
-  await citeAnew(work, id, citedAs(next))
-  if (waits) await markLines(work.db, id, null)
-  const lines = await linesConcerned(work, order, next)
+  await assertMovable(tx, order, next)
+  if (order.issuer !== next.issuer || writtenOrder(order) !== writtenOrder(next)) await renumber(tx, deps, order, next)
+  await orders.change(tx, order, changes, 'heading-changed', {reason})
+  if (heading.secret) await sealScans(tx, deps.keys, order)
+  await citeAnew(tx, id, citedAs(next))
+  if (waits) await markLines(tx.db, id, null)
+  const lines = await linesConcerned(tx, order, next)
   await follow(
-    work,
+    tx,
     {order: next, wasApplied: order.state === 'applied', wrong: lines, right: lines, reason},
     () => 'effectiveOn',
   )
 }
 
 /** What an order has undone does not come back: neither the other order, nor the power that it gave. */
-async function assertMovable({db, actor}: Work, order: OrderTable, next: OrderTable): Promise<void> {
+async function assertMovable({db, actor}: Tx, order: OrderTable, next: OrderTable): Promise<void> {
   if (!undoes(order.kind) || order.effectiveOn === next.effectiveOn) return
   if (await isAboutOneself(db, actor, order)) throw invalidField('effectiveOn', 'order.problem.oneself')
   const original = await orderById(db, order.correctsOrderId ?? '')
@@ -67,7 +66,7 @@ async function assertMovable({db, actor}: Work, order: OrderTable, next: OrderTa
 }
 
 /** All for another day; for another number, the current contracts that were named after it. */
-async function linesConcerned({db}: Work, order: OrderTable, next: OrderTable): Promise<OrderLineTable[]> {
+async function linesConcerned({db}: Tx, order: OrderTable, next: OrderTable): Promise<OrderLineTable[]> {
   const lines = await linesOf(db, order.id)
   if (order.effectiveOn !== next.effectiveOn) return lines
   if (writtenOrder(order) === writtenOrder(next)) return []
@@ -80,47 +79,47 @@ async function linesConcerned({db}: Work, order: OrderTable, next: OrderTable): 
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
 export async function correctLine(
-  work: Work,
+  tx: Tx,
   id: string,
   lineId: string | null,
   given: GivenLine | null,
   {version, reason}: Reasoned,
 ): Promise<void> {
-  const order = await correctable(work, id, version)
-  const lines = await linesOf(work.db, id)
+  const order = await correctable(tx, id, version)
+  const lines = await linesOf(tx.db, id)
   const line = lines.find((each) => each.id === lineId)
   if (lineId !== null && !line) throw notFound()
-  if (line && line.officialId === work.actor.officialId) throw forbidden('order.problem.oneself')
-  const row = given && (await rowOf(work, order, lines, line, given))
+  if (line && line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
+  const row = given && (await rowOf(tx, order, lines, line, given))
   const more = {unitId: order.unitId, reason}
   if (line && row) {
     if (!differs(line, row)) throw unchanged()
-    await orderLines.change(work, line, row, 'line-changed', {...more, after: {officialId: line.officialId}})
-  } else if (line) await orderLines.remove(work, line, 'line-removed', more)
-  else if (row) await orderLines.add(work, row, 'line-added', more, row.id)
-  await orders.update(work, order, {heldUp: null})
+    await orderLines.change(tx, line, row, 'line-changed', {...more, after: {officialId: line.officialId}})
+  } else if (line) await orderLines.remove(tx, line, 'line-removed', more)
+  else if (row) await orderLines.add(tx, row, 'line-added', more, row.id)
+  await orders.update(tx, order, {heldUp: null})
   const [wrong, right] = [line ? [line] : [], row ? [row] : []]
-  await follow(work, {order, wasApplied: order.state === 'applied', wrong, right, reason}, fieldOfLine)
+  await follow(tx, {order, wasApplied: order.state === 'applied', wrong, right, reason}, fieldOfLine)
 }
 
 async function rowOf(
-  work: Work,
+  tx: Tx,
   order: OrderTable,
   lines: OrderLineTable[],
   line: OrderLineTable | undefined,
   given: GivenLine,
 ) {
-  const officials = await officialsByIds(work.db, [given.officialId])
+  const officials = await officialsByIds(tx.db, [given.officialId])
   assertFits(
     await problemsOfGiven(
-      work,
+      tx,
       lines.filter((each) => each !== line),
       [given],
       officials,
     ),
   )
-  const [row] = await rowsOfLines(work.db, order, lastPlace(lines), [given], officials)
-  if (row) await assertPlausible(work.db, order, row, given.confirmed)
+  const [row] = await rowsOfLines(tx.db, order, lastPlace(lines), [given], officials)
+  if (row) await assertPlausible(tx.db, order, row, given.confirmed)
   if (!row || !line) return row && {...row, appliedAt: order.appliedAt}
   // the last two are answered on the form for what the law needs to know
   const {id, backId, place, heldBefore, appliedAt, administration, lowerLevel} = line
@@ -142,17 +141,17 @@ const fieldOfLine = (key: string): string => fields.find(([pattern]) => pattern.
 const mostSaid = 20
 
 /** Lets the files follow. An order that was held up is tried again. */
-async function follow(work: Work, given: Redo, fieldOf: (key: string) => string): Promise<void> {
+async function follow(tx: Tx, given: Redo, fieldOf: (key: string) => string): Promise<void> {
   const {order, wrong} = given
-  if (wrong.some(({officialId}) => officialId === work.actor.officialId))
+  if (wrong.some(({officialId}) => officialId === tx.actor.officialId))
     throw invalidField(fieldOf(''), 'order.problem.oneself')
-  const found = (await redo(work, given)).flatMap(({place, problems}) =>
+  const found = (await redo(tx, given)).flatMap(({place, problems}) =>
     problems.map(({key, values}) => ({
       field: fieldOf(key),
       message: {key: 'order.correction.atLine', values: {...values, place, problem: key}},
     })),
   )
   if (found.length > 0) throw invalid(found.slice(0, mostSaid))
-  if (order.state === 'in-force' && order.effectiveOn <= work.today)
-    await planJob(work.db, {kind: applyOrdersJob, slot: applyOrdersJob})
+  if (order.state === 'in-force' && order.effectiveOn <= tx.today)
+    await planJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
 }

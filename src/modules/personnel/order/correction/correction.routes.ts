@@ -42,8 +42,8 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const {id} = await seen(ctx, deps)
       const line = await lineSeen(ctx, deps)
-      return written(ctx, deps, 'lineRemoved', line, (work) =>
-        correctLine(work, id, line.id, null, readForm(reasoned, ctx.state.body)),
+      return written(ctx, deps, 'lineRemoved', line, (tx) =>
+        correctLine(tx, id, line.id, null, readForm(reasoned, ctx.state.body)),
       )
     },
   })
@@ -65,14 +65,14 @@ async function submitHeading(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id, kind, origin, correctsOrderId} = await seen(ctx, deps)
   const body = {...ctx.state.body, correctsOrderId: correctsOrderId ?? ''}
   const given = {...readForm(headingOf(kind, origin), body, reasonProblems(ctx)), ...readForm(reasoned, body)}
-  return written(ctx, deps, 'headingChanged', null, (work) => correctHeading(work, deps, id, given))
+  return written(ctx, deps, 'headingChanged', null, (tx) => correctHeading(tx, deps, id, given))
 }
 
 async function submitLine(ctx: Ctx, deps: Deps, line: OrderLineTable | null): Promise<Done> {
   const order = await seen(ctx, deps)
-  return written(ctx, deps, line ? 'lineChanged' : 'lineAdded', line, async (work) => {
-    const given = await readLine(work, deps, {order, line}, ctx.state.body, reasonProblems(ctx))
-    await correctLine(work, order.id, line?.id ?? null, given, readForm(reasoned, ctx.state.body))
+  return written(ctx, deps, line ? 'lineChanged' : 'lineAdded', line, async (tx) => {
+    const given = await readLine(tx, deps, {order, line}, ctx.state.body, reasonProblems(ctx))
+    await correctLine(tx, order.id, line?.id ?? null, given, readForm(reasoned, ctx.state.body))
   })
 }
 

@@ -1,6 +1,6 @@
 // Takes back what mistyped lines did and does what the right ones say, within one transaction.
 
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {conflict, type Message} from '#lib'
 import {endByLines} from '#services/mandates'
 import {addDays} from '#thai'
@@ -29,34 +29,33 @@ export type Redo = {order: OrderTable; wasApplied: boolean; wrong: Lines; right:
 const peopleOf = (lines: Lines): string[] => [...new Set(lines.map(({officialId}) => officialId))]
 
 /** @returns what stands in the way; if anything does, the caller must refuse, so that nothing is written */
-export async function redo(work: Work, given: Redo): Promise<LineProblem[]> {
+export async function redo(tx: Tx, given: Redo): Promise<LineProblem[]> {
   const {order, wasApplied, wrong, right, reason} = given
   const ids = peopleOf([...wrong, ...right])
-  const before = await officialsHeld(work.db, ids)
+  const before = await officialsHeld(tx.db, ids)
   if (wasApplied) {
     // a later post takes over what its order leaves open, but a later salary is given in full
     const resting = await restingOn(
-      work.db,
+      tx.db,
       wrong.map((line) => ({...line, toSalary: null})),
     )
     if (resting.length > 0) return resting
-    await takeBack(work, wrong, reason)
-    await freeIds(work.db, wrong)
+    await takeBack(tx, wrong, reason)
+    await freeIds(tx.db, wrong)
   }
-  const problems = await problemsOfRight(work, order, right)
+  const problems = await problemsOfRight(tx, order, right)
   if (problems.length > 0) return problems
-  await redoPower(work, given)
-  if (order.state === 'applied') await writeAnew(work, order, right)
-  await tell(work, given, before)
-  for (const line of right) if (backOn(line) !== null) await takeEffect(work, line.officialId)
+  await redoPower(tx, given)
+  if (order.state === 'applied') await writeAnew(tx, order, right)
+  await tell(tx, given, before)
+  for (const line of right) if (backOn(line) !== null) await takeEffect(tx, line.officialId)
   return []
 }
 
-async function problemsOfRight(work: Work, order: OrderTable, right: Lines): Promise<LineProblem[]> {
-  const found =
-    order.state === 'applied' ? await problemsThen(work, order, right) : await problemsBefore(work.db, order)
+async function problemsOfRight(tx: Tx, order: OrderTable, right: Lines): Promise<LineProblem[]> {
+  const found = order.state === 'applied' ? await problemsThen(tx, order, right) : await problemsBefore(tx.db, order)
   const byLine = new Map(found.map(({lineId, problems}) => [lineId, problems]))
-  const questions = await transferQuestions(work.db, order, right)
+  const questions = await transferQuestions(tx.db, order, right)
   return right
     .map(({id, place, officialId}) => ({
       lineId: id,
@@ -68,7 +67,7 @@ async function problemsOfRight(work: Work, order: OrderTable, right: Lines): Pro
 }
 
 /** That somebody got a rise or left service after the day of the order does not stand in its way. */
-async function problemsThen({db}: Work, order: OrderTable, lines: Lines): Promise<LineProblem[]> {
+async function problemsThen({db}: Tx, order: OrderTable, lines: Lines): Promise<LineProblem[]> {
   const on = order.effectiveOn
   const paid = await holdingOn(db, datedTables.salary, peopleOf(lines), on)
   const served = await holdingOn(db, datedTables.status, peopleOf(lines), addDays(on, -1))
@@ -84,31 +83,31 @@ async function problemsThen({db}: Work, order: OrderTable, lines: Lines): Promis
 }
 
 /** Today's salary stays that of the latest order. */
-async function writeAnew(work: Work, order: OrderTable, lines: Lines): Promise<void> {
-  const changes = await carryOut(work, order, lines, await officialsHeld(work.db, peopleOf(lines)))
-  const paid = await holdingOn(work.db, datedTables.salary, peopleOf(lines), work.today)
+async function writeAnew(tx: Tx, order: OrderTable, lines: Lines): Promise<void> {
+  const changes = await carryOut(tx, order, lines, await officialsHeld(tx.db, peopleOf(lines)))
+  const paid = await holdingOn(tx.db, datedTables.salary, peopleOf(lines), tx.today)
   const overtaken = changes.filter(({line}) => line.toSalary !== null && paid.get(line.officialId)?.id !== line.id)
   await overwriteRows(
-    work.db,
+    tx.db,
     overtaken.map(({row, next}) => ({row: next, next: {...next, salary: row.salary}})),
   )
 }
 
 /** What was signed until today remains valid. The corrected power waits for a second person, as the first one did. */
-async function redoPower(work: Work, {order, wrong, right}: Redo): Promise<void> {
+async function redoPower(tx: Tx, {order, wrong, right}: Redo): Promise<void> {
   if (![...wrong, ...right].some(({action}) => givesPower(action))) return
-  if (await isBeingUndone(work.db, order.id)) throw conflict('order.problem.beingUndone')
-  await endByLines(work, order.id, peopleOf(wrong))
-  await givePowerOf(work, order, right)
+  if (await isBeingUndone(tx.db, order.id)) throw conflict('order.problem.beingUndone')
+  await endByLines(tx, order.id, peopleOf(wrong))
+  await givePowerOf(tx, order, right)
 }
 
 /** One event for each file. Mistyped pay is told here, because not every reader of the order may see it. */
-async function tell(work: Work, {order, wrong, right, reason}: Redo, files: Awaited<ReturnType<typeof officialsHeld>>) {
+async function tell(tx: Tx, {order, wrong, right, reason}: Redo, files: Awaited<ReturnType<typeof officialsHeld>>) {
   const [was, is] = [wrong, right].map((lines) => new Map(lines.map((line) => [line.officialId, line.toSalary])))
-  for (const [id, next] of await officialsHeld(work.db, [...files.keys()])) {
+  for (const [id, next] of await officialsHeld(tx.db, [...files.keys()])) {
     const {before, after} = fieldsChanged(files.get(id) ?? next, next)
     const [typed, meant] = [was?.get(id) ?? null, is?.get(id) ?? null]
-    work.record({
+    tx.record({
       ...happened('corrected', next),
       before: {...(typed !== meant && {salary: typed}), ...before},
       after: {...(typed !== meant && {salary: meant}), ...after, orderId: order.id, effectiveOn: order.effectiveOn},

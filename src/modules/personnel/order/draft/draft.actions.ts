@@ -1,6 +1,6 @@
 // Begins an order, changes its heading, or discards it, while it is a draft.
 
-import type {Deps, Work} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {withdrawReturned} from '#services/approvals'
 import {freeOutsideNumber, keepOutsideNumber} from '#services/registers'
@@ -15,28 +15,28 @@ import type {NewOrder, OrderDiscard, OrderHeading, RecordedOrder} from './draft.
 type Head = NewOrder & Partial<RecordedOrder>
 
 /** Creates a draft of the province's own order. @throws Refusal forbidden; invalid at `correctsOrderId` */
-export const draftOrder = (work: Work, provinceId: string, issuer: string, given: NewOrder): Promise<string> =>
-  begin(work, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, given)
+export const draftOrder = (tx: Tx, provinceId: string, issuer: string, given: NewOrder): Promise<string> =>
+  begin(tx, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, given)
 
 /**
  * Records an order of a ministry or department from its paper. Its people are added next, then it is put in force.
  * @throws Refusal forbidden; invalid when the number is recorded already or the order is dated in the future
  */
-export async function recordOrder(work: Work, deps: Deps, provinceId: string, given: RecordedOrder): Promise<string> {
-  if (given.orderedOn > work.today) throw invalidField('orderedOn', 'order.problem.notYet')
+export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, given: RecordedOrder): Promise<string> {
+  if (given.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const {issuer, number, numberYear: year, subject: label, orderedOn: on} = given
   const from: From = {origin: 'recorded', issuer, orderedBy: given.orderedBy ?? null}
-  const id = await begin(work, provinceId, from, given)
-  await keepOutsideNumber(work, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
+  const id = await begin(tx, provinceId, from, given)
+  await keepOutsideNumber(tx, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
   return id
 }
 
 type From = Pick<OrderTable, 'origin' | 'issuer' | 'orderedBy'>
 
-async function begin(work: Work, unitId: string, from: From, given: Head): Promise<string> {
-  await assertCorrectable(work, given)
+async function begin(tx: Tx, unitId: string, from: From, given: Head): Promise<string> {
+  await assertCorrectable(tx, given)
   return orders.add(
-    work,
+    tx,
     'draft',
     {
       ...given,
@@ -45,7 +45,7 @@ async function begin(work: Work, unitId: string, from: From, given: Head): Promi
       ...storedHead(given.kind, given),
       issued: 0,
       state: 'draft',
-      recordedBy: work.actor.accountId,
+      recordedBy: tx.actor.accountId,
     },
     'drafted',
   )
@@ -59,11 +59,11 @@ export const storedHead = (kind: OrderKind, {secret, delegationCited, correctsOr
 })
 
 async function assertCorrectable(
-  work: Work,
+  tx: Tx,
   {kind, correctsOrderId}: Pick<OrderTable, 'kind' | 'correctsOrderId'>,
 ): Promise<void> {
   if (!undoes(kind)) return
-  const original = await orders.one(work.db, work.ability, correctsOrderId ?? '')
+  const original = await orders.one(tx.db, tx.ability, correctsOrderId ?? '')
   if (!original || undoes(original.kind)) throw invalidField('correctsOrderId', 'form.choiceUnknown')
   if (isDiscipline(original.kind)) throw invalidField('correctsOrderId', 'order.problem.ofDiscipline')
   if (original.state !== 'in-force' && original.state !== 'applied')
@@ -74,8 +74,8 @@ async function assertCorrectable(
  * Loads and locks the draft if it is still as the person saw it.
  * @throws Refusal not-found, forbidden; conflict when it is no longer a draft or was changed meanwhile
  */
-async function seenDraft(work: Work, id: string, version: number): Promise<OrderTable> {
-  const order = await draftOf(work, id)
+async function seenDraft(tx: Tx, id: string, version: number): Promise<OrderTable> {
+  const order = await draftOf(tx, id)
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   return order
 }
@@ -91,55 +91,55 @@ const holderOf = ({id, subject, orderedOn}: OrderTable, today: string) => ({
  * Changes the heading of a draft.
  * @throws Refusal as `seenDraft`; invalid when the order to correct does not exist or the number is taken
  */
-export async function changeHeading(work: Work, deps: Deps, id: string, given: OrderHeading): Promise<void> {
+export async function changeHeading(tx: Tx, deps: Deps, id: string, given: OrderHeading): Promise<void> {
   const {version, ...heading} = given
   const {correctsOrderId} = heading
-  const order = await seenDraft(work, id, version)
-  await assertCorrectable(work, {kind: order.kind, correctsOrderId})
+  const order = await seenDraft(tx, id, version)
+  await assertCorrectable(tx, {kind: order.kind, correctsOrderId})
   const turnsToAnother = undoes(order.kind) && correctsOrderId !== order.correctsOrderId
-  if (turnsToAnother && (await isAboutOneself(work.db, work.actor, order))) throw forbidden('order.problem.oneself')
-  if (heading.orderedOn && heading.orderedOn > work.today) throw invalidField('orderedOn', 'order.problem.notYet')
+  if (turnsToAnother && (await isAboutOneself(tx.db, tx.actor, order))) throw forbidden('order.problem.oneself')
+  if (heading.orderedOn && heading.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const changes = {
     ...heading,
     ...storedHead(order.kind, heading),
     // whoever chooses the order to undo counts as the author, and must leave it to a colleague if it is about himself
-    ...(turnsToAnother ? {recordedBy: work.actor.accountId, recordedByName: work.actor.name} : {}),
+    ...(turnsToAnother ? {recordedBy: tx.actor.accountId, recordedByName: tx.actor.name} : {}),
   }
-  if (order.origin === 'recorded') await renumber(work, deps, order, {...order, ...changes})
-  await orders.change(work, order, changes, 'heading-changed')
-  if (heading.secret) await sealScans(work, deps.keys, order)
+  if (order.origin === 'recorded') await renumber(tx, deps, order, {...order, ...changes})
+  await orders.change(tx, order, changes, 'heading-changed')
+  if (heading.secret) await sealScans(tx, deps.keys, order)
 }
 
 /** Keeps the number of a recorded order as its heading now has it. */
-export async function renumber(work: Work, deps: Deps, order: OrderTable, next: OrderTable): Promise<void> {
+export async function renumber(tx: Tx, deps: Deps, order: OrderTable, next: OrderTable): Promise<void> {
   const {unitId: provinceId, issuer, number, numberYear: year} = next
   if (number === null || year === null) return
-  await freeOutsideNumber(work, 'Order', order.id)
-  await keepOutsideNumber(work, deps, {provinceId, issuer, year, number}, holderOf(next, work.today))
+  await freeOutsideNumber(tx, 'Order', order.id)
+  await keepOutsideNumber(tx, deps, {provinceId, issuer, year, number}, holderOf(next, tx.today))
 }
 
 /**
  * Discards a draft. It can still be read with the reason, and its number becomes free.
  * @throws Refusal as `seenDraft`; forbidden when the order is about the person himself
  */
-export async function discardOrder(work: Work, id: string, {version, reason}: OrderDiscard): Promise<void> {
-  const order = await seenDraft(work, id, version)
-  if (await isAboutOneself(work.db, work.actor, order)) throw forbidden('order.problem.ownDiscarded')
-  if (order.origin === 'recorded') await freeOutsideNumber(work, 'Order', id)
-  await withdrawReturned(work, 'Order', id)
-  await orders.change(work, order, {state: 'discarded'}, 'discarded', {reason})
+export async function discardOrder(tx: Tx, id: string, {version, reason}: OrderDiscard): Promise<void> {
+  const order = await seenDraft(tx, id, version)
+  if (await isAboutOneself(tx.db, tx.actor, order)) throw forbidden('order.problem.ownDiscarded')
+  if (order.origin === 'recorded') await freeOutsideNumber(tx, 'Order', id)
+  await withdrawReturned(tx, 'Order', id)
+  await orders.change(tx, order, {state: 'discarded'}, 'discarded', {reason})
 }
 
 type Cited = {id: string; words: string}
 
 /** Cites the resolution of a committee in a draft; null removes it. @throws Refusal as `draftOf`; conflict */
 export async function citeResolution(
-  work: Work,
+  tx: Tx,
   orderId: string,
   {version, cited}: {version: number; cited: Cited | null},
 ): Promise<void> {
-  const order = await draftOf(work, orderId)
+  const order = await draftOf(tx, orderId)
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   const changes = {resolutionId: cited?.id ?? null, resolutionCited: cited?.words ?? null}
-  await orders.change(work, order, changes, 'resolution-cited')
+  await orders.change(tx, order, changes, 'resolution-cited')
 }

@@ -1,4 +1,4 @@
-import {type Ability, canSome, type Deps, inWork, type Reader, type Translate} from '#core'
+import {type Ability, canSome, type Deps, type Reader, type Translate, transact} from '#core'
 import {forbidden} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -35,7 +35,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const {kind, origin} = await orderOf(ctx, deps)
       const given = readForm(headingOf(kind, origin), ctx.state.body)
-      return change(ctx, deps, 'headingChanged', (work, id) => changeHeading(work, deps, id, given))
+      return change(ctx, deps, 'headingChanged', (tx, id) => changeHeading(tx, deps, id, given))
     },
   })
   formRoute(router, {
@@ -43,7 +43,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     show: async (ctx, given) =>
       show(ctx, deps, 'form', discardForm(await draftSeen(ctx, deps), given, wordsFor(ctx)), given.status),
     submit: (ctx) =>
-      change(ctx, deps, 'discarded', (work, id) => discardOrder(work, id, readForm(orderDiscard, ctx.state.body))),
+      change(ctx, deps, 'discarded', (tx, id) => discardOrder(tx, id, readForm(orderDiscard, ctx.state.body))),
   })
 }
 
@@ -65,11 +65,11 @@ async function submitNew(ctx: Ctx, deps: Deps, isRecorded: boolean): Promise<Don
   const province = await orderProvince(deps.db, ctx.state.caller.ability)
   if (!province) throw forbidden()
   const {body} = ctx.state
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
     const id = isRecorded
-      ? await recordOrder(work, deps, province.id, readForm(recordedOrder, body))
-      : await draftOrder(work, province.id, province.name, readForm(newOrder, body))
-    return beginWith(work, id, idAsked(body.official))
+      ? await recordOrder(tx, deps, province.id, readForm(recordedOrder, body))
+      : await draftOrder(tx, province.id, province.name, readForm(newOrder, body))
+    return beginWith(tx, id, idAsked(body.official))
   })
   return {location, said: {key: `order.said.${isRecorded ? 'recorded' : 'drafted'}`}, created: true}
 }

@@ -1,6 +1,6 @@
 // An order takes effect in one transaction, together with the mark that it did. If the program dies halfway, the next
 // attempt applies the order once.
-import {insertMany, inWork, type Work} from '#core'
+import {insertMany, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {endOfOfficials} from '#services/mandates'
@@ -29,11 +29,11 @@ export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
   for (const {id} of await dueOrders(deps.db, deps.clock.today())) {
     if (signal.aborted) return null
     try {
-      await inWork(deps, caller, (work) => applyOrder(work, id))
+      await transact(deps, caller, (tx) => applyOrder(tx, id))
       applied += 1
     } catch (error) {
       if (!(error instanceof HeldUp)) throw error
-      await inWork(deps, caller, (work) => holdUp(work, id, error.lines))
+      await transact(deps, caller, (tx) => holdUp(tx, id, error.lines))
     }
   }
   return {applied}
@@ -43,37 +43,37 @@ export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
  * Applies an issued order whose day has come; does nothing when that is done already.
  * @throws HeldUp with the problems that stand in the way
  */
-export async function applyOrder(work: Work, id: string): Promise<void> {
-  const order = await orders.locked(work, id, null)
-  if (order.state !== 'in-force' || order.effectiveOn > work.today) return
-  const original = undoes(order.kind) ? await orderById(work.db, order.correctsOrderId ?? '') : undefined
-  const standing = original ? await undoOrder(work, original, order) : []
+export async function applyOrder(tx: Tx, id: string): Promise<void> {
+  const order = await orders.locked(tx, id, null)
+  if (order.state !== 'in-force' || order.effectiveOn > tx.today) return
+  const original = undoes(order.kind) ? await orderById(tx.db, order.correctsOrderId ?? '') : undefined
+  const standing = original ? await undoOrder(tx, original, order) : []
   if (standing.length > 0) throw new HeldUp(standing)
-  const named = await linesOf(work.db, order.id)
+  const named = await linesOf(tx.db, order.id)
   const officials = await officialsHeld(
-    work.db,
+    tx.db,
     named.map(({officialId}) => officialId),
   )
-  const problems = await problemsOfLines(work.db, order, named, officials)
+  const problems = await problemsOfLines(tx.db, order, named, officials)
   if (problems.length > 0) throw new HeldUp(problems)
-  for (const {row, next} of await carryOut(work, order, named, officials)) work.record(changeOf(order, row, next))
-  await markLines(work.db, order.id, work.now)
+  for (const {row, next} of await carryOut(tx, order, named, officials)) tx.record(changeOf(order, row, next))
+  await markLines(tx.db, order.id, tx.now)
   const after = {effectiveOn: order.effectiveOn, lines: named.length}
-  await orders.change(work, order, {state: 'applied', appliedAt: work.now, heldUp: null}, 'applied', {after})
+  await orders.change(tx, order, {state: 'applied', appliedAt: tx.now, heldUp: null}, 'applied', {after})
 }
 
 /** Writes what lines without problems do. @returns each file before and after, for the caller to tell */
 export async function carryOut(
-  work: Work,
+  tx: Tx,
   order: OrderTable,
   named: readonly OrderLineTable[],
   officials: ReadonlyMap<string, OfficialRow>,
 ) {
-  const lines = await withPosts(work.db, named, officials, {final: true})
-  const changes = await write(work, order, lines, officials)
+  const lines = await withPosts(tx.db, named, officials, {final: true})
+  const changes = await write(tx, order, lines, officials)
   const leaving = lines.filter(({action}) => leaves(action)).map(({officialId}) => officialId)
-  await endOfOfficials(work, leaving, order.effectiveOn)
-  if (lines.some(({action}) => action === 'renew')) await renewContracts(work, order, lines, officials)
+  await endOfOfficials(tx, leaving, order.effectiveOn)
+  if (lines.some(({action}) => action === 'renew')) await renewContracts(tx, order, lines, officials)
   return changes
 }
 
@@ -88,46 +88,46 @@ export class HeldUp extends Refusal {
 }
 
 /** Stores with the order why it could not be applied, for HR to correct it. It is tried again every night. */
-export async function holdUp(work: Work, id: string, problems: LineProblem[]): Promise<void> {
-  const order = await orders.locked(work, id, null)
+export async function holdUp(tx: Tx, id: string, problems: LineProblem[]): Promise<void> {
+  const order = await orders.locked(tx, id, null)
   const said = JSON.stringify(problems)
   if (order.state !== 'in-force' || order.heldUp === said) return
-  await orders.change(work, order, {heldUp: said}, 'held-up')
+  await orders.change(tx, order, {heldUp: said}, 'held-up')
 }
 
-async function write(work: Work, order: OrderTable, lines: OrderLineTable[], held: ReadonlyMap<string, OfficialRow>) {
-  const transfers = await transfersOf(work.db, order, lines)
+async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], held: ReadonlyMap<string, OfficialRow>) {
+  const transfers = await transfersOf(tx.db, order, lines)
   const changes = lines.flatMap((line) => {
     const row = held.get(line.officialId)
-    return row ? [{line, row, next: rowAfter(work, order, line, row, transfers.get(line.id))}] : []
+    return row ? [{line, row, next: rowAfter(tx, order, line, row, transfers.get(line.id))}] : []
   })
   for (const kind of Object.keys(datedTables) as DatedKind[]) {
     const said = changes.filter(({line}) => kindsWritten(line).includes(kind))
     await insertMany(
-      work.db,
+      tx.db,
       datedTables[kind],
       said.map(({line, next}) => ({
-        ...datedRow(work, line.id, line.officialId, order.effectiveOn, 0),
+        ...datedRow(tx, line.id, line.officialId, order.effectiveOn, 0),
         ...valuesOfKind(kind, next),
       })),
     )
     const ending = said.filter(({line}) => backOn(line) !== null)
     await insertMany(
-      work.db,
+      tx.db,
       datedTables[kind],
       ending.map(({line, row}) => ({
-        ...datedRow(work, line.backId, line.officialId, backOn(line) ?? '', 1),
+        ...datedRow(tx, line.backId, line.officialId, backOn(line) ?? '', 1),
         ...valuesOfKind(kind, row),
       })),
     )
   }
-  await overwriteRows(work.db, changes)
+  await overwriteRows(tx.db, changes)
   for (const {line, row, next} of changes)
     if (line.action === 'probation-passed') {
-      await orderLines.update(work, line, {heldBefore: JSON.stringify({onProbationSince: row.onProbationSince})})
-      await keepCircumstances(work.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: work.now})
+      await orderLines.update(tx, line, {heldBefore: JSON.stringify({onProbationSince: row.onProbationSince})})
+      await keepCircumstances(tx.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: tx.now})
     }
-  await writeTransfers(work, order, changes, transfers)
+  await writeTransfers(tx, order, changes, transfers)
   return changes
 }
 
@@ -137,17 +137,17 @@ const valuesOfKind = (kind: DatedKind, row: OfficialRow): object => {
   return kind === 'salary' ? {salary: row.salary} : {status: row.status}
 }
 
-const datedRow = (work: Work, id: string, officialId: string, validFrom: string, pending: number): Dated => ({
+const datedRow = (tx: Tx, id: string, officialId: string, validFrom: string, pending: number): Dated => ({
   id,
   officialId,
   validFrom,
   pending,
-  recordedAt: work.now,
+  recordedAt: tx.now,
   supersededAt: null,
 })
 
 function rowAfter(
-  work: Work,
+  tx: Tx,
   {effectiveOn}: OrderTable,
   line: OrderLineTable,
   row: OfficialRow,
@@ -164,7 +164,7 @@ function rowAfter(
     positionId: values.positionId,
     ...derivedAnew(row, values),
     onProbationSince: line.action === 'probation-passed' ? null : row.onProbationSince,
-    changedAt: work.now,
+    changedAt: tx.now,
     version: row.version + 1,
   }
 }

@@ -1,7 +1,7 @@
 // Undoes an order: its dated rows are no longer valid, and the files show again what was true before. That is possible
 // while no later change rests on it.
 
-import {inBatches, type Reader, type Work, type Writer} from '#core'
+import {inBatches, type Reader, type Tx, type Writer} from '#core'
 import {keyAnew} from '../../liaison/keying.store.ts'
 import {supersedeCircumstances} from '../../official/judged/judged.past.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
@@ -20,45 +20,45 @@ import {undoTransfers} from '../transfer/transfer.actions.ts'
 const kinds = Object.keys(datedTables) as DatedKind[]
 
 /** @returns the later changes that depend on the order; if there are any, nothing is written */
-export async function undoOrder(work: Work, {id}: OrderTable, by: OrderTable): Promise<LineProblem[]> {
-  const order = await orders.locked(work, id, null)
-  const lines = await linesOf(work.db, id)
+export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promise<LineProblem[]> {
+  const order = await orders.locked(tx, id, null)
+  const lines = await linesOf(tx.db, id)
   if (order.state === 'applied') {
-    const problems = await restingOn(work.db, lines)
+    const problems = await restingOn(tx.db, lines)
     if (problems.length > 0) return problems
-    for (const {row, next} of await takeBack(work, lines, by.subject)) {
+    for (const {row, next} of await takeBack(tx, lines, by.subject)) {
       const {before, after} = fieldsChanged(row, next)
-      work.record({...happened('order-undone', next), before, after: {...after, orderId: order.id}})
+      tx.record({...happened('order-undone', next), before, after: {...after, orderId: order.id}})
     }
   }
-  await orders.change(work, order, {state: 'cancelled'}, by.kind === 'correct' ? 'corrected' : 'cancelled')
+  await orders.change(tx, order, {state: 'cancelled'}, by.kind === 'correct' ? 'corrected' : 'cancelled')
   return []
 }
 
 /** Takes back what these lines wrote. @returns each file before and after, for the caller to tell */
-export async function takeBack(work: Work, lines: readonly OrderLineTable[], reason: string) {
+export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
-  const held = await officialsHeld(work.db, ids)
+  const held = await officialsHeld(tx.db, ids)
   await keyAnew(
-    work.db,
+    tx.db,
     lines.map(({id}) => id),
   )
-  await undoRenewals(work, lines, reason, held)
-  await undoTransfers(work, lines, reason, held)
+  await undoRenewals(tx, lines, reason, held)
+  await undoTransfers(tx, lines, reason, held)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)
-  await supersedeCircumstances(work.db, passed, work.now)
+  await supersedeCircumstances(tx.db, passed, tx.now)
   for (const kind of kinds) {
     const own = lines.filter((line) => kindsWritten(line).includes(kind))
     const rows = own.flatMap((line) => (backOn(line) === null ? [line.id] : [line.id, line.backId]))
-    await supersedeRows(work.db, kind, rows, work.now)
+    await supersedeRows(tx.db, kind, rows, tx.now)
   }
   const holding = new Map<DatedKind, Awaited<ReturnType<typeof holdingOn>>>()
-  for (const kind of kinds) holding.set(kind, await holdingOn(work.db, datedTables[kind], ids, work.today))
+  for (const kind of kinds) holding.set(kind, await holdingOn(tx.db, datedTables[kind], ids, tx.today))
   const changes = lines.flatMap((line) => {
     const row = held.get(line.officialId)
-    return row ? [{row, next: rowBefore(work, line, row, holding)}] : []
+    return row ? [{row, next: rowBefore(tx, line, row, holding)}] : []
   })
-  await overwriteRows(work.db, changes)
+  await overwriteRows(tx.db, changes)
   return changes
 }
 
@@ -77,7 +77,7 @@ const restored = {
 } as const satisfies Record<DatedKind, readonly (keyof OfficialRow)[]>
 
 function rowBefore(
-  work: Work,
+  tx: Tx,
   line: OrderLineTable,
   row: OfficialRow,
   holding: ReadonlyMap<DatedKind, Awaited<ReturnType<typeof holdingOn>>>,
@@ -88,7 +88,7 @@ function rowBefore(
   })
   const before = line.heldBefore === null ? {} : (JSON.parse(line.heldBefore) as Partial<OfficialRow>)
   const next: OfficialRow = {...row, ...Object.fromEntries(values), ...before}
-  return {...next, ...derivedAnew(row, next), changedAt: work.now, version: row.version + 1}
+  return {...next, ...derivedAnew(row, next), changedAt: tx.now, version: row.version + 1}
 }
 
 /** Lines whose dated rows are no longer the latest of their kind, with the later order if there is one. */

@@ -1,4 +1,4 @@
-import {differs, type More, type Work} from '#core'
+import {differs, type More, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {lineById, orderLines, orders} from '../order.store.ts'
 import {binding} from '../order.ts'
@@ -11,24 +11,24 @@ import type {LineFacts} from './facts.ts'
  * @throws Refusal not-found, forbidden; conflict when the order no longer binds anybody or was changed meanwhile;
  * invalid for a day in the future
  */
-export async function recordLineFacts(work: Work, lineId: string, given: LineFacts): Promise<void> {
-  const {line, order} = await lineHeld(work, lineId)
+export async function recordLineFacts(tx: Tx, lineId: string, given: LineFacts): Promise<void> {
+  const {line, order} = await lineHeld(tx, lineId)
   if (!binding.includes(order.state)) throw conflict('order.problem.bindsNobody')
   if (order.version !== given.version) throw conflict('order.problem.changedMeanwhile')
-  if ((given.submittedOn ?? '') > work.today) throw invalidField('submittedOn', 'order.problem.notYet')
+  if ((given.submittedOn ?? '') > tx.today) throw invalidField('submittedOn', 'order.problem.notYet')
   const {orderedBy, delegationCited, version: _, ...facts} = given
   const [ofLine, ofOrder] = [stored(facts), stored({orderedBy, delegationCited})]
   if (!differs(line, ofLine) && !differs(order, ofOrder)) return
-  const {before, after}: More = differs(line, ofLine) ? await orderLines.update(work, line, ofLine) : {}
-  await orders.change(work, order, ofOrder, 'facts-recorded', {before, after: {officialId: line.officialId, ...after}})
+  const {before, after}: More = differs(line, ofLine) ? await orderLines.update(tx, line, ofLine) : {}
+  await orders.change(tx, order, ofOrder, 'facts-recorded', {before, after: {officialId: line.officialId, ...after}})
 }
 
-async function lineHeld(work: Work, lineId: string): Promise<{line: OrderLineTable; order: OrderTable}> {
-  const line = await lineById(work.db, lineId)
-  if (!line || !(await orders.one(work.db, work.ability, line.orderId))) throw notFound()
-  const order = await orders.locked(work, line.orderId, null)
-  work.require('correct', 'OrderLine', order)
-  if (line.officialId === work.actor.officialId) throw forbidden('order.problem.oneself')
+async function lineHeld(tx: Tx, lineId: string): Promise<{line: OrderLineTable; order: OrderTable}> {
+  const line = await lineById(tx.db, lineId)
+  if (!line || !(await orders.one(tx.db, tx.ability, line.orderId))) throw notFound()
+  const order = await orders.locked(tx, line.orderId, null)
+  tx.require('correct', 'OrderLine', order)
+  if (line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
   return {line, order}
 }
 

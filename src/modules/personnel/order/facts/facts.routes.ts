@@ -19,7 +19,7 @@ export function factsRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const {asked, line, order} = await lineOf(ctx, deps)
       const given = readForm(lineFactsForm(asked, order), ctx.state.body)
-      return change(ctx, deps, 'factsRecorded', (work) => recordLineFacts(work, line.id, given))
+      return change(ctx, deps, 'factsRecorded', (tx) => recordLineFacts(tx, line.id, given))
     },
   })
 }

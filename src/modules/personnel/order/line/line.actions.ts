@@ -1,6 +1,6 @@
 // Adds people to an order, one by one or many at once, and changes or removes their lines.
 
-import {type Caller, can, type Deps, type Reader, type Work} from '#core'
+import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {reachOf} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
@@ -22,14 +22,14 @@ export type Sight = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
  * @throws Refusal invalid when the official is unknown, out of reach or already in the order, or when the unit is
  * closed, and as `assertPlausible`
  */
-export async function addLine(work: Work, orderId: string, given: GivenLine): Promise<void> {
-  const order = await draftOf(work, orderId)
-  const lines = await linesOf(work.db, orderId)
-  const officials = await officialsByIds(work.db, [given.officialId])
-  assertFits(await problemsOfGiven(work, lines, [given], officials))
-  for (const row of await rowsOfLines(work.db, order, lastPlace(lines), [given], officials)) {
-    await assertPlausible(work.db, order, row, given.confirmed)
-    await orderLines.add(work, row, 'line-added', {unitId: order.unitId})
+export async function addLine(tx: Tx, orderId: string, given: GivenLine): Promise<void> {
+  const order = await draftOf(tx, orderId)
+  const lines = await linesOf(tx.db, orderId)
+  const officials = await officialsByIds(tx.db, [given.officialId])
+  assertFits(await problemsOfGiven(tx, lines, [given], officials))
+  for (const row of await rowsOfLines(tx.db, order, lastPlace(lines), [given], officials)) {
+    await assertPlausible(tx.db, order, row, given.confirmed)
+    await orderLines.add(tx, row, 'line-added', {unitId: order.unitId})
   }
 }
 
@@ -43,19 +43,19 @@ const isSaidByNaming = (kind: OrderKind): boolean => saidByNaming.includes(kind)
  * form for the rest.
  * @returns the address to go to
  */
-export async function beginWith(work: Work, orderId: string, officialId: string | null): Promise<string> {
+export async function beginWith(tx: Tx, orderId: string, officialId: string | null): Promise<string> {
   const address = orderAddress(orderId)
   if (officialId === null) return address
-  const {kind} = await draftOf(work, orderId)
+  const {kind} = await draftOf(tx, orderId)
   if (undoes(kind)) return address
   if (!isSaidByNaming(kind)) return `${address}/lines/new?official=${officialId}`
-  await addLine(work, orderId, openLine(officialId))
+  await addLine(tx, orderId, openLine(officialId))
   return address
 }
 
 /** Checks a line of an acting order. @throws Refusal invalid when it names agencies outside the office */
-export async function withinOffice(work: Work, deps: Deps, given: ActingLine): Promise<GivenLine> {
-  const reached = await reachOf(work, deps, given.toUnitId)
+export async function withinOffice(tx: Tx, deps: Deps, given: ActingLine): Promise<GivenLine> {
+  const reached = await reachOf(tx, deps, given.toUnitId)
   if (given.agencies.some((id) => !reached.has(id))) throw invalidField('agencies', 'order.problem.beyondOffice')
   return lineOfActing(given)
 }
@@ -64,19 +64,19 @@ export async function withinOffice(work: Work, deps: Deps, given: ActingLine): P
  * Changes a line of an order. The official and his place in the list stay.
  * @throws Refusal not-found, and as `addLine`
  */
-export async function changeLine(work: Work, orderId: string, lineId: string, given: GivenLine): Promise<void> {
-  const order = await draftOf(work, orderId)
-  const lines = await linesOf(work.db, orderId)
+export async function changeLine(tx: Tx, orderId: string, lineId: string, given: GivenLine): Promise<void> {
+  const order = await draftOf(tx, orderId)
+  const lines = await linesOf(tx.db, orderId)
   const line = lines.find(({id}) => id === lineId)
   if (!line) throw notFound()
   const said = {...given, officialId: line.officialId}
   const others = lines.filter((each) => each !== line)
-  const officials = await officialsByIds(work.db, [line.officialId])
-  assertFits(await problemsOfGiven(work, others, [said], officials))
+  const officials = await officialsByIds(tx.db, [line.officialId])
+  assertFits(await problemsOfGiven(tx, others, [said], officials))
   const more = {unitId: order.unitId, after: {officialId: line.officialId}}
-  for (const {id: _, backId: __, ...row} of await rowsOfLines(work.db, order, line.place - 1, [said], officials)) {
-    await assertPlausible(work.db, order, {...line, ...row}, given.confirmed)
-    await orderLines.change(work, line, row, 'line-changed', more)
+  for (const {id: _, backId: __, ...row} of await rowsOfLines(tx.db, order, line.place - 1, [said], officials)) {
+    await assertPlausible(tx.db, order, {...line, ...row}, given.confirmed)
+    await orderLines.change(tx, line, row, 'line-changed', more)
   }
 }
 
@@ -151,10 +151,10 @@ const newRow = (order: OrderTable, action: OrderAction, place: number, given: Gi
 })
 
 /** @throws Refusal not-found; forbidden for one's own line */
-export async function removeLine(work: Work, orderId: string, lineId: string): Promise<void> {
-  const order = await draftOf(work, orderId)
-  const line = (await linesOf(work.db, orderId)).find(({id}) => id === lineId)
+export async function removeLine(tx: Tx, orderId: string, lineId: string): Promise<void> {
+  const order = await draftOf(tx, orderId)
+  const line = (await linesOf(tx.db, orderId)).find(({id}) => id === lineId)
   if (!line) throw notFound()
-  if (line.officialId === work.actor.officialId) throw forbidden('order.problem.oneself')
-  await orderLines.remove(work, line, 'line-removed', {unitId: order.unitId})
+  if (line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
+  await orderLines.remove(tx, line, 'line-removed', {unitId: order.unitId})
 }

@@ -1,6 +1,6 @@
 // The pages to find officials for a draft, add them, and change or remove their lines.
 
-import {type Deps, inWork, type Work} from '#core'
+import {type Deps, type Tx, transact} from '#core'
 import {notFound, type Problem} from '#lib'
 import {paperKinds} from '#services/approvals'
 import {fullName} from '#thai'
@@ -36,7 +36,7 @@ export function orderLineRoutes(router: Routes, deps: Deps): void {
   })
   actionRoute(router, `${lines}/:line/removal`, async (ctx) => {
     const line = await lineSeen(ctx, deps)
-    return written(ctx, deps, 'lineRemoved', line, (work) => removeLine(work, line.orderId, line.id))
+    return written(ctx, deps, 'lineRemoved', line, (tx) => removeLine(tx, line.orderId, line.id))
   })
 }
 
@@ -77,17 +77,17 @@ export async function showLine(
 
 /** Each kind of order has its own form. The official of a line cannot be changed. `more`: as for `readForm`. */
 export async function readLine(
-  work: Work,
+  tx: Tx,
   deps: Deps,
   {order, line}: {order: OrderTable; line: OrderLineTable | null},
   sent: Ctx['state']['body'],
   more: Problem[] = [],
 ): Promise<GivenLine> {
-  const does = (await actionSaid(work.db, order)) ?? ''
+  const does = (await actionSaid(tx.db, order)) ?? ''
   const body = line ? {...sent, officialId: line.officialId} : sent
   if (actsAs(does)) {
     const matters = [...(await paperKinds(deps.slices)).keys()]
-    return withinOffice(work, deps, readForm(actingLine(matters), body, more))
+    return withinOffice(tx, deps, readForm(actingLine(matters), body, more))
   }
   if (does === 'renew') return lineOfRenewal(readForm(renewalLine, body, more))
   return {...readForm(newLine, body, more), confirmed: isConfirmed(body)}
@@ -95,9 +95,9 @@ export async function readLine(
 
 async function submitLine(ctx: Ctx, deps: Deps, said: string, line: OrderLineTable | null): Promise<Done> {
   const order = await orderOf(ctx, deps)
-  return written(ctx, deps, said, line, async (work) => {
-    const given = await readLine(work, deps, {order, line}, ctx.state.body)
-    return line ? changeLine(work, order.id, line.id, given) : addLine(work, order.id, given)
+  return written(ctx, deps, said, line, async (tx) => {
+    const given = await readLine(tx, deps, {order, line}, ctx.state.body)
+    return line ? changeLine(tx, order.id, line.id, given) : addLine(tx, order.id, given)
   })
 }
 
@@ -107,11 +107,11 @@ export async function written(
   deps: Deps,
   said: string,
   line: OrderLineTable | null,
-  act: (work: Work) => Promise<void>,
+  act: (tx: Tx) => Promise<void>,
 ): Promise<Done> {
   const address = orderAddress(String(ctx.params.id))
-  const location = await inWork(deps, callerOf(ctx), async (work) => {
-    await act(work)
+  const location = await transact(deps, callerOf(ctx), async (tx) => {
+    await act(tx)
     return line && line.place > linesShown ? `${address}?after=${line.place - 1}` : address
   })
   return {location, said: {key: `order.said.${said}`}}

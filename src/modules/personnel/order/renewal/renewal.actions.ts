@@ -1,5 +1,5 @@
 // Checks renewals against the current contracts, and writes the new contracts when the order takes effect.
-import type {Reader, Work} from '#core'
+import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import {contractsOf, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
@@ -37,14 +37,14 @@ export async function renewalProblems(
  * before.
  */
 export async function renewContracts(
-  work: Work,
+  tx: Tx,
   order: OrderTable,
   lines: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<void> {
   const renewals = lines.filter(isRenewal)
   const contracts = await contractsOf(
-    work.db,
+    tx.db,
     renewals.map(({officialId}) => officialId),
   )
   const rows = renewals.map((line) => {
@@ -53,14 +53,14 @@ export async function renewContracts(
     return {line, details: {...before, contractNumber}}
   })
   await insertOrdered(
-    work.db,
+    tx.db,
     rows.map(({line: {id, officialId, untilOn: validTo}, details}) =>
-      addedRow(work, id, {officialId, kind, validFrom: order.effectiveOn, validTo, details}),
+      addedRow(tx, id, {officialId, kind, validFrom: order.effectiveOn, validTo, details}),
     ),
   )
   for (const {line, details} of rows) {
     const said = {kind, validFrom: order.effectiveOn, validTo: line.untilOn, details}
-    work.record({
+    tx.record({
       ...entryEvent('recorded', {entryId: line.id, kind}, people.get(line.officialId)?.unitId ?? null),
       after: {...fieldsOfEntry(said), orderId: order.id},
     })
@@ -69,15 +69,15 @@ export async function renewContracts(
 
 /** The contracts written by an order that is undone are no longer valid. */
 export async function undoRenewals(
-  work: Work,
+  tx: Tx,
   lines: readonly OrderLineTable[],
   reason: string,
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<void> {
   for (const {id, officialId} of lines.filter(isRenewal)) {
-    await supersedeEntry(work.db, id, {at: work.now, name: work.actor.name, removed: {reason}})
+    await supersedeEntry(tx.db, id, {at: tx.now, name: tx.actor.name, removed: {reason}})
     const unitId = people.get(officialId)?.unitId ?? null
-    work.record({...entryEvent('removed', {entryId: id, kind}, unitId), reason})
+    tx.record({...entryEvent('removed', {entryId: id, kind}, unitId), reason})
   }
 }
 

@@ -1,4 +1,4 @@
-import type {Work} from '#core'
+import type {Tx} from '#core'
 import {insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
@@ -11,7 +11,7 @@ const kind = 'belonging'
 
 /** Writes into the files where their officials belong from the day of the order. */
 export async function writeTransfers(
-  work: Work,
+  tx: Tx,
   order: OrderTable,
   changes: readonly {line: OrderLineTable; next: OfficialRow}[],
   transfers: ReadonlyMap<string, Transfer>,
@@ -20,25 +20,25 @@ export async function writeTransfers(
     const details = transfers.get(id)?.to
     if (!details) return []
     const said = {kind, validFrom: order.effectiveOn, validTo: null, details}
-    work.record({
+    tx.record({
       ...entryEvent('recorded', {entryId: id, kind}, next.unitId),
       after: {...fieldsOfEntry(said), orderId: order.id},
     })
-    return [addedRow(work, id, {officialId, ...said})]
+    return [addedRow(tx, id, {officialId, ...said})]
   })
-  await insertOrdered(work.db, rows)
+  await insertOrdered(tx.db, rows)
 }
 
 /** The officials of these lines belong again where they did before. */
 export async function undoTransfers(
-  work: Work,
+  tx: Tx,
   lines: readonly OrderLineTable[],
   reason: string,
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<void> {
-  for (const entry of await belongingsWritten(work.db, lines)) {
-    await supersedeEntry(work.db, entry.id, {at: work.now, name: work.actor.name, removed: {reason}})
+  for (const entry of await belongingsWritten(tx.db, lines)) {
+    await supersedeEntry(tx.db, entry.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
     const unitId = people.get(entry.officialId)?.unitId ?? null
-    work.record({...entryEvent('removed', entry, unitId), before: fieldsOfEntry(entry), reason})
+    tx.record({...entryEvent('removed', entry, unitId), before: fieldsOfEntry(entry), reason})
   }
 }

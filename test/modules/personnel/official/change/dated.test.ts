@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {clockOn, Refusal} from '#lib'
 import type {Body} from '#modules/personnel/official/change/form.ts'
 import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
@@ -121,7 +121,7 @@ async function taken(
     reason: 'ก',
   }
   try {
-    await inWork(deps, caller, (work) => correctOfficial(work, deps.keys, row.id, form as Body))
+    await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, form as Body))
     return true
   } catch (error) {
     if (error instanceof Refusal && error.kind === 'invalid') return false

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {historyOf, inWork, type Role} from '#core'
+import {historyOf, type Role, transact} from '#core'
 import {clockOn, newId} from '#lib'
 import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {actorOfAccount} from '#services/accounts'
@@ -87,8 +87,8 @@ test('who goes to another office acts for nobody in the old one, and the adminis
   const head = await staff('unit-head', 'คลังจังหวัดมุกดาหาร', {unitId: id(treasury)})
   const undone = async () => (await admin.client.getJson('/accounts')).json().undone
   t.is(await undone(), null)
-  await inWork(deps, await consoleCaller(deps), (work) =>
-    giveByOrder(work, {
+  await transact(deps, await consoleCaller(deps), (tx) =>
+    giveByOrder(tx, {
       ...{id: newId(), kind: 'acting-for', office: 'unit-head', accountId: own.accountId, position: 'คลังจังหวัด'},
       ...{matters: null, amountLimit: null, unitId: id(treasury), agencies: '[]', awaitsSecond: 0, orderId: newId()},
       ...{fromDay: '2027-01-01', toDay: null, orderNumber: 'มห 1/2570', orderedOn: '2027-01-01'},

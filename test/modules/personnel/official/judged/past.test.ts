@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {clockOn} from '#lib'
 import {judgedOfficial} from '#modules/personnel/facts.ts'
 import {storedValues} from '#modules/personnel/official/change/change.page.ts'
@@ -24,12 +24,12 @@ async function register(t: ExecutionContext) {
   const official = (await officialIn(deps, 1, id(office))).id
   const write = async (day: string, fields: Record<string, string>) => {
     deps.clock = clockOn(day)
-    await inWork(deps, caller, async (work) => {
-      const row = await visibleOfficial(work.db, work.ability, official)
+    await transact(deps, caller, async (tx) => {
+      const row = await visibleOfficial(tx.db, tx.ability, official)
       if (!row) throw new Error('nobody')
       const stored = storedValues(row, 'th') as Record<string, string>
       const body = {...stored, nationalId: '', version: String(row.version), reason: 'ตามหลักฐาน', ...fields}
-      await correctOfficial(work, deps.keys, official, body)
+      await correctOfficial(tx, deps.keys, official, body)
     })
   }
   const on = async (day: string) => (await judgedOfficial.facts(deps, {ids: [official]}, day))[0]?.facts
@@ -66,12 +66,12 @@ test('who passed his probation was on it before; how often he had been evaluated
   const effectiveOn = '2027-04-01'
   deps.clock = clockOn(effectiveOn)
   const order = async (more: object) =>
-    inWork(deps, caller, async (work) => {
+    transact(deps, caller, async (tx) => {
       const head = orderHead({kind: 'probation-passed', effectiveOn, orderedOn: effectiveOn, ...more})
-      const id = await recordOrder(work, deps, provinceId, head)
-      if (head.kind !== 'cancel') await addLine(work, id, lineOf(official))
-      await enforceRecorded(work, id, {version: 1})
-      await applyOrder(work, id)
+      const id = await recordOrder(tx, deps, provinceId, head)
+      if (head.kind !== 'cancel') await addLine(tx, id, lineOf(official))
+      await enforceRecorded(tx, id, {version: 1})
+      await applyOrder(tx, id)
       return id
     })
   const passed = await order({})

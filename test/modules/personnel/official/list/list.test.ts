@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {can, canOn, type Deps, inWork, type Role, roles, translator} from '#core'
+import {can, canOn, type Deps, type Role, roles, transact, translator} from '#core'
 import {newId} from '#lib'
 import {officialsPage} from '#modules/personnel/official/list/list.page.ts'
 import {readOfficials} from '#modules/personnel/official/list/list.read.ts'
@@ -64,9 +64,9 @@ async function register(t: ExecutionContext, count = 230) {
   const rows = made.map((values, at) =>
     newRow(deps.keys, newId(), {...values, nationalId: idOf(at + 1)}, deps.clock.now()),
   )
-  await inWork(deps, await consoleCaller(deps), async (work) => {
-    await insertOfficials(work.db, rows, work)
-    work.record({type: 'test.officials.made', subject: 'Official', subjectId: rows[0]?.id ?? ''})
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await insertOfficials(tx.db, rows, tx)
+    tx.record({type: 'test.officials.made', subject: 'Official', subjectId: rows[0]?.id ?? ''})
   })
   return {deps, units, rows: rows.toSorted(inNameOrder)}
 }
@@ -263,9 +263,9 @@ test('people are found by part of a name, of a position, by its number, however 
     },
     deps.clock.now(),
   )
-  await inWork(deps, await consoleCaller(deps), async (work) => {
-    await insertOfficials(work.db, [row], work)
-    work.record({type: 'test.official.made', subject: 'Official', subjectId: id})
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await insertOfficials(tx.db, [row], tx)
+    tx.record({type: 'test.official.made', subject: 'Official', subjectId: id})
   })
   for (const q of [
     'จุฑามาศ',

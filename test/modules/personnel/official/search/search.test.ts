@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {packShelves, unpackShelves} from '#core/db/shelves.ts'
 import {newId} from '#lib'
 import {changeOfficials, insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
@@ -71,18 +71,18 @@ async function register(t: ExecutionContext, count: number) {
     .map((each, at) =>
       newRow(deps.keys, newId(), {...readFrom(each, units[at % 4] ?? ''), nationalId: idOf(at + 1)}, deps.clock.now()),
     )
-  await write(deps, (work) => insertOfficials(work.db, rows, work), rows[0]?.id)
+  await write(deps, (tx) => insertOfficials(tx.db, rows, tx), rows[0]?.id)
   return {deps, units, rows}
 }
 
 const write = async (
   deps: Deps,
-  act: (work: Parameters<Parameters<typeof inWork>[2]>[0]) => Promise<unknown>,
+  act: (tx: Parameters<Parameters<typeof transact>[2]>[0]) => Promise<unknown>,
   id = '',
 ) =>
-  inWork(deps, await consoleCaller(deps), async (work) => {
-    await act(work)
-    work.record({type: 'test.officials.written', subject: 'Official', subjectId: id})
+  transact(deps, await consoleCaller(deps), async (tx) => {
+    await act(tx)
+    tx.record({type: 'test.officials.written', subject: 'Official', subjectId: id})
   })
 
 /** A part of somebody's searched text, or a text that matches nobody. */
@@ -99,7 +99,7 @@ test('whoever a search finds on the shelves is found by looking at everybody, pa
   const renamed = rows.filter((_, at) => at % 5 === 0)
   const names = fc.sample(person, {numRuns: renamed.length, seed: 9})
   const changes = renamed.map((row, at) => ({row, values: {...row, ...names[at]}}))
-  await write(deps, (work) => changeOfficials(work.db, changes, work), renamed[0]?.id)
+  await write(deps, (tx) => changeOfficials(tx.db, changes, tx), renamed[0]?.id)
   let found = 0
   await fc.assert(
     fc.asyncProperty(
@@ -134,7 +134,7 @@ test('who is written one by one is found as well, and what tells of it stays sma
   const {deps, rows} = await register(t, 60)
   for (const [at, row] of rows.entries()) {
     const values = {...row, surname: `ทอง${syllables[at % 12]}`}
-    await write(deps, (work) => changeOfficials(work.db, [{row, values}], work), row.id)
+    await write(deps, (tx) => changeOfficials(tx.db, [{row, values}], tx), row.id)
   }
   const asked = {units: null, own: null, only: {}, from: null, back: false, limit: 100, wide: true, text: 'ทอง'}
   const shelves = await shelvesFor(deps.db, 'ทอง')

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {orderRegister, readPaperNumber, takeNumber} from '#services/registers'
 import {consoleCaller} from '../../../../support/console.ts'
 import {hrDesk} from '../../../../support/hr-desk.ts'
@@ -31,8 +31,8 @@ test('the register goes on after the orders that the province issued on paper', 
   await send(`${at}/heading`, {number: '1312'})
   const holder = {subject: 'Order', subjectId: province, label: 'ย้าย', on: '2027-01-15'}
   const next = async (code: string) =>
-    inWork(deps, await consoleCaller(deps), (work) =>
-      takeNumber(work, deps, {provinceId: province, code}, {manner: 'next'}, holder),
+    transact(deps, await consoleCaller(deps), (tx) =>
+      takeNumber(tx, deps, {provinceId: province, code}, {manner: 'next'}, holder),
     )
   t.deepEqual(await next(orderRegister), {number: 1313, year: 2570})
   t.is((await next('certificate')).number, 1)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, inWork} from '#core'
+import {type Deps, transact} from '#core'
 import {clockOn, newId, Refusal} from '#lib'
 import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
@@ -28,10 +28,10 @@ async function house(t: ExecutionContext) {
   const other = id('สำนักงานจังหวัดมุกดาหาร')
   const official = await officialIn(deps, 1, unitId)
   const order = (given: RecordedOrder, ...lines: NewLine[]) =>
-    inWork(deps, hr.caller, async (work) => {
-      const orderId = await recordOrder(work, deps, provinceId, given)
-      for (const each of lines) await addLine(work, orderId, each)
-      await enforceRecorded(work, orderId, {version: 1})
+    transact(deps, hr.caller, async (tx) => {
+      const orderId = await recordOrder(tx, deps, provinceId, given)
+      for (const each of lines) await addLine(tx, orderId, each)
+      await enforceRecorded(tx, orderId, {version: 1})
       return orderId
     })
   return {deps, hr, unitId, other, official, order, night: nightOf(deps)}

@@ -2,7 +2,7 @@ import {spawn} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import test from 'ava'
-import {inWork, openDatabase} from '#core'
+import {openDatabase, transact} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addLine} from '#modules/personnel/order/line/line.actions.ts'
@@ -27,10 +27,10 @@ test('a program killed while it applies an order leaves nothing of it, and the n
   const provinceId = units[0]?.provinceId ?? ''
   const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const officials = [await officialIn(deps, 1, id(office)), await officialIn(deps, 2, id(office))]
-  await inWork(deps, hr.caller, async (work) => {
-    const orderId = await recordOrder(work, deps, provinceId, orderHead())
-    for (const official of officials) await addLine(work, orderId, lineOf(official.id, {toSalary: 3_000_000}))
-    await enforceRecorded(work, orderId, {version: 1})
+  await transact(deps, hr.caller, async (tx) => {
+    const orderId = await recordOrder(tx, deps, provinceId, orderHead())
+    for (const official of officials) await addLine(tx, orderId, lineOf(official.id, {toSalary: 3_000_000}))
+    await enforceRecorded(tx, orderId, {version: 1})
   })
   const seen = async () => ({
     orders: (await db.selectFrom('personnelOrder').select('state').execute()).map(({state}) => state),

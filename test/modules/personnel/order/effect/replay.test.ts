@@ -2,7 +2,7 @@
 // must match a plain list of statements.
 import test from 'ava'
 import fc from 'fast-check'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {Refusal} from '#lib'
 import {importOfficials} from '#modules/personnel'
 import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
@@ -207,10 +207,10 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           toSalary: given.kind === 'salary' || given.kind === 'relocate' ? (pays[given.to] ?? null) : null,
           untilOn: given.kind === 'second' ? addDays(effectiveOn, given.lasts) : null,
         })
-        const orderId = await inWork(deps, hr, async (work) => {
-          const made = await recordOrder(work, deps, provinceId, orderHead({kind: given.kind, effectiveOn}))
-          await addLine(work, made, line)
-          await enforceRecorded(work, made, {version: 1})
+        const orderId = await transact(deps, hr, async (tx) => {
+          const made = await recordOrder(tx, deps, provinceId, orderHead({kind: given.kind, effectiveOn}))
+          await addLine(tx, made, line)
+          await enforceRecorded(tx, made, {version: 1})
           return made
         })
         orders.push({id: orderId, kind: given.kind, corrects: null, who: given.who, step: given, done: false})
@@ -218,9 +218,9 @@ test('any sequence of orders, corrections and imports is what a plain replay say
         const original = orders.filter(({kind}) => kind !== 'cancel').at(-1 - given.which)
         if (!original) return
         const head = orderHead({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
-        const orderId = await inWork(deps, hr, async (work) => {
-          const made = await recordOrder(work, deps, provinceId, head)
-          await enforceRecorded(work, made, {version: 1})
+        const orderId = await transact(deps, hr, async (tx) => {
+          const made = await recordOrder(tx, deps, provinceId, head)
+          await enforceRecorded(tx, made, {version: 1})
           return made
         })
         orders.push({id: orderId, kind: 'cancel', corrects: original.id, who: original.who, step: null, done: false})
@@ -259,7 +259,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           reason: 'คำสั่งจังหวัดที่ 1/2570',
           version: String(row.version),
         }
-        await inWork(deps, hr, (work) => correctOfficial(work, deps.keys, whose.id, body))
+        await transact(deps, hr, (tx) => correctOfficial(tx, deps.keys, whose.id, body))
         const {changedAt: at} = await rowOf(whose.id)
         const held = whose.said.filter(({kind, until}) => kind === 'pay' && until === null)
         if (given.verb === 'correct') {

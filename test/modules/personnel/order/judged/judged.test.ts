@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {clockOn} from '#lib'
 import {discardOrder, draftOrder, recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
@@ -25,11 +25,11 @@ async function house(t: ExecutionContext) {
   for (let number = 1; number <= 4; number += 1) officials.push((await officialIn(deps, number, id(office))).id)
   const order = async (head: Partial<RecordedOrder>, lines: NewLine[]) => {
     deps.clock = clockOn(head.effectiveOn ?? '2027-01-10')
-    return inWork(deps, caller, async (work) => {
-      const order = await recordOrder(work, deps, provinceId, orderHead(head))
-      for (const line of lines) await addLine(work, order, line)
-      await enforceRecorded(work, order, {version: 1})
-      await applyOrder(work, order)
+    return transact(deps, caller, async (tx) => {
+      const order = await recordOrder(tx, deps, provinceId, orderHead(head))
+      for (const line of lines) await addLine(tx, order, line)
+      await enforceRecorded(tx, order, {version: 1})
+      await applyOrder(tx, order)
       return order
     })
   }
@@ -59,17 +59,17 @@ test('an order is judged on the days between its issue and the day it was taken 
 test('a draft is judged until it is given up; what only changes pay is not', async (t) => {
   const {deps, caller, provinceId, officials, order, judged} = await house(t)
   await order({kind: 'salary'}, [lineOf(officials[0] ?? '', {toSalary: 3_000_000})])
-  const draft = await inWork(deps, caller, async (work) => {
+  const draft = await transact(deps, caller, async (tx) => {
     const given = orderHead({kind: 'promote', effectiveOn: '2027-03-01'})
-    const id = await draftOrder(work, provinceId, 'จังหวัดมุกดาหาร', given)
-    await addLine(work, id, lineOf(officials[1] ?? '', risen))
+    const id = await draftOrder(tx, provinceId, 'จังหวัดมุกดาหาร', given)
+    await addLine(tx, id, lineOf(officials[1] ?? '', risen))
     return id
   })
   t.deepEqual(
     (await judged()).map(({facts}) => facts.orderedBy),
     ['governor'],
   )
-  await inWork(deps, caller, (work) => discardOrder(work, draft, {version: 1, reason: 'ผิดคน'}))
+  await transact(deps, caller, (tx) => discardOrder(tx, draft, {version: 1, reason: 'ผิดคน'}))
   t.is((await judged()).length, 0)
 })
 

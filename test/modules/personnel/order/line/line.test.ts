@@ -1,5 +1,5 @@
 import test from 'ava'
-import {inWork} from '#core'
+import {transact} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {addLine, changeLine, lastPlace} from '#modules/personnel/order/line/line.actions.ts'
 import {linesOf} from '#modules/personnel/order/order.store.ts'
@@ -22,12 +22,12 @@ test('the history of an order tells what changed for somebody in it, but not wha
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const {id: officialId} = await officialIn(deps, 1, id(office))
   const toUnitId = id('สำนักงานจังหวัดมุกดาหาร')
-  await inWork(deps, caller, async (work) => {
-    const orderId = await recordOrder(work, deps, provinceId, orderHead({kind: 'relocate'}))
-    await addLine(work, orderId, lineOf(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}))
-    const [line] = await linesOf(work.db, orderId)
+  await transact(deps, caller, async (tx) => {
+    const orderId = await recordOrder(tx, deps, provinceId, orderHead({kind: 'relocate'}))
+    await addLine(tx, orderId, lineOf(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}))
+    const [line] = await linesOf(tx.db, orderId)
     const given = lineOf(officialId, {toUnitId, toPositionTitle: 'นักจัดการงานทั่วไป', toSalary: 3_100_000})
-    await changeLine(work, orderId, line?.id ?? '', given)
+    await changeLine(tx, orderId, line?.id ?? '', given)
   })
   const {body} = await deps.db
     .selectFrom('event')
