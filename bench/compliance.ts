@@ -6,7 +6,7 @@ import {join} from 'node:path'
 import {DatabaseSync} from 'node:sqlite'
 import {pino} from 'pino'
 import {createDeps} from '#app/deps.ts'
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {type Deps, inBatches, migrate, openDatabase, readConfig} from '#core'
 import {periodsOf, readFacts} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
@@ -130,7 +130,7 @@ try {
   await migrate(db)
   const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
   // the other slices keep only what is judged, so that their listeners are not measured
-  const judging = slices.map(({name, judged = []}) => (name === compliance.name ? compliance : {name, judged}))
+  const judging = modules.map(({name, judged = []}) => (name === compliance.name ? compliance : {name, judged}))
   const config = readConfig({DATA_DIR: folder, LOG_LEVEL: 'silent'}, {demo: false})
   const deps = createDeps(config, judging, {db, keys, log: pino({level: 'silent'}), clock: clockOn(today)})
   await fill(deps)

@@ -26,7 +26,7 @@ for (let at = 0; at < people; at++) {
   taken.add(id)
 }
 const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
-deps.slices = [...deps.slices, {name: 'everybody', tasks: async () => [task]}]
+deps.modules = [...deps.modules, {name: 'everybody', tasks: async () => [task]}]
 const server = await mailServer(t)
 deps.config.mail = server
 for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await giveAddress(deps, id, mailOf(id))

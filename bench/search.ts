@@ -1,7 +1,7 @@
 // Measures the search among a million findings and matters (or as many as are given) against its statements run
 // plainly, and a write with and without the index. On the embedded database.
 
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {insertMany} from '#core'
 import {newId} from '#lib'
 import {searchTextOf} from '#modules/damrongtham/matter/matter.actions.ts'
@@ -61,7 +61,7 @@ for (const [q, days] of questions) {
   report({name: `${q} / its ${statements} statements`, ratio: own / bare, limit: 3, atLeast: false, detail})
 }
 
-const without = await serve(t, depsOn(db, {keys: deps.keys, slices: slices.filter((slice) => slice !== search)}))
+const without = await serve(t, depsOn(db, {keys: deps.keys, modules: modules.filter((module) => module !== search)}))
 const writers = [auditor.client, without.as(auditor.cookie)].map((client) => ({client, taken: [] as number[]}))
 for (let round = 0; round < 300; round++)
   for (const {client, taken} of round % 2 ? writers : writers.toReversed()) {

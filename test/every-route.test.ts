@@ -62,9 +62,9 @@ test.serial('every address is known to this test, with who may open it', async (
 
 test.serial('a page is found by the first word of its address', async (t) => {
   const {deps} = house
-  for (const slice of deps.slices) {
-    const words = (await routesOf(deps, [slice])).stack.map(({path}) => String(path).split('/')[1])
-    t.deepEqual(new Set(words), new Set(slice.pages?.under), slice.name)
+  for (const module of deps.modules) {
+    const words = (await routesOf(deps, [module])).stack.map(({path}) => String(path).split('/')[1])
+    t.deepEqual(new Set(words), new Set(module.pages?.under), module.name)
   }
 })
 

@@ -4,14 +4,14 @@ import type {AddressInfo} from 'node:net'
 import {pino} from 'pino'
 import {createApp} from '#app/app.ts'
 import {createDeps} from '#app/deps.ts'
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {readConfig} from '#core'
 import {useLittleMemory} from '#lib'
 
 const {createServer} = process.getBuiltinModule('node:http')
 
 const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
-const deps = createDeps(readConfig({...process.env, LOG_LEVEL: 'info'}, {demo: false}), slices, {
+const deps = createDeps(readConfig({...process.env, LOG_LEVEL: 'info'}, {demo: false}), modules, {
   keys,
   log: pino({level: 'error'}),
 })

@@ -40,7 +40,7 @@ export function createApp(deps: Deps): Koa<State> {
   app.use(doors(deps, sayFileLimit(deps)))
   app.use(whoAsks(deps))
   app.use(body({fileMegabytes: uploadMegabytes}))
-  for (const {passes} of deps.slices) if (passes) app.use(passes(deps))
+  for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))
   app.use(publicRoutesOf(deps).routes() as Koa.Middleware<State>)
   app.use(signedIn())
   app.use(sayFileLimit(deps))

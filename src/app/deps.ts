@@ -1,5 +1,5 @@
 import {pino, stdSerializers} from 'pino'
-import {type Config, type Deps, openDatabase, type Slice} from '#core'
+import {type Config, type Deps, type Module, openDatabase} from '#core'
 import {type Clock, clockOn, readKeys, systemClock} from '#lib'
 import {abilitiesOver} from '#services/accounts'
 import {createRenderer} from '#web'
@@ -7,7 +7,7 @@ import {createRenderer} from '#web'
 /** Opens what the program works with. Close it with `parts.db.destroy()`. */
 export function createDeps(
   config: Config,
-  slices: Slice[],
+  modules: Module[],
   own: Partial<Pick<Deps, 'db' | 'keys' | 'log'>> & {clock?: Clock} = {},
 ): Deps {
   const db = own.db ?? openDatabase(config.databaseUrl)
@@ -16,14 +16,14 @@ export function createDeps(
     config,
     db,
     clock,
-    slices,
+    modules,
     keys: own.keys ?? readKeys(config.secretFile),
     log: own.log ?? pino({level: config.logLevel, serializers: {err: withoutStatement}}),
     render: createRenderer(),
     listeners: [],
-    abilityOf: abilitiesOver(slices, {db, clock}),
+    abilityOf: abilitiesOver(modules, {db, clock}),
   }
-  for (const {listeners = []} of slices)
+  for (const {listeners = []} of modules)
     deps.listeners.push(...(typeof listeners === 'function' ? listeners(deps) : listeners))
   return deps
 }

@@ -1,6 +1,6 @@
 // My work: everybody's first page. It asks each slice for its tiles and tasks, all at once, and knows none of them.
 
-import {type Actor, type Deps, type Grant, gathered, type Slice, type Translate} from '#core'
+import {type Actor, type Deps, type Grant, gathered, type Module, type Translate} from '#core'
 import {agencyOf} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {type Task, type Tile, waits} from '#services/tasks'
@@ -8,7 +8,7 @@ import type {Lang} from '#thai'
 import {type Ctx, entriesFor, type NavEntry, show, wordsFor} from '#web'
 import {byDay, dayWords} from './home-days.ts'
 
-export const home: Slice = {
+export const home: Module = {
   name: 'home',
   pages: {
     under: [''],
@@ -21,9 +21,9 @@ async function showHome(ctx: Ctx, all: Deps): Promise<void> {
   const deps = {...all, db: gathered(all.db)}
   const {lang, caller} = ctx.state
   const [tiles, tasks, panels, office, roles, agency] = await Promise.all([
-    fromSlices(ctx, deps, (slice) => slice.tiles?.(deps, caller)),
-    fromSlices(ctx, deps, (slice) => slice.tasks?.(deps, caller)),
-    fromSlices(ctx, deps, (slice) => slice.firstPage?.(deps, caller, lang)),
+    fromModules(ctx, deps, (module) => module.tiles?.(deps, caller)),
+    fromModules(ctx, deps, (module) => module.tasks?.(deps, caller)),
+    fromModules(ctx, deps, (module) => module.firstPage?.(deps, caller, lang)),
     readSetting(deps.db, 'office.name', deps.clock.today()),
     rolesOf(deps, caller.actor, lang),
     agencyOf(deps, caller),
@@ -38,8 +38,8 @@ async function showHome(ctx: Ctx, all: Deps): Promise<void> {
 }
 
 /** When one slice fails, the page still shows what the others have, and says that something is missing. */
-async function fromSlices<T>(ctx: Ctx, deps: Deps, ask: (slice: Slice) => Promise<T[]> | undefined) {
-  const asked = deps.slices.map(async (slice) => (await ask(slice)) ?? [])
+async function fromModules<T>(ctx: Ctx, deps: Deps, ask: (module: Module) => Promise<T[]> | undefined) {
+  const asked = deps.modules.map(async (module) => (await ask(module)) ?? [])
   const answers = await Promise.allSettled(asked)
   const failed = answers.filter((answer) => answer.status === 'rejected')
   for (const {reason} of failed) deps.log.error({err: reason, id: ctx.state.requestId}, 'tiles')
@@ -54,7 +54,7 @@ async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHel
   const places = new Map<string, string>()
   for (const kind of new Set(grants.map((grant) => grant.scopeKind))) {
     const ids = grants.flatMap((grant) => (grant.scopeKind === kind && grant.scopeId ? [grant.scopeId] : []))
-    const named = deps.slices.map((slice) => slice.records?.[subjectOf(kind)]).find((record) => record?.names)
+    const named = deps.modules.map((module) => module.records?.[subjectOf(kind)]).find((record) => record?.names)
     if (ids.length === 0 || !named?.names) continue
     for (const [id, name] of await named.names(deps.db, [...new Set(ids)], lang)) places.set(id, name)
   }

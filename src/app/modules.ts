@@ -1,4 +1,4 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {audit} from '#modules/audit'
 import {committee} from '#modules/committee'
 import {compliance} from '#modules/compliance'
@@ -34,7 +34,7 @@ import {settings} from '#services/settings'
 import {home} from './home.ts'
 
 /** All slices, lower ones first: a department may use only those before it. */
-export const slices: Slice[] = [
+export const modules: Module[] = [
   home,
   identity,
   signOn,

@@ -9,7 +9,7 @@ import {firstRunCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
-import {slices} from './modules.ts'
+import {modules} from './modules.ts'
 import {prepare} from './prepare.ts'
 
 // importing it would load fetch and WebSocket too: 8 MB that nothing here uses
@@ -25,7 +25,7 @@ const firstPageMs = 1000
 export async function serve(config: Config, furnish?: (deps: Deps) => Promise<void>): Promise<string> {
   // files created from here on are readable by this user alone
   process.umask(0o077)
-  const deps = createDeps(config, slices)
+  const deps = createDeps(config, modules)
   if (!isOnlyServer(config.databaseUrl))
     process.stderr.write(
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
@@ -33,7 +33,7 @@ export async function serve(config: Config, furnish?: (deps: Deps) => Promise<vo
   await prepare(deps)
   await furnish?.(deps)
   const server = serverOf(config, deps)
-  for (const slice of deps.slices) await slice.start?.(deps)
+  for (const module of deps.modules) await module.start?.(deps)
   await listen(server, config)
   useLittleMemory()
   const jobs = startJobs(deps)
@@ -75,7 +75,7 @@ function closeOnSignal(server: Server, deps: Deps, stopJobs: () => Promise<void>
     server.closeIdleConnections()
     await stopJobs()
     await allRecorded()
-    for (const slice of deps.slices) await slice.stop?.(deps)
+    for (const module of deps.modules) await module.stop?.(deps)
     await deps.db.destroy()
     process.exit(0)
   }

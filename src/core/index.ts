@@ -41,7 +41,7 @@ export {tryAgain} from './db/try-again.ts'
 export {unlessThere} from './db/unless-there.ts'
 export {namesFrom, noun} from './entity.ts'
 export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
-export type {Deps, ResolveScope, Slice, TiesOf} from './module.ts'
+export type {Deps, Module, ResolveScope, TiesOf} from './module.ts'
 export {
   type Abilities,
   type Ability,

@@ -15,7 +15,7 @@ export interface Deps extends TxDeps {
   config: Config
   log: Logger
   keys: Keys
-  slices: Slice[]
+  modules: Module[]
   /** The ability of an actor today; within a transaction pass its `db`. */
   abilityOf(actor: Actor, db?: Reader): Promise<Ability>
 }
@@ -33,7 +33,7 @@ export type ResolveScope = (
  */
 export type TiesOf = (db: Reader, actor: Actor, day: Day) => Promise<Ties>
 
-export interface Slice {
+export interface Module {
   name: string
   abilities?: DefineAbilities
   /** The kinds of scope it owns: `{unit: resolver}`. */

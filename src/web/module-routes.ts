@@ -9,9 +9,9 @@ export type Routes = Router
 export type DefinePages = (router: Routes, deps: Deps) => void
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** Middleware for every request, after the caller is known and before any route is looked up. */
-    passes?(deps: Deps): Middleware<State>
+    middleware?(deps: Deps): Middleware<State>
     /** Routes that can be used without signing in. */
     publicRoutes?: DefinePages
     /**
@@ -32,14 +32,14 @@ declare module '#core' {
 /** The routes that can be used without signing in. */
 export function publicRoutesOf(deps: Deps): Router {
   const router = new Router()
-  for (const {publicRoutes} of deps.slices) publicRoutes?.(router, deps)
+  for (const {publicRoutes} of deps.modules) publicRoutes?.(router, deps)
   return router
 }
 
 /** The routes of these slices' pages, with their code loaded. */
-export async function routesOf(deps: Deps, slices = deps.slices): Promise<Router> {
+export async function routesOf(deps: Deps, modules = deps.modules): Promise<Router> {
   const router = new Router()
-  for (const {pages, records = {}} of slices) {
+  for (const {pages, records = {}} of modules) {
     for (const kind of Object.values(records)) (await kind.pages?.())?.(router, deps)
     ;(await pages?.read())?.(router, deps)
   }
@@ -48,13 +48,14 @@ export async function routesOf(deps: Deps, slices = deps.slices): Promise<Router
 
 /** For the first word of an address, the pages below it. Words that belong to the same slices share them. */
 function pagesByWord(deps: Deps): Map<string, () => Promise<Middleware<State>>> {
-  const bySlices = new Map<string, () => Promise<Middleware<State>>>()
+  const byModules = new Map<string, () => Promise<Middleware<State>>>()
   const byWord = new Map<string, () => Promise<Middleware<State>>>()
-  for (const word of deps.slices.flatMap(({pages}) => pages?.under ?? [])) {
-    const slices = deps.slices.filter(({pages}) => pages?.under.includes(word))
-    const names = slices.map(({name}) => name).join()
-    const pages = bySlices.get(names) ?? once(async () => (await routesOf(deps, slices)).routes() as Middleware<State>)
-    bySlices.set(names, pages)
+  for (const word of deps.modules.flatMap(({pages}) => pages?.under ?? [])) {
+    const modules = deps.modules.filter(({pages}) => pages?.under.includes(word))
+    const names = modules.map(({name}) => name).join()
+    const pages =
+      byModules.get(names) ?? once(async () => (await routesOf(deps, modules)).routes() as Middleware<State>)
+    byModules.set(names, pages)
     byWord.set(word, pages)
   }
   return byWord

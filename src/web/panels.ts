@@ -12,12 +12,12 @@ export type PanelsFor = (deps: Deps, caller: Caller, of: {subject: string; id: s
 
 /** The panels of all slices, in their order. */
 export const panelsOf: PanelsFor = async (deps, ...asked) => {
-  const panels = deps.slices.map((slice) => slice.panels?.(deps, ...asked) ?? [])
+  const panels = deps.modules.map((module) => module.panels?.(deps, ...asked) ?? [])
   return (await Promise.all(panels)).flat()
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     panels?: PanelsFor
   }
 }

@@ -11,7 +11,7 @@ import type {DefinePages} from './module-routes.ts'
 /** Pages under one word for people without an account, of whom nothing is kept. `label` is a message key. */
 export type Door = {under: string; label: string; isOpen(deps: Deps): Promise<boolean>; read(): Promise<DefinePages>}
 
-export const doorsOf = ({slices}: Pick<Deps, 'slices'>): Door[] => slices.flatMap(({door}) => door ?? [])
+export const doorsOf = ({modules}: Pick<Deps, 'modules'>): Door[] => modules.flatMap(({door}) => door ?? [])
 
 export async function routesBehind(door: Door, deps: Deps): Promise<Router> {
   const router = new Router()
@@ -45,7 +45,7 @@ export function doors(deps: Deps, withLimit: Middleware<State>): Middleware<Stat
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     door?: Door
   }
 }

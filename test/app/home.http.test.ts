@@ -1,6 +1,6 @@
 import test from 'ava'
 import {home} from '#app/home.ts'
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {settings} from '#services/settings'
 import type {Tile} from '#services/tasks'
 import {serve, testDeps} from '../support/app.ts'
@@ -14,15 +14,15 @@ const tile = (tone: Tile['tone'], count: number | null, href: string): Tile => (
   tone,
 })
 
-const telling = (name: string, tiles: Slice['tiles']): Slice => ({name, ...(tiles ? {tiles} : {})})
+const telling = (name: string, tiles: Module['tiles']): Module => ({name, ...(tiles ? {tiles} : {})})
 
 test('what awaits somebody stands first, numbers after it, and what leads on last', async (t) => {
-  const slices = [
+  const modules = [
     home,
     telling('one', async () => [tile('neutral', 7, '/n'), tile('due', 3, '/d'), tile('due', 0, '/nothing')]),
     telling('two', async () => [tile('breached', 1234, '/b'), tile('neutral', null, '/way')]),
   ]
-  const deps = await testDeps(t, {slices})
+  const deps = await testDeps(t, {modules})
   const {cookie} = await person(deps, {name: 'นางสาวมุกดา ใจดี', roles: ['hr-head']})
   const client = (await serve(t, deps)).as(cookie)
   const page = (await client.getJson('/')).json()
@@ -38,7 +38,7 @@ test('what awaits somebody stands first, numbers after it, and what leads on las
 })
 
 test('the first entry of everybody’s menu is his own work', async (t) => {
-  const deps = await testDeps(t, {slices: [settings, home]})
+  const deps = await testDeps(t, {modules: [settings, home]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const page = (await (await serve(t, deps)).as(cookie).get('/')).text
   const rail = [...page.matchAll(/class="rail-link" href="([^"]+)"/g)].map(([, href]) => href)
@@ -48,7 +48,7 @@ test('the first entry of everybody’s menu is his own work', async (t) => {
 })
 
 test('a way that the menu has no room for is on the first page', async (t) => {
-  const ways: Slice = {
+  const ways: Module = {
     name: 'ways',
     nav: Array.from({length: 9}, (_, at) => ({
       label: 'home.title',
@@ -57,7 +57,7 @@ test('a way that the menu has no room for is on the first page', async (t) => {
       shows: () => true,
     })),
   }
-  const deps = await testDeps(t, {slices: [home, ways]})
+  const deps = await testDeps(t, {modules: [home, ways]})
   const {cookie} = await person(deps)
   const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.deepEqual(
@@ -67,7 +67,7 @@ test('a way that the menu has no room for is on the first page', async (t) => {
 })
 
 test('what is needed seldom gives way first where the menu is full', async (t) => {
-  const ways: Slice = {
+  const ways: Module = {
     name: 'ways',
     nav: Array.from({length: 8}, (_, at) => ({
       label: 'home.title',
@@ -77,7 +77,7 @@ test('what is needed seldom gives way first where the menu is full', async (t) =
       shows: () => true,
     })),
   }
-  const deps = await testDeps(t, {slices: [home, ways]})
+  const deps = await testDeps(t, {modules: [home, ways]})
   const {cookie} = await person(deps)
   const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.deepEqual(
@@ -87,7 +87,7 @@ test('what is needed seldom gives way first where the menu is full', async (t) =
 })
 
 test('the roles one holds are named with their place, and the office by its settled name', async (t) => {
-  const units: Slice = {
+  const units: Module = {
     name: 'units',
     records: {
       Unit: {
@@ -97,7 +97,7 @@ test('the roles one holds are named with their place, and the office by its sett
       },
     },
   }
-  const deps = await testDeps(t, {slices: [home, settings, units]})
+  const deps = await testDeps(t, {modules: [home, settings, units]})
   const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
   const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.deepEqual(page.roles, [{role: 'เจ้าหน้าที่บริหารทรัพยากรบุคคล', place: 'สำนักงานคลังจังหวัดมุกดาหาร'}])
@@ -105,14 +105,14 @@ test('the roles one holds are named with their place, and the office by its sett
 })
 
 test('one slice in trouble does not take the page from everybody', async (t) => {
-  const slices = [
+  const modules = [
     home,
     telling('broken', async () => {
       throw new Error('broken')
     }),
     telling('well', async () => [tile('due', 1, '/d')]),
   ]
-  const deps = await testDeps(t, {slices})
+  const deps = await testDeps(t, {modules})
   const {cookie} = await person(deps, {roles: ['hr-head']})
   const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.true(page.incomplete)
@@ -120,7 +120,7 @@ test('one slice in trouble does not take the page from everybody', async (t) => 
 })
 
 test('who has no role is told what to do about it', async (t) => {
-  const deps = await testDeps(t, {slices: [home]})
+  const deps = await testDeps(t, {modules: [home]})
   const {cookie} = await person(deps)
   const client = (await serve(t, deps)).as(cookie)
   t.regex((await client.getJson('/')).json().lost, /โปรดติดต่อผู้ดูแลระบบ/)

@@ -35,11 +35,11 @@ test.serial(
     t.regex(await page.locator('#dispatch').innerText(), /ส่งฉบับนี้แล้ว 1 ราย[\s\S]*ไม่รับที่อยู่นี้/)
 
     const governor = await pageOf(t, secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie))
-    const {slices} = deps
+    const {modules} = deps
     for (const text of ['สั้น', 'รายงานผลการตรวจสอบ '.repeat(40)]) {
       const lines = Array(99).fill({text: asText(text), note: asText('28 เม.ย. 2570'), href: '/'})
       const news = mondayParts.map((part) => ({part, count: 99, list: 'monday.list.papers', href: '/', lines}))
-      deps.slices = [...slices, {name: 'much', monday: async () => news}]
+      deps.modules = [...modules, {name: 'much', monday: async () => news}]
       await governor.goto('/monday/print')
       t.regex((await governor.pdf({preferCSSPageSize: true})).toString('latin1'), /\/Count 1\b/)
     }

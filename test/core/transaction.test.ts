@@ -13,7 +13,7 @@ const renamed = (id: string, name: string) => ({
 })
 
 test('a change and its trail record are committed together', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller, accountId} = await person(deps)
   await transact(deps, caller, async (tx) => {
     await tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
@@ -25,7 +25,7 @@ test('a change and its trail record are committed together', async (t) => {
 })
 
 test('a change that nobody recorded is not committed', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller, accountId} = await person(deps, {name: 'เดิม'})
   const write = transact(deps, caller, (tx) =>
     tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute(),
@@ -38,7 +38,7 @@ test('a change that nobody recorded is not committed', async (t) => {
 test('events about other records than those somebody hears of do not reach him', async (t) => {
   const heard: string[] = []
   const deps = await testDeps(t, {
-    slices: [
+    modules: [
       {
         name: 'test',
         listeners: [
@@ -56,8 +56,8 @@ test('events about other records than those somebody hears of do not reach him',
 })
 
 onceOf(test)('whoever hears of records names those that there are', async (t) => {
-  const {listeners, slices} = await testDeps(t)
-  const known = new Set(slices.flatMap(({records = {}}) => Object.keys(records)))
+  const {listeners, modules} = await testDeps(t)
+  const known = new Set(modules.flatMap(({records = {}}) => Object.keys(records)))
   t.deepEqual(
     listeners.flatMap(({hears = []}) => hears.filter((subject) => !known.has(subject))),
     [],
@@ -67,7 +67,7 @@ onceOf(test)('whoever hears of records names those that there are', async (t) =>
 test('what was said before the end stands in the trail with the rest, and listeners hear of all of it', async (t) => {
   const heard: string[] = []
   const deps = await testDeps(t, {
-    slices: [
+    modules: [
       {name: 'test', listeners: [{listen: async (_, events) => void heard.push(...events.map(({type}) => type))}]},
     ],
   })
@@ -92,7 +92,7 @@ test('what was said before the end stands in the trail with the rest, and listen
 })
 
 test('the trail refuses to be changed, shortened or replaced', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller, accountId} = await person(deps)
   await transact(deps, caller, async (tx) => tx.record(renamed(accountId, 'ก')))
   const event = await deps.db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
@@ -103,7 +103,7 @@ test('the trail refuses to be changed, shortened or replaced', async (t) => {
 })
 
 test('the same form sent twice has one effect, and the second is told where the first went', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller, accountId} = await person(deps)
   const sent = {...caller, submission: newId()}
   const rename = () =>

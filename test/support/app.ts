@@ -5,8 +5,8 @@ import type {ExecutionContext} from 'ava'
 import {pino} from 'pino'
 import {createApp} from '#app/app.ts'
 import {createDeps} from '#app/deps.ts'
-import {slices as allSlices} from '#app/modules.ts'
-import {type Deps, readConfig, type Slice} from '#core'
+import {modules as allModules} from '#app/modules.ts'
+import {type Deps, type Module, readConfig} from '#core'
 import {clockOn} from '#lib'
 import {freshDatabase} from './database.ts'
 import {inWords} from './readable.ts'
@@ -14,7 +14,7 @@ import {inWords} from './readable.ts'
 /** The day in tests that do not choose another: Friday 15 January 2570. */
 export const testDay = '2027-01-15'
 
-type Options = {today?: string; slices?: Slice[]; demo?: boolean; log?: Deps['log']; keys?: Deps['keys']}
+type Options = {today?: string; modules?: Module[]; demo?: boolean; log?: Deps['log']; keys?: Deps['keys']}
 
 /** The parts of the whole application, with an empty database for this test alone. */
 export const testDeps = async (t: ExecutionContext, options: Options = {}): Promise<Deps> =>
@@ -28,7 +28,7 @@ export function depsOn(db: Deps['db'], options: Options = {}): Deps {
   const config = readConfig({DATA_DIR: '/nonexistent', LOG_LEVEL: 'silent'}, {demo: options.demo === true})
   const keys = options.keys ?? {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
   const log = options.log ?? pino({level: process.env.TEST_LOG ?? 'silent'})
-  const deps = createDeps(config, options.slices ?? allSlices, {
+  const deps = createDeps(config, options.modules ?? allModules, {
     db,
     keys,
     log,

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {Deps, Role, Slice} from '#core'
+import type {Deps, Module, Role} from '#core'
 import {type Client, serve, testDeps} from './app.ts'
 import {officialIn} from './officials.ts'
 import {person, type TestPerson} from './people.ts'
@@ -8,7 +8,7 @@ import {province} from './province.ts'
 export type Staff = TestPerson & {client: Client}
 
 /** The example units with two auditors and a governor; `staff` adds others, by default over the whole province. */
-export async function auditOffice(t: ExecutionContext, options: {today?: string; slices?: Slice[]} = {}) {
+export async function auditOffice(t: ExecutionContext, options: {today?: string; modules?: Module[]} = {}) {
   const deps: Deps = await testDeps(t, options)
   const {id} = await province(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')

@@ -93,7 +93,7 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
     return {report, first, second, merge, review, reviewed, state}
   }
   const live = (name: string, fiscalYear: number) => {
-    const page = deps.slices.find((slice) => slice.name === 'control')?.live?.[name]
+    const page = deps.modules.find((module) => module.name === 'control')?.livePages?.[name]
     const asked = {deps, db: deps.db, provinceId: id('จังหวัดมุกดาหาร'), fiscalYear, on: deps.clock.today()}
     return page?.({...asked, t: translator('th')}).then((blocks) => blocks && JSON.stringify(blocks))
   }

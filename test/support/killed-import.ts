@@ -1,7 +1,7 @@
 // Runs the job of an import, reports when it is in the middle of it, and then hangs until it is killed.
 
-import {slices} from '#app/modules.ts'
-import {openDatabase, type Slice} from '#core'
+import {modules} from '#app/modules.ts'
+import {type Module, openDatabase} from '#core'
 import {personnel} from '#modules/personnel'
 import {type JobRunner, runJobs} from '#services/jobs'
 import {depsOn} from './app.ts'
@@ -23,9 +23,9 @@ const stopsHalfWay =
 
 const runner = personnel.jobs?.[kind]
 if (!runner) throw new Error(`no job ${kind}`)
-const stopping: Slice = {...personnel, jobs: {...personnel.jobs, [kind]: stopsHalfWay(runner)}}
+const stopping: Module = {...personnel, jobs: {...personnel.jobs, [kind]: stopsHalfWay(runner)}}
 const deps = depsOn(openDatabase(address), {
-  slices: slices.map((slice) => (slice.name === 'personnel' ? stopping : slice)),
+  modules: modules.map((module) => (module.name === 'personnel' ? stopping : module)),
 })
 const [field, index, file] = keys.split(' ').map((key) => Buffer.from(key, 'base64url'))
 if (!field || !index || !file) throw new Error('three keys')

@@ -16,5 +16,5 @@ const neverEnds: JobRunner = (deps, {caller}) =>
   })
 
 const config = readConfig({DATABASE_URL: process.argv[2], LOG_LEVEL: 'error'})
-const slices = [jobs, {name: 'test', jobs: {'test.work': neverEnds}}]
-await runJobs(createDeps(config, slices, {keys: {field: key, index: key, file: key}}))
+const modules = [jobs, {name: 'test', jobs: {'test.work': neverEnds}}]
+await runJobs(createDeps(config, modules, {keys: {field: key, index: key, file: key}}))

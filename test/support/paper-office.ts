@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {type Caller, type Deps, transact} from '#core'
 import {demo as nameOffice} from '#example/settings.ts'
 import {actorOfAccount} from '#services/accounts'
@@ -16,7 +16,7 @@ type Proposed = {by?: Staff; route?: string; matter?: string; unit?: string; amo
 /** The audit office and a clerk who proposes purchases for decision. The governor is the only office holder. */
 export async function paperOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const bought = purchases()
-  const office = await auditOffice(t, {...options, slices: [...slices, bought.slice]})
+  const office = await auditOffice(t, {...options, modules: [...modules, bought.slice]})
   const {deps, id, staff} = office
   await nameOffice(deps)
   const clerk = await staff(null, 'เสมียนตรา')

@@ -1,4 +1,4 @@
-import {type Ability, type Deps, type RecordKind, type Slice, type Tx, transact, visible} from '#core'
+import {type Ability, type Deps, type Module, type RecordKind, type Tx, transact, visible} from '#core'
 import {newId} from '#lib'
 import type {TestPerson} from './people.ts'
 
@@ -10,7 +10,7 @@ declare module '#core' {
 }
 
 /** A slice with records `Paper` and `Note`, kept in the table of jobs. The account they belong to can read them. */
-export const papers = (more: Partial<RecordKind> = {}): Slice => ({
+export const papers = (more: Partial<RecordKind> = {}): Module => ({
   name: 'papers',
   abilities: ({actor, allow}) => {
     for (const subject of ['Paper', 'Note'] as const) allow('read', subject, {accountId: actor.accountId})

@@ -1,12 +1,12 @@
 // A slice whose records are purchases, kept in memory, so that tests can propose papers of any agency and amount.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {newId} from '#lib'
 import type {Ended, Paper, PaperKind, RouteTemplate} from '#services/approvals'
 import type {RouteStep} from '#services/approvals/paper.ts'
 
 export type Purchases = {
-  slice: Slice
+  slice: Module
   /** A purchase of a unit, in satang; returns its id. */
   make(unitId: string, amount: number | null, asks?: Paper['asks']): string
   /** Changes the record behind a paper. */

@@ -1,6 +1,6 @@
 // Whether people can read what is recorded in the trail, in both languages.
 
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {type Listener, langs, type Payload, translator} from '#core'
 import {eventWords, fieldLabel, sayValue} from '#services/history'
 
@@ -35,7 +35,7 @@ function all(subject: string, fields: string[], why: string): Record<string, str
   return Object.fromEntries(fields.map((field) => [`${subject}.${field}`, why]))
 }
 
-const kinds = new Map(slices.flatMap(({records = {}}) => Object.entries(records)))
+const kinds = new Map(modules.flatMap(({records = {}}) => Object.entries(records)))
 
 /** A code such as `not-yet`, which should have been put into words. People choose the names of accounts themselves. */
 const isCode = (field: string, said: string) => field !== 'accountName' && /^[a-z]+(-[a-z]+)+$/.test(said)

@@ -34,7 +34,7 @@ export async function releasedDatabase(t: ExecutionContext, format: (typeof form
 export async function upgraded(db: Deps['db']): Promise<Deps> {
   await migrate(db)
   const deps = depsOn(db, {keys})
-  for (const slice of deps.slices) await slice.start?.(deps)
+  for (const module of deps.modules) await module.start?.(deps)
   await runJobs(deps)
   return deps
 }

@@ -1,8 +1,8 @@
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {areasOf} from '#services/api'
 import type {Client} from './app.ts'
 
-export const usualToken = {name: 'รายงานใน Excel', areas: areasOf(slices), access: 'write', lastDay: '2027-04-15'}
+export const usualToken = {name: 'รายงานใน Excel', areas: areasOf(modules), access: 'write', lastDay: '2027-04-15'}
 
 /** Asks as a program does: with a token, and without a cookie or an origin. */
 export function programWith(client: Client, secret: string) {

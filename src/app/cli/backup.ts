@@ -2,7 +2,7 @@ import {existsSync} from 'node:fs'
 import {openDatabase, readConfig, shownAddress} from '#core'
 import {recordedBackup, restoreBackup, whyNot} from '#services/backup'
 import {createDeps} from '../deps.ts'
-import {slices} from '../modules.ts'
+import {modules} from '../modules.ts'
 import {loadEnvironment} from '../start.ts'
 import {answer, type Command, type Exit, readArgs, tell, WrongUse, withDeps, words} from './command.ts'
 
@@ -32,7 +32,7 @@ export const restore: Command = {
     const {file, json} = fileOf('restore', args)
     if (!existsSync(file)) throw new WrongUse('noFile', {file})
     const config = readConfig(loadEnvironment())
-    const deps = createDeps({...config, logLevel: 'error'}, slices, {
+    const deps = createDeps({...config, logLevel: 'error'}, modules, {
       db: openDatabase(config.migrationDatabaseUrl ?? config.databaseUrl),
     })
     try {

@@ -4,7 +4,7 @@ import {type Caller, console as consoleActor, type Deps, readConfig, translator}
 import {type Refusal, useLittleMemory} from '#lib'
 import {isDay, type Lang} from '#thai'
 import {createDeps} from '../deps.ts'
-import {slices} from '../modules.ts'
+import {modules} from '../modules.ts'
 import {prepare} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
 
@@ -54,7 +54,7 @@ export async function withDeps<T>(
 ): Promise<T> {
   useLittleMemory()
   const config = readConfig(loadEnvironment())
-  const deps = createDeps({...config, logLevel: 'error'}, slices)
+  const deps = createDeps({...config, logLevel: 'error'}, modules)
   try {
     await prepare(deps, prepared)
     const actor = consoleActor(userInfo().username)

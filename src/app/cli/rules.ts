@@ -13,14 +13,14 @@ import {
   testRules,
 } from '#core/rules/engine'
 import type {Message} from '#lib'
-import {slices} from '../modules.ts'
+import {modules} from '../modules.ts'
 import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, words} from './command.ts'
 
 /** The rules as shipped, for the subjects of every slice. They need no database. */
 const shippedCatalogue = (): Catalogue =>
   loadCatalogue(
     fileURLToPath(new URL('../../../rules/', import.meta.url)),
-    slices.flatMap((slice) => slice.judged ?? []).map((judged) => judged.subject),
+    modules.flatMap((module) => module.judged ?? []).map((judged) => judged.subject),
   )
 
 export const rules: Command = {

@@ -2,7 +2,7 @@ import {transact} from '#core'
 import {accountIdOf} from '#services/accounts'
 import {areasOf, makeToken, tokenInput, usualLastDay} from '#services/api'
 import {readForm} from '#web/fields'
-import {slices} from '../modules.ts'
+import {modules} from '../modules.ts'
 import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, withDeps, words} from './command.ts'
 
 export const token: Command = {
@@ -13,7 +13,7 @@ export const token: Command = {
     const [verb, account, ...more] = positionals
     if (verb !== 'add' || !account || !values.name) throw new WrongUse('incomplete', {command: 'token'})
     if (more.length > 0) throw new WrongUse('tooMany', {said: more.join(' ')})
-    const [known, areas] = [areasOf(slices), (values.areas ?? '').split(',').map((area) => area.trim())]
+    const [known, areas] = [areasOf(modules), (values.areas ?? '').split(',').map((area) => area.trim())]
     if (areas.some((area) => !known.includes(area)))
       throw new WrongUse('oneOf', {option: '--areas', choices: known.join(', ')})
     const asked = {name: values.name, areas, access: values.write ? 'write' : 'read'}

@@ -6,8 +6,8 @@ export const trail: Command = {
   run([verb, ...args]) {
     const {values} = readArgs(args, {})
     if (verb !== 'verify') throw new WrongUse('incomplete', {command: 'trail'})
-    return withDeps<Exit>(async ({db, slices}) => {
-      const found = await verifyTrail(db, slices)
+    return withDeps<Exit>(async ({db, modules}) => {
+      const found = await verifyTrail(db, modules)
       // nothing is sealed; the field stays for programs that read it
       answer(values.json, {...found, seals: 0}, () => [
         words('cli.verified', {events: found.events, problems: found.problems.length}),

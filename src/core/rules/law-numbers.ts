@@ -10,11 +10,11 @@ export type LawNumbers = {
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /**
      * A rule's numbers, the office's own where it set some. Compliance offers this to personnel, which lies below it.
      * @throws Error when there is no such rule
      */
-    lawNumbers?(deps: {db: Reader; slices: Slice[]}, rule: string): Promise<LawNumbers>
+    lawNumbers?(deps: {db: Reader; modules: Module[]}, rule: string): Promise<LawNumbers>
   }
 }

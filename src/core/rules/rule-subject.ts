@@ -42,7 +42,7 @@ export type JudgedSubject = {
 export type JudgedRecord = {id: string; label: string; unitId: string | null; facts: Facts}
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** Its records as facts for the rules. */
     judged?: JudgedSubject[]
   }

@@ -12,7 +12,7 @@ const subject = 'Finding'
 export async function offerDemo(deps: Deps): Promise<void> {
   const actor = await actorNamed(deps, 'chief-auditor')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-  const overdue = (await offerKinds(deps.slices).get(subject)?.offers(deps, caller.ability, {most: 2})) ?? []
+  const overdue = (await offerKinds(deps.modules).get(subject)?.offers(deps, caller.ability, {most: 2})) ?? []
   const committee = await deps.db
     .selectFrom('committee')
     .select('id')

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {exportJob} from '#services/exports'
 import {counting} from '#services/live-pages'
@@ -49,9 +49,9 @@ export {type PageReader, readerOf} from './reader.ts'
 export {standings} from './standing.ts'
 export {kinOfUnit} from './team/auditor-kin.store.ts'
 
-export const audit: Slice = {
+export const audit: Module = {
   name: 'audit',
-  programs: {
+  api: {
     area: 'audit',
     closed: /^\/audit\/.*\/(programme\/effect|team\/peers)/,
     lists: async () => (await import('./finding/board/board.described.ts')).lists,
@@ -95,7 +95,7 @@ export const audit: Slice = {
   tasks: later(async () => (await import('./tiles.ts')).tasks),
   monday: later(async () => (await import('./monday.store.ts')).mondayNews),
   panels: later(async () => (await import('./panels.ts')).panels),
-  live: {
+  livePages: {
     'audit-results': counting(
       auditRecords,
       later(async () => (await import('./annual-report/live.ts')).auditResults),
@@ -105,7 +105,7 @@ export const audit: Slice = {
     hears: ['Finding', 'Engagement', 'Unit', 'TortCase', 'DocumentRequest'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
-  disposes: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
+  disposables: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits, renewTortTies],
   jobs: {

@@ -1,6 +1,6 @@
 // For the Monday page: findings that agencies are late with, and the serious ones that are still open.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {asText, lateByAgency, mostLines} from '#services/briefing'
 import {agenciesById} from './agencies.ts'
 import {findingCounts} from './finding/board/board.counts.store.ts'
@@ -10,7 +10,7 @@ import {findingAddress} from './finding/finding.ts'
 import {openStates} from './finding/follow-up/follow-up.ts'
 import {severitiesOn} from './finding/severity.ts'
 
-export const mondayNews: NonNullable<Slice['monday']> = async ({db}, {ability}, {from}) => {
+export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
   const units = await unitsInspected(db, ability)
   if (units.length === 0) return []
   const [severity = ''] = await severitiesOn(db, from)

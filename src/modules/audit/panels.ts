@@ -1,4 +1,4 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {followUpPanels} from './finding/follow-up/follow-up.page.ts'
 import {letterPanels} from './finding/others/others.panel.ts'
 import {matrixPanels} from './matrix/matrix-panels.page.ts'
@@ -6,7 +6,7 @@ import {lateAnswerPanels} from './report/report-since.page.ts'
 import {tortPanels} from './tort/tort-standing.page.ts'
 
 /** What the slice shows beside a record. */
-export const panels: NonNullable<Slice['panels']> = async (...asked) => [
+export const panels: NonNullable<Module['panels']> = async (...asked) => [
   ...(await letterPanels(...asked)),
   ...(await followUpPanels(...asked)),
   ...(await matrixPanels(...asked)),

@@ -1,4 +1,4 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {tilesOf} from '#services/tasks'
 import {agencyTasks} from './auditee/tasks.ts'
 import {followUpTiles} from './finding/board/board.tiles.ts'
@@ -11,5 +11,5 @@ import {scheduleTiles} from './schedule/schedule.tiles.ts'
 export const tiles = tilesOf(findingTiles, followUpTiles, reviewTiles, scheduleTiles)
 
 // loaded together with the tiles, so that their queries go out as one
-export const tasks: NonNullable<Slice['tasks']> = async (...asked) =>
+export const tasks: NonNullable<Module['tasks']> = async (...asked) =>
   (await Promise.all([auditorTasks(...asked), agencyTasks(...asked)])).flat()

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {abilities} from './abilities.ts'
 import {items} from './agenda/agenda-item.store.ts'
@@ -38,9 +38,9 @@ export const makeSecret = later(async () => (await source()).makeSecret)
 export const takeBack = later(async () => (await source()).takeBack)
 export const placePastSecretary = later(async () => (await source()).placePastSecretary)
 
-export const committee: Slice = {
+export const committee: Module = {
   name: 'committee',
-  programs: {
+  api: {
     area: 'committee',
     closed: /^\/meetings\/.*\/(note|vote)\b/,
     lists: async () => (await import('./described.ts')).lists,

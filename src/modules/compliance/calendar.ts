@@ -9,7 +9,7 @@ import {addressOf} from './result-list.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export async function lawEntries(deps: Deps, {actor, ability}: Caller, days: Days): Promise<CalendarEntry[]> {
-  const kept = judgedOf(deps.slices).filter(({keeper, secret}) => !secret && keeper && hasRole(actor, keeper))
+  const kept = judgedOf(deps.modules).filter(({keeper, secret}) => !secret && keeper && hasRole(actor, keeper))
   if (kept.length === 0) return []
   const subjects = kept.map(({subject}) => subject.name)
   const {rules} = catalogueOf(deps)

@@ -1,25 +1,25 @@
 import {fileURLToPath} from 'node:url'
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import type {JudgedSubject, Rule} from '#core/rules'
 import {type Catalogue, loadCatalogue} from '#core/rules/engine'
 import {judgedOf} from './judged.ts'
 
 const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
 
-const known = new WeakMap<readonly Slice[], Catalogue>()
+const known = new WeakMap<readonly Module[], Catalogue>()
 
 /**
  * The rules of law for the subjects that slices declare, read from `rules/` once.
  * @throws CatalogueError naming every wrong file and property
  */
-export function catalogueOf({slices}: {slices: readonly Slice[]}): Catalogue {
-  const read = known.get(slices)
+export function catalogueOf({modules}: {modules: readonly Module[]}): Catalogue {
+  const read = known.get(modules)
   if (read) return read
   const catalogue = loadCatalogue(
     folder,
-    judgedOf(slices).map(({subject}) => subject),
+    judgedOf(modules).map(({subject}) => subject),
   )
-  known.set(slices, catalogue)
+  known.set(modules, catalogue)
   return catalogue
 }
 

@@ -26,7 +26,7 @@ export async function checkAll(deps: Deps, options: CheckOptions = {}): Promise<
 /** Judges the secret records that have changed. Neither the trail nor the time of the last check tells of it. */
 export async function checkSecrets(deps: Deps, options: CheckOptions): Promise<void> {
   const check = await openCheck(deps, options)
-  for (const judged of judgedOf(deps.slices)) if (judged.secret) await checkSubject(check, judged)
+  for (const judged of judgedOf(deps.modules)) if (judged.secret) await checkSubject(check, judged)
 }
 
 async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {

@@ -13,12 +13,12 @@ import {differenceOf} from './result.ts'
  */
 export async function checkDay(check: Check, day: Day): Promise<CheckReport> {
   const {deps, options} = check
-  for (const judged of judgedOf(deps.slices)) {
+  for (const judged of judgedOf(deps.modules)) {
     const rules = rulesAsked(check, judged)
     if (rules.length > 0) await walk(check, judged, rules, keepOf(day))
   }
   if (!stopped(check)) await conclude(check, day)
-  return reportOf(check, await countsOfDay(deps.db, day, options.rule ?? null, secretSubjects(deps.slices)))
+  return reportOf(check, await countsOfDay(deps.db, day, options.rule ?? null, secretSubjects(deps.modules)))
 }
 
 const keepOf =
@@ -38,7 +38,7 @@ async function conclude(check: Check, day: Day): Promise<void> {
       await forgetOthers(tx.db, day, [...catalogue.rules.keys()])
       await keepCheckedDay(tx.db, day, tx.now)
     }
-    const counted = await countsOfDay(tx.db, day, options.rule ?? null, secretSubjects(deps.slices))
+    const counted = await countsOfDay(tx.db, day, options.rule ?? null, secretSubjects(deps.modules))
     recordRun(tx, reportOf(check, counted), options.rule)
   })
 }

@@ -1,4 +1,4 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 import {exportJob} from '#services/exports'
 import {planJob} from '#services/jobs'
@@ -13,7 +13,8 @@ export type {CheckOptions, CheckReport} from './check-steps.ts'
 export {provinceUnit} from './office-parameter.store.ts'
 
 /** @throws CatalogueError when a file of rules that came with the program is wrong */
-export const loadRules = async (deps: {slices: readonly Slice[]}) => (await import('./catalogue.ts')).catalogueOf(deps)
+export const loadRules = async (deps: {modules: readonly Module[]}) =>
+  (await import('./catalogue.ts')).catalogueOf(deps)
 export const checkAll = later(async () => (await import('./check.ts')).checkAll)
 export const checkSecrets = later(async () => (await import('./check.ts')).checkSecrets)
 export const forgetResults = later(async () => (await import('./forget.store.ts')).forgetResults)
@@ -23,9 +24,9 @@ export const namedNumbers: typeof import('./number-in-force.ts').namedNumbers = 
 export const numbersInForce = later(async () => (await import('./number-in-force.ts')).numbersInForce)
 export const numberSources = later(async () => (await import('./number-in-force.ts')).numberSources)
 
-export const compliance: Slice = {
+export const compliance: Module = {
   name: 'compliance',
-  programs: {area: 'compliance', lists: async () => (await import('./described.ts')).lists},
+  api: {area: 'compliance', lists: async () => (await import('./described.ts')).lists},
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
   abilities,
   // an official without a role finds his own results in his file
@@ -34,7 +35,7 @@ export const compliance: Slice = {
       label: 'compliance.title',
       href: addresses.overview,
       icon: 'scale',
-      shows: (ability, actor, slices) => worksHere(actor) && mayKnowResults(slices, ability),
+      shows: (ability, actor, modules) => worksHere(actor) && mayKnowResults(modules, ability),
     },
   ],
   calendar: {entries: later(async () => (await import('./calendar.ts')).lawEntries)},
@@ -45,9 +46,9 @@ export const compliance: Slice = {
     'compliance.check-all': later(async () => (await import('./jobs.ts')).checkEverything),
     [exportResultsJob]: exportJob(later(async () => (await import('./result-sheet.ts')).resultsSheet)),
   },
-  listeners: ({slices}) => [checkWhatChanges(slices)],
+  listeners: ({modules}) => [checkWhatChanges(modules)],
   records,
-  search: {sources: async (slices) => (await import('./search.ts')).sources(slices)},
+  search: {sources: async (modules) => (await import('./search.ts')).sources(modules)},
   lawNumbers: later(async () => (await import('./number-in-force.ts')).lawNumbers),
   panels: later(async () => (await import('./panel.ts')).resultsPanel),
   async start(deps) {

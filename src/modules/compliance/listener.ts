@@ -1,4 +1,4 @@
-import {heardBy, type Listener, type Recorded, type Slice, type Tx} from '#core'
+import {heardBy, type Listener, type Module, type Recorded, type Tx} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {idPattern} from '#lib'
 import {planJob} from '#services/jobs'
@@ -24,9 +24,9 @@ const lawful = ['Holiday', 'OfficeParameter']
 const looks = /\.(viewed|revealed|exported|printed|downloaded)$/
 
 /** Plans one check for everything that a transaction changed, within that transaction. */
-export function checkWhatChanges(slices: readonly Slice[]): Listener {
-  const subjects = judgedOf(slices)
-  const secret = secretSubjects(slices)
+export function checkWhatChanges(modules: readonly Module[]): Listener {
+  const subjects = judgedOf(modules)
+  const secret = secretSubjects(modules)
   return {
     hears: [...lawful, ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
     async listen(tx, events) {

@@ -1,4 +1,4 @@
-import type {Deps, Reader, Slice} from '#core'
+import type {Deps, Module, Reader} from '#core'
 import type {LawNumbers} from '#core/rules'
 import {type Period, periodsOf, ruleOf} from '#core/rules/engine'
 import type {Day} from '#thai'
@@ -14,7 +14,7 @@ type NumberOf = {rule: string; name: string}
  * no such rule or number.
  */
 export async function numberInForce(
-  deps: {slices: readonly Slice[]},
+  deps: {modules: readonly Module[]},
   db: Reader,
   of: NumberOf,
   day: Day,
@@ -24,7 +24,7 @@ export async function numberInForce(
 
 /** The same for several numbers at once. */
 export async function numbersInForce(
-  deps: {slices: readonly Slice[]},
+  deps: {modules: readonly Module[]},
   db: Reader,
 ): Promise<(of: NumberOf, day: Day) => number | null> {
   const own = await officeParameters(db)
@@ -41,7 +41,7 @@ export async function numbersInForce(
 }
 
 /** Where a number comes from: how certain its rule is, whether the office may set it, and the page that says so. */
-export async function numberSources(deps: {slices: readonly Slice[]}) {
+export async function numberSources(deps: {modules: readonly Module[]}) {
   return ({rule: id, name}: NumberOf) => {
     const rule = ruleOf(catalogueOf(deps), id)
     const isSetting = settingOf(rule, name) !== null
@@ -55,7 +55,7 @@ export async function numberSources(deps: {slices: readonly Slice[]}) {
 
 /** Numbers that a slice cannot do without, under names of its own. The answer throws when no rule has one. */
 export async function namedNumbers<Name extends string>(
-  deps: {slices: readonly Slice[]},
+  deps: {modules: readonly Module[]},
   db: Reader,
   numbers: Record<Name, NumberOf>,
 ): Promise<(name: Name, day: Day) => number> {
@@ -68,7 +68,7 @@ export async function namedNumbers<Name extends string>(
 }
 
 /** All numbers of a rule over time, for a slice that knows no rules. @throws Error when there is no such rule */
-export async function lawNumbers(deps: Pick<Deps, 'slices'> & {db: Reader}, id: string): Promise<LawNumbers> {
+export async function lawNumbers(deps: Pick<Deps, 'modules'> & {db: Reader}, id: string): Promise<LawNumbers> {
   const rule = catalogueOf(deps).rules.get(id)
   if (!rule) throw new Error(`no rule ${id}`)
   const {instrument, certainty} = rule.citation

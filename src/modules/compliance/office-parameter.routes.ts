@@ -25,7 +25,7 @@ function addressed(ctx: Ctx, deps: Deps): {setting: Setting; judged: JudgedSubje
   const {authority, rule: name, name: parameter} = ctx.params
   const rule = catalogueOf(deps).rules.get(`${authority}/${name}`)
   const setting = rule ? settingOf(rule, String(parameter)) : null
-  const judged = judgedOf(deps.slices).find(({subject}) => subject.name === rule?.subject.name)
+  const judged = judgedOf(deps.modules).find(({subject}) => subject.name === rule?.subject.name)
   if (!setting || !judged) throw notFound()
   return {setting, judged}
 }

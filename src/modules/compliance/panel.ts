@@ -19,8 +19,8 @@ const fewOthers = 6
  * Results of other records on the page, such as the people in an order, appear with their names.
  */
 export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
-  const {db, slices} = deps
-  const judged = judgedOf(slices)
+  const {db, modules} = deps
+  const judged = judgedOf(modules)
   const own = judged.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
   const known = (subjects: readonly string[]) =>
     knowable(ability, subjects.join(), () => ({subjects, visible: visibleResults(db, deps, ability, subjects)}))

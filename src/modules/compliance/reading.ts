@@ -19,14 +19,14 @@ export type Reading = {
   records: Readonly<Record<string, RecordKind>>
 }
 
-export function readingOf(deps: Pick<Deps, 'slices'>, ability: Ability, lang: Lang): Reading {
+export function readingOf(deps: Pick<Deps, 'modules'>, ability: Ability, lang: Lang): Reading {
   return {
     ability,
     lang,
     t: translator(lang),
     catalogue: catalogueOf(deps),
-    judged: new Map(judgedOf(deps.slices).map((judged) => [judged.subject.name, judged])),
-    records: Object.assign({}, ...deps.slices.map(({records}) => records ?? {})),
+    judged: new Map(judgedOf(deps.modules).map((judged) => [judged.subject.name, judged])),
+    records: Object.assign({}, ...deps.modules.map(({records}) => records ?? {})),
   }
 }
 

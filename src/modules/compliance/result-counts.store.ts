@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import type {Ability, Reader, Slice} from '#core'
+import type {Ability, Module, Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import {byUrgency} from './result.ts'
 import type {Asked} from './result-list.store.ts'
@@ -45,7 +45,7 @@ export async function keptWhileUnchanged<T>(
  */
 export const knownCounts = (
   db: Reader,
-  deps: {slices: readonly Slice[]},
+  deps: {modules: readonly Module[]},
   ability: Ability,
   among: readonly Outcome[] = byUrgency,
 ): Promise<readonly ResultCount[]> =>

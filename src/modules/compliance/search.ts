@@ -1,13 +1,13 @@
 // The rules of law for the search. They are files, and open to everybody who is signed in.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import type {Source} from '#services/search'
 import {searchText} from '#thai'
 import {addresses} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 
-export function sources(slices: readonly Slice[]): Source[] {
-  const rules = [...catalogueOf({slices}).rules.values()]
+export function sources(modules: readonly Module[]): Source[] {
+  const rules = [...catalogueOf({modules}).rules.values()]
     .sort((a, b) => (a.id < b.id ? -1 : 1))
     .map(({id, title, citation: {instrument, clause}}) => {
       const cited = [instrument, clause].filter(Boolean).join(' ')

@@ -31,9 +31,9 @@ import {differenceOf} from './result.ts'
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
 export async function checkStanding(check: Check): Promise<CheckReport> {
   const {deps, options} = check
-  for (const judged of judgedOf(deps.slices)) await checkSubject(check, judged)
+  for (const judged of judgedOf(deps.modules)) await checkSubject(check, judged)
   if (!options.rule && !stopped(check)) await forgetRules(check)
-  const report = reportOf(check, await standingCounts(deps.db, options.rule ?? null, secretSubjects(deps.slices)))
+  const report = reportOf(check, await standingCounts(deps.db, options.rule ?? null, secretSubjects(deps.modules)))
   if (!stopped(check)) await conclude(check, report)
   return report
 }
@@ -78,7 +78,7 @@ const keepStanding =
 /** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
 async function forgetRules(check: Check): Promise<void> {
   const {deps, catalogue, asOf} = check
-  const judged = new Map(judgedOf(deps.slices).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
+  const judged = new Map(judgedOf(deps.modules).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
   for (const pair of await judgedPairs(deps.db)) {
     if (judged.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {

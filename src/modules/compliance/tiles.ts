@@ -1,4 +1,4 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import type {Tile} from '#services/tasks'
 import {mayKnowResults} from './judged.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
@@ -8,8 +8,8 @@ import {worksHere} from './works-here.ts'
 const told = ['breached', 'undecided'] as const
 
 /** The tiles on the home page. */
-export const tiles: NonNullable<Slice['tiles']> = async (deps, {actor, ability}) => {
-  if (!worksHere(actor) || !mayKnowResults(deps.slices, ability)) return []
+export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}) => {
+  if (!worksHere(actor) || !mayKnowResults(deps.modules, ability)) return []
   const counts = await knownCounts(deps.db, deps, ability, told)
   const shown = [
     ['breached', countOf(counts, {outcome: 'breached', missed: 'no'}), 'breached'],

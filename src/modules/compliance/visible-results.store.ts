@@ -1,6 +1,6 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import type {Ability, Reader, RecordKind, Slice, Subject} from '#core'
+import type {Ability, Module, Reader, RecordKind, Subject} from '#core'
 import type {JudgedSubject, Rule} from '#core/rules'
 import {catalogueOf, rulesOf} from './catalogue.ts'
 import {judgedOf} from './judged.ts'
@@ -15,13 +15,13 @@ const nothing = sql<SqlBool>`(1 = 0)`
  */
 export function visibleResults(
   db: Reader,
-  {slices}: {slices: readonly Slice[]},
+  {modules}: {modules: readonly Module[]},
   ability: Ability,
   among?: readonly string[],
 ): Expression<SqlBool> {
-  const catalogue = catalogueOf({slices})
-  const kinds: Record<string, RecordKind> = Object.assign({}, ...slices.map(({records}) => records ?? {}))
-  const parts = judgedOf(slices).flatMap((judged) => {
+  const catalogue = catalogueOf({modules})
+  const kinds: Record<string, RecordKind> = Object.assign({}, ...modules.map(({records}) => records ?? {}))
+  const parts = judgedOf(modules).flatMap((judged) => {
     const kind = among && !among.includes(judged.subject.name) ? undefined : kinds[judged.record]
     return kind ? ofSubject(db, ability, judged, kind, rulesOf(catalogue, judged), among !== undefined) : []
   })

@@ -1,5 +1,5 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {dutySubject} from '#modules/duties'
 import {plainDeadline} from '#services/calendar'
@@ -17,7 +17,7 @@ const yearPanels = later(async () => (await import('./overview.page.ts')).yearPa
 const lateNews = later(async () => (await import('./assessment/monday.ts')).mondayNews)
 const riskNews = later(async () => (await import('./plan/monday.ts')).mondayNews)
 
-export const control: Slice = {
+export const control: Module = {
   name: 'control',
   abilities,
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
@@ -40,7 +40,9 @@ export const control: Slice = {
       return [{view: 'control/_recalled', model: {}}]
     return of.subject === dutySubject ? yearPanels(deps, caller, of, lang) : []
   },
-  live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),
+  livePages: Object.fromEntries(
+    live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])]),
+  ),
   completions,
   papers: {
     [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificatePaper,

@@ -1,6 +1,6 @@
 // The Damrongtham centre: the public's matters, sent on and answered in time.
 
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
@@ -22,9 +22,9 @@ import {resultListener} from './telling/listener.ts'
 
 const tellingTasks = later(async () => (await import('./telling/my-work.ts')).tellingTasks)
 
-export const damrongtham: Slice = {
+export const damrongtham: Module = {
   name: 'damrongtham',
-  programs: {
+  api: {
     area: 'damrongtham',
     closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|concern|alike)\b/,
     lists: async () => (await import('./described.ts')).lists,
@@ -65,7 +65,7 @@ export const damrongtham: Slice = {
   judged: [...counter.judged, link.judgedLink, judgedMatters],
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
-  live: {
+  livePages: {
     'complaint-times': counting(
       centreRecords,
       later(async () => (await import('./report/live.ts')).complaintTimes),
@@ -94,7 +94,7 @@ export const damrongtham: Slice = {
   monday: link.linkMonday,
   tasks: async (...asked) =>
     (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),
-  disposes: {
+  disposables: {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
     'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,
   },

@@ -1,6 +1,6 @@
 // Personnel development: needs, plans, courses, and the lists for royal decorations.
 
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
@@ -12,7 +12,7 @@ import {developmentAddress, yearSubject, years} from './year/year.ts'
 
 const panels = later(async () => (await import('./panels.ts')).panels)
 
-export const development: Slice = {
+export const development: Module = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...years.record, ...courses.record, ...participants.record, ...plans.record, ...proposals.record},
@@ -30,7 +30,7 @@ export const development: Slice = {
   tasks: later(async () => (await import('./tasks.ts')).developmentTasks),
   panels: async (deps, caller, of, lang) =>
     ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(deps, caller, of, lang) : [],
-  live: {
+  livePages: {
     'development-plan': later(async () => (await import('./year/year.live.ts')).planPage),
     'development-report': counting(
       courseRecords,
@@ -43,6 +43,6 @@ export const development: Slice = {
       dayOf: later(async () => (await import('./year/year.store.ts')).plannedOn),
     },
   },
-  disposes: {'development-plan': async () => (await import('./plan/disposable.store.ts')).disposablePlans},
+  disposables: {'development-plan': async () => (await import('./plan/disposable.store.ts')).disposablePlans},
   jobs: {[followJob]: later(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},
 }

@@ -1,6 +1,6 @@
 // The office's standing duties: one pattern for the items of a year, with ethics, openness and PMQA built on it.
 
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {dutyRecords} from './duty.store.ts'
@@ -24,9 +24,9 @@ const itemTasks = later(async () => (await import('./my-work.ts')).itemTasks)
 const adviceTasks = later(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
 const breachPanel = later(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
 
-export const duties: Slice = {
+export const duties: Module = {
   name: 'duties',
-  programs: {area: 'duties'},
+  api: {area: 'duties'},
   nav: [
     {
       label: 'duty.many',
@@ -62,8 +62,8 @@ export const duties: Slice = {
     (await Promise.all([itemTasks(...asked), adviceTasks(...asked), openness.tasks(...asked)])).flat(),
   firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),
   panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? breachPanel(deps, caller, of, lang) : []),
-  live: {
-    ...openness.live,
+  livePages: {
+    ...openness.livePages,
     'ethics-code': later(async () => (await import('./ethics/report.ts')).ethicsCode),
     'ethics-report': later(async () => (await import('./ethics/report.ts')).ethicsReport),
     'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
@@ -71,13 +71,13 @@ export const duties: Slice = {
   completions: ethicsCompletions,
   listeners: (deps) => [
     {
-      hears: [dutySubject, ...completionsOf(deps.slices).flatMap(([, {hears}]) => hears)],
+      hears: [dutySubject, ...completionsOf(deps.modules).flatMap(([, {hears}]) => hears)],
       listen: later(async () => (await import('./item/completion.actions.ts')).followEvents(deps)),
     },
   ],
   jobs: {'duties.follow-records': later(async () => (await import('./item/completion.actions.ts')).followRecords)},
   judged: [judgedYear, judgedPmqa],
-  disposes: {
+  disposables: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
   },

@@ -1,6 +1,6 @@
 // Complaints against officials, discipline, gifts and private interests.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 import {counting} from '#services/live-pages'
 import {tilesOf} from '#services/tasks'
@@ -41,7 +41,7 @@ export const partForCentre = later(async () => (await import('./centre/centre.ts
 const clockTasks = later(async () => (await import('./clock/my-work.ts')).clockTasks)
 const giftTasks = later(async () => (await import('./gift/my-work.ts')).giftTasks)
 
-export const integrity: Slice = {
+export const integrity: Module = {
   name: 'integrity',
   abilities,
   ties: async (...asked) => Object.assign({}, ...(await Promise.all([integrityTies(...asked), matterTies(...asked)]))),
@@ -99,7 +99,7 @@ export const integrity: Slice = {
     'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll),
     'integrity.follow-members': later(async () => (await import('./inquiry/follow.job.ts')).followNightly),
   },
-  live: {
+  livePages: {
     'gift-policy': later(async () => (await import('./gift/live.ts')).policyPage),
     'gift-report': counting(
       giftRecords,
@@ -116,7 +116,7 @@ export const integrity: Slice = {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
   },
-  disposes: {
+  disposables: {
     docket: async () => (await import('./disposal/disposable.store.ts')).disposableDockets,
     gift: async () => (await import('./gift/disposable.store.ts')).disposableGifts,
     interest: async () => (await import('./interest/disposable.store.ts')).disposableInterests,

@@ -65,5 +65,5 @@ export type LawNumber = keyof typeof lawNumbers
 export type Law = (name: LawNumber, day: Day) => number
 
 /** One query, however many numbers are asked for afterwards. */
-export const lawOf = ({deps, db}: {deps: Pick<Deps, 'slices'>; db: Reader}): Promise<Law> =>
+export const lawOf = ({deps, db}: {deps: Pick<Deps, 'modules'>; db: Reader}): Promise<Law> =>
   namedNumbers(deps, db, lawNumbers)

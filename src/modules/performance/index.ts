@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {exportJob} from '#services/exports'
 import {abilities} from './abilities.ts'
@@ -22,9 +22,9 @@ export {indicatorAddress} from './indicator/result.ts'
 export const yearlyIndicators = later(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
 export const reportYearlyResult = later(async () => (await import('./indicator/yearly.actions.ts')).reportYearlyResult)
 
-export const performance: Slice = {
+export const performance: Module = {
   name: 'performance',
-  programs: {area: 'performance'},
+  api: {area: 'performance'},
   abilities(define) {
     abilities(define)
     appraisalAbilities(define)
@@ -45,7 +45,7 @@ export const performance: Slice = {
   records: {...agreementRecords, ...appraisalRecords},
   tables: {agreement: later(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
   judged: [judgedAgreement, judgedAppraisal],
-  disposes: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
+  disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},
   calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),

@@ -1,6 +1,6 @@
 // The next step for a new installation, shown to those who can take it. There is only one at a time, because each
 // needs the one before.
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {holdersOf} from '#services/accounts'
 import type {Tile} from '#services/tasks'
 import {isEmpty} from './first-steps.store.ts'
@@ -10,7 +10,7 @@ const step = (name: string, href: string): Tile[] => [
   {label: {key: `personnel.first.${name}`}, count: null, href, tone: 'due'},
 ]
 
-export const firstSteps: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
   if (canSome(ability, 'import', 'Unit') && (await isEmpty(db, 'unit'))) return step('units', '/personnel/units/import')
   if (canSome(ability, 'create', 'Account')) {
     const confirmers = [

@@ -1,4 +1,4 @@
-import {type Ability, canSome, type Slice} from '#core'
+import {type Ability, canSome, type Module} from '#core'
 import {later} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
@@ -104,9 +104,9 @@ const reachesUnits = (ability: Ability): boolean => scopeOf(ability, 'read').uni
 const importJob = (verb: keyof typeof importJobs) =>
   later(async () => (await import('./import/import.jobs.ts')).jobs[verb])
 
-export const personnel: Slice = {
+export const personnel: Module = {
   name: 'personnel',
-  programs: {
+  api: {
     area: 'personnel',
     closed: /^\/personnel\/(imports|liaison|officials\/export|.*\/(revelation|annexes))/,
     lists: async () => (await import('./described.ts')).lists,
@@ -155,7 +155,7 @@ export const personnel: Slice = {
   judged: [judgedOfficial, judgedAppointment, judgedResignation],
   sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   papers: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
-  live: {
+  livePages: {
     structure: later(async () => (await import('./live/live.ts')).structure),
     'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),
     'hr-report': counting(

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {type Tile, tilesOf} from '#services/tasks'
 import {fiscalYearOf} from '#thai'
 import {countUnread, countWaiting} from './asked.store.ts'
@@ -18,7 +18,7 @@ import {evaluationsOf, probationLaw, probationsAddress, standingOf} from './prob
 import {retirementsAddress, spanOf} from './retirement/retirement-filter.ts'
 import {countRetirements} from './retirement/retirements.store.ts'
 
-type Tiles = NonNullable<Slice['tiles']>
+type Tiles = NonNullable<Module['tiles']>
 
 const counted = (key: string, count: number, href: string, tone: Tile['tone'] = 'due'): Tile[] =>
   count > 0 ? [{label: {key}, count, href, tone}] : []

@@ -1,6 +1,6 @@
 // Personal data: what is kept and why, for how long, requests of those concerned, and breaches.
 
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
@@ -17,9 +17,9 @@ export {retention} from './retention/index.ts'
 export {traffic} from './traffic/index.ts'
 export {noteRequests} from './traffic/recorder.ts'
 
-export const privacy: Slice = {
+export const privacy: Module = {
   name: 'privacy',
-  programs: {area: 'duties', closed: /^\/duties\/privacy/},
+  api: {area: 'duties', closed: /^\/duties\/privacy/},
   nav: [
     {
       label: 'privacy.title',
@@ -36,11 +36,11 @@ export const privacy: Slice = {
   tasks: later(async () => (await import('./my-work.ts')).privacyTasks),
   panels: async (_parts, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownWays(id)}] : [],
-  disposes: {
+  disposables: {
     'data-request': async () => (await import('./request/disposable.store.ts')).disposableRequests,
     'data-breach': async () => (await import('./breach/disposable.store.ts')).disposableBreaches,
   },
-  live: {
+  livePages: {
     'processing-record': later(async () => (await import('./live.store.ts')).processingRecord),
     'privacy-report': counting(
       privacyRecords,

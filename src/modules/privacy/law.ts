@@ -10,7 +10,7 @@ const numbers = {
   lateDays: {rule: 'data-protection/breach-in-72-hours', name: 'days'},
 } as const
 
-export const lawOf = (deps: Pick<Deps, 'slices'>, db: Reader) => namedNumbers(deps, db, numbers)
+export const lawOf = (deps: Pick<Deps, 'modules'>, db: Reader) => namedNumbers(deps, db, numbers)
 
 /** @throws Refusal not-found: the installation has no units yet */
 export async function ownProvince(db: Reader): Promise<string> {

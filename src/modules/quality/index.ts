@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
@@ -14,14 +14,14 @@ import {notes} from './note/assessor-note.store.ts'
 import {judgedProgramme, programmeRecord} from './programme/quality-programme-judged.ts'
 import {qualityAddress} from './quality-tabs.ts'
 
-export const quality: Slice = {
+export const quality: Module = {
   name: 'quality',
   abilities(define) {
     abilities(define)
     assessorAbilities(define)
   },
   scopes: {'quality-assessment': assessmentScope},
-  passes: assessorsSeen,
+  middleware: assessorsSeen,
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
   nav: [
     {

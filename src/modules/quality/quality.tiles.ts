@@ -1,6 +1,6 @@
 // Tiles about quality: the external assessment and its preparation, and the improvements.
 
-import {can, type Slice} from '#core'
+import {can, type Module} from '#core'
 import {ownAuditUnits} from '#modules/audit'
 import type {Tile} from '#services/tasks'
 import {addMonths, daysBetween} from '#thai'
@@ -11,7 +11,7 @@ import {unitCycle} from './cycle/unit-cycle.ts'
 import {countLateActions, countUnplannedActions} from './improvement/improvement.store.ts'
 import {improvementsAddress} from './improvement/improvement.ts'
 
-type Tiles = NonNullable<Slice['tiles']>
+type Tiles = NonNullable<Module['tiles']>
 
 const counted = (key: string, count: number, href: string): Tile[] =>
   count > 0 ? [{label: {key: `quality.tile.${key}`}, count, href, tone: 'due'}] : []

@@ -1,5 +1,5 @@
 // Who people are: accounts, signing in, sessions, and the roles they are given.
-import {canSome, hasRole, type Slice} from '#core'
+import {canSome, hasRole, type Module} from '#core'
 import {type Tile, tilesOf} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {accountLinkRoutes} from './account-link.routes.ts'
@@ -40,7 +40,7 @@ export {confirmSetupCode} from './setup.actions.ts'
 export {signOn} from './sign-on/index.ts'
 export {abilitiesOver, sessionCookie, signedIn, whoAsks} from './who.ts'
 
-const confirmationsTile = async (...[deps, caller]: Parameters<NonNullable<Slice['tiles']>>): Promise<Tile[]> => {
+const confirmationsTile = async (...[deps, caller]: Parameters<NonNullable<Module['tiles']>>): Promise<Tile[]> => {
   const {ability} = caller
   if (!canSome(ability, 'confirm', 'RoleGrant')) return []
   const waiting = await Promise.all([
@@ -55,9 +55,9 @@ const confirmationsTile = async (...[deps, caller]: Parameters<NonNullable<Slice
   ]
 }
 
-export const identity: Slice = {
+export const identity: Module = {
   name: 'identity',
-  passes: firstRun,
+  middleware: firstRun,
   publicRoutes(router, deps) {
     setupRoutes(router, deps)
     signInRoutes(router, deps)

@@ -55,7 +55,7 @@ export async function undoneTiles(deps: Deps, {ability}: {ability: Ability}): Pr
   const lost = await rolesUndone(deps, ability)
   const [first] = lost
   if (!first) return []
-  const unit = deps.slices.map(({records}) => records?.Unit).find((record) => record?.href)
+  const unit = deps.modules.map(({records}) => records?.Unit).find((record) => record?.href)
   const href = can(ability, 'create', 'Account', {}) ? '/accounts' : (unit?.href?.(first.scopeId ?? '') ?? '/')
   return [{label: {key: 'identity.undone.tile'}, count: lost.length, href, tone: 'due'}]
 }

@@ -1,7 +1,7 @@
 // Finds the caller from the session cookie: session, account, grants, ability. The session is looked up on every
 // request.
 
-import {type Ability, type Actor, buildAbility, type Deps, gathered, placeOf, type Slice, soon} from '#core'
+import {type Ability, type Actor, buildAbility, type Deps, gathered, type Module, placeOf, soon} from '#core'
 import {Refusal} from '#lib'
 import {chosenLang, cookieOf, type Middleware} from '#web'
 import {actorOn} from './account-actor.ts'
@@ -68,9 +68,9 @@ export const signedIn = (): Middleware =>
   }
 
 /** Builds abilities: the slice that owns a kind of scope resolves it, then every slice says who may do what. */
-export function abilitiesOver(slices: Slice[], deps: Pick<Deps, 'db' | 'clock'>): Deps['abilityOf'] {
-  const resolvers = new Map(slices.flatMap((slice) => Object.entries(slice.scopes ?? {})))
-  const define = slices.flatMap(({abilities, records = {}}) =>
+export function abilitiesOver(modules: Module[], deps: Pick<Deps, 'db' | 'clock'>): Deps['abilityOf'] {
+  const resolvers = new Map(modules.flatMap((module) => Object.entries(module.scopes ?? {})))
+  const define = modules.flatMap(({abilities, records = {}}) =>
     [abilities, ...Object.values(records).map((kind) => kind.abilities)].filter((each) => each !== undefined),
   )
   return async (actor, db = deps.db) => {
@@ -85,7 +85,7 @@ export function abilitiesOver(slices: Slice[], deps: Pick<Deps, 'db' | 'clock'>)
       for (const [id, units] of await resolve(db, grants, today)) reach.set(id, units)
     })
     const [ties] = await Promise.all([
-      Promise.all(slices.map((slice) => slice.ties?.(db, actor, today) ?? {})),
+      Promise.all(modules.map((module) => module.ties?.(db, actor, today) ?? {})),
       ...scopes,
     ])
     return buildAbility(define, actor, reach, Object.assign({}, ...ties))

@@ -43,7 +43,7 @@ export type OfferKind = {
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     offers?: Record<string, OfferKind>
   }
 }

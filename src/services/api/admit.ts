@@ -33,10 +33,10 @@ export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void>
   ctx.state.reaches = (path) => hindrance(deps, token, 'GET', path) === null
 }
 
-function hindrance({slices}: Deps, token: TokenTable, method: string, path: string) {
+function hindrance({modules}: Deps, token: TokenTable, method: string, path: string) {
   const reads = method === 'GET' || method === 'HEAD'
   if (reads && path === descriptionAddress) return null
-  const area = areaOf(slices, method, path)
+  const area = areaOf(modules, method, path)
   if (area === null) return 'closed'
   if (!areasIn(token).includes(area)) return 'area'
   return reads || token.access === 'write' ? null : 'readOnly'

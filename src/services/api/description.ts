@@ -75,7 +75,7 @@ export async function describe(deps: Deps) {
   const lines = readFileSync(typedFile, 'utf8').trimEnd().split('\n')
   const typed = new Map<string, object>(lines.map((line) => JSON.parse(line)))
   const lists: Record<string, DescribedList> = {}
-  for (const {programs} of deps.slices) Object.assign(lists, await programs?.lists?.())
+  for (const {api: programs} of deps.modules) Object.assign(lists, await programs?.lists?.())
   const paths: Record<string, Record<string, object>> = {}
   for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
     const list = route.method === 'GET' ? lists[route.path] : undefined
@@ -94,10 +94,10 @@ export async function describe(deps: Deps) {
   }
 }
 
-function operationOf({slices}: Deps, route: Route, list: DescribedList | undefined, typed: object | undefined) {
+function operationOf({modules}: Deps, route: Route, list: DescribedList | undefined, typed: object | undefined) {
   const {method, path, names, shownAt, isPublic} = route
   const changes = method === 'POST'
-  const area = areaOf(slices, method, path)
+  const area = areaOf(modules, method, path)
   const byToken = area === null ? [] : [{token: [area, changes ? 'write' : 'read']}]
   const refused = Object.entries(statusOf).filter(([kind]) => changes || !ofChanges.includes(kind))
   return {

@@ -1,6 +1,6 @@
 // For programs: tokens, and the description of the addresses.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later, once} from '#lib'
 import {descriptionAddress} from './reach.ts'
 import {unknownTokensOf} from './token.store.ts'
@@ -13,7 +13,7 @@ export {badge, day, href, id, maybeText, text, year} from './shapes.ts'
 export {makeToken} from './token.actions.ts'
 export {tokenInput, usualLastDay} from './token.ts'
 
-export const api: Slice = {
+export const api: Module = {
   name: 'api',
   publicRoutes(router, deps) {
     const description = once(async () => JSON.stringify(await (await import('./description.ts')).describe(deps)))

@@ -19,7 +19,7 @@ export type Programs = {
 }
 
 declare module '#core' {
-  interface Slice {
-    programs?: Programs
+  interface Module {
+    api?: Programs
   }
 }

@@ -114,7 +114,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     values.map((value) => ({value, label: t(`token.${name}.${value}`)}))
   const fields: FieldDefinition[] = [
     {name: 'name', kind: 'text', label: 'token.field.name', help: 'token.help.name', max: longestName},
-    {name: 'areas', kind: 'checkboxes', label: 'token.field.areas', options: options('areas', areasOf(deps.slices))},
+    {name: 'areas', kind: 'checkboxes', label: 'token.field.areas', options: options('areas', areasOf(deps.modules))},
     {name: 'access', kind: 'radios', label: 'token.field.access', options: options('access', accesses)},
     {name: 'lastDay', kind: 'date', label: 'token.field.lastDay', help: 'token.help.lastDay'},
   ]
@@ -127,7 +127,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 /** The secret is in this answer alone: a form that is sent again leads to the list. */
 async function submit(ctx: Ctx, deps: Deps): Promise<null> {
   await freshVisitOf(ctx, deps, formAddress)
-  const given = readForm(tokenInput(areasOf(deps.slices), deps.clock.today()), ctx.state.body)
+  const given = readForm(tokenInput(areasOf(deps.modules), deps.clock.today()), ctx.state.body)
   const made: Partial<MadeToken> = {}
   await transact(deps, callerOf(ctx), async (tx) => {
     Object.assign(made, await makeToken(tx, deps, ownerOf(ctx).id, given))

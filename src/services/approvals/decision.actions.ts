@@ -29,7 +29,7 @@ type Proposal = {matter: string; subjectId: string; route: string | null; note: 
  * @throws Refusal invalid at `route` when nobody can decide; conflict when a paper of this record is on its way already
  */
 export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
-  const kind = await paperKind(deps.slices, matter)
+  const kind = await paperKind(deps.modules, matter)
   const paper = await kind.draw(tx.db, subjectId)
   if (!paper) throw notFound()
   if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
@@ -147,7 +147,7 @@ export async function recallPaper(
   await close(tx, decision, 'recalled', tx.today)
   tx.record({...told('recalled', decision), reason})
   const ended = {decisionId: id, state: 'recalled' as const, on: tx.today, office: null, words: reason}
-  const kind = await paperKind(deps.slices, decision.matter)
+  const kind = await paperKind(deps.modules, decision.matter)
   await kind.ended(tx, decision.subjectId, ended, deps)
 }
 

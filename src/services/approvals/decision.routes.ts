@@ -86,7 +86,7 @@ async function showPaper(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const today = deps.clock.today()
   const mine = step ? await entitlement(deps, deps.db, caller.actor, step) : null
   const next = mine ? undefined : (await waiting(deps.db, caller.ability, 'decide', null))[0]
-  const kind = (await paperKinds(deps.slices)).get(decision.matter)
+  const kind = (await paperKinds(deps.modules)).get(decision.matter)
   const subjects = kind && readableOf(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
   const page = decisionPage(
     {
@@ -118,7 +118,7 @@ async function showPaper(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
   if (!readable || !wentOut(state)) return []
-  return (await paperKinds(deps.slices)).get(matter)?.since?.(deps.db, subjectId, wordsFor(ctx)) ?? []
+  return (await paperKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, wordsFor(ctx)) ?? []
 }
 
 async function signOne(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -165,7 +165,7 @@ async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
       unitId: decision.unitId,
       kinds: scans,
       field: 'scan',
-      ...((await isSecretPaper({db: tx.db, slices: deps.slices}, decision)) && {sealWith: deps.keys}),
+      ...((await isSecretPaper({db: tx.db, modules: deps.modules}, decision)) && {sealWith: deps.keys}),
     })
     return decisionAddress(id)
   })
@@ -201,6 +201,6 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     from: kept?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),
     origin: deps.config.publicUrl ?? ctx.origin,
   })
-  const secrecy = (await paperKinds(deps.slices)).get(decision.matter)?.secrecy ?? null
+  const secrecy = (await paperKinds(deps.modules)).get(decision.matter)?.secrecy ?? null
   await showDocument(ctx, deps, 'approvals/paper/print', {...model, secrecy}, await sinceDecided(ctx, deps, decision))
 }

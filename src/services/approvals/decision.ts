@@ -1,7 +1,7 @@
 // Deciding: opinions in order, then a decision. A paper can be returned, with reasons, to any earlier office.
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import type {Problem} from '#lib'
 import {choice, optionalChoice, optionalText, requiredText, thaiDate} from '#web/fields'
 import type {Asked, Paper, PaperDocument, PaperKind} from './paper.ts'
@@ -61,13 +61,13 @@ export function signatureProblems(
 }
 
 /** All kinds of paper, by their matter. */
-export async function paperKinds(slices: readonly Slice[]): Promise<Map<string, PaperKind>> {
-  const all = slices.flatMap(({papers}) => Object.entries(papers ?? {}))
+export async function paperKinds(modules: readonly Module[]): Promise<Map<string, PaperKind>> {
+  const all = modules.flatMap(({papers}) => Object.entries(papers ?? {}))
   return new Map(await Promise.all(all.map(async ([matter, read]) => [matter, await read()] as const)))
 }
 
-export async function paperKind(slices: readonly Slice[], matter: string): Promise<PaperKind> {
-  const kind = (await paperKinds(slices)).get(matter)
+export async function paperKind(modules: readonly Module[], matter: string): Promise<PaperKind> {
+  const kind = (await paperKinds(modules)).get(matter)
   if (!kind) throw new Error(`no kind of paper: ${matter}`)
   return kind
 }

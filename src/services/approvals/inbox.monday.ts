@@ -1,14 +1,14 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {asText, mostLines} from '#services/briefing'
 import {decisionAddress, decisionsAddress, paperKinds} from './decision.ts'
 import {countWaiting, waiting} from './inbox.store.ts'
 
 /** What has waited longest. The sheet lies on a desk, so a secret paper stands there without its title. */
-export const mondayNews: NonNullable<Slice['monday']> = async ({db, slices}, {ability}) => {
+export const mondayNews: NonNullable<Module['monday']> = async ({db, modules}, {ability}) => {
   const [{count}, rows, kinds] = await Promise.all([
     countWaiting(db, ability, 'decide'),
     waiting(db, ability, 'decide', null),
-    paperKinds(slices),
+    paperKinds(modules),
   ])
   const isSecret = (matter: string, id: string) => kinds.get(matter)?.secrecy ?? kinds.get(matter)?.isSecret?.(db, id)
   const lines = rows.slice(0, mostLines).map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({

@@ -27,7 +27,7 @@ async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
   )
   const asked = askedIn[name]
   const counted = asked ? Number((await countWaiting(deps.db, caller.ability, asked)).count) : null
-  const kinds = await paperKinds(deps.slices)
+  const kinds = await paperKinds(deps.modules)
   const model = inboxPage({name, rows, read, kinds, after, counted}, caller, wordsFor(ctx))
   show(ctx, deps, 'approvals/paper/index', model)
 }

@@ -1,5 +1,5 @@
 // Papers submitted for decision: the same way for plans, orders, reports and minutes.
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import type {Tile} from '#services/tasks'
 import {abilities} from './abilities.ts'
@@ -36,10 +36,10 @@ export {type SignedSide, signedSides} from './signed-sides.ts'
 export {type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 
-const tiles: NonNullable<Slice['tiles']> = async ({db, slices}, {ability, actor}) => {
+const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {
   const {accountId} = actor
   const none = {count: 0, latest: null, latestSecret: null}
-  const secrets = slices.flatMap(({discreet, papers = {}}) => (discreet ? Object.keys(papers) : []))
+  const secrets = modules.flatMap(({discreet, papers = {}}) => (discreet ? Object.keys(papers) : []))
   const [waiting, paper, returned, open] = await Promise.all([
     canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : none,
     canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : none,
@@ -57,7 +57,7 @@ const tiles: NonNullable<Slice['tiles']> = async ({db, slices}, {ability, actor}
   ]
 }
 
-export const decision: Slice = {
+export const decision: Module = {
   name: 'decision',
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,

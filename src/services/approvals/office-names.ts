@@ -5,30 +5,30 @@ import type {Day} from '#thai'
 import type {Names} from './signature.ts'
 
 export async function officeNames(
-  {slices, clock}: Pick<Deps, 'slices' | 'clock'>,
+  {modules, clock}: Pick<Deps, 'modules' | 'clock'>,
   db: Reader,
   unitId: string,
 ): Promise<Names> {
-  const unit = (await unitRecord(slices)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
-  const unitHead = await unitRecord(slices)?.headTitle?.(db, unitId, unit)
+  const unit = (await unitRecord(modules)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
+  const unitHead = await unitRecord(modules)?.headTitle?.(db, unitId, unit)
   return {office: await readSetting(db, 'office.name', clock.today()), unit, ...(unitHead && {unitHead})}
 }
 
 /** ส่วนราชการ: the unit whose letter it is, a group with the office it belongs to. */
 export async function letterheadOf(
-  {slices}: Pick<Deps, 'slices'>,
+  {modules}: Pick<Deps, 'modules'>,
   db: Reader,
   unitId: string,
   on?: Day,
 ): Promise<string> {
-  return (await unitRecord(slices)?.letterheads?.(db, [unitId], on))?.get(unitId) ?? ''
+  return (await unitRecord(modules)?.letterheads?.(db, [unitId], on))?.get(unitId) ?? ''
 }
 
 /** What the head of a paper says of the offices it goes between. Kept with the names in its text. */
-export const headNames = async (deps: Pick<Deps, 'slices' | 'clock'>, db: Reader, unitId: string) => ({
+export const headNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reader, unitId: string) => ({
   ...(await officeNames(deps, db, unitId)),
   letterhead: await letterheadOf(deps, db, unitId),
 })
 
-const unitRecord = (slices: Deps['slices']) =>
-  slices.map((slice) => slice.records?.Unit).find((record) => record?.names)
+const unitRecord = (modules: Deps['modules']) =>
+  modules.map((module) => module.records?.Unit).find((record) => record?.names)

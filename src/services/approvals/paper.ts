@@ -124,7 +124,7 @@ export const cell = (text: string): PaperCell => ({text, number: false})
 export const figure = (text: string): PaperCell => ({text, number: true})
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** What it submits for approval, by matter: `annual-audit-plan`. */
     papers?: Record<string, () => Promise<PaperKind>>
   }

@@ -1,12 +1,12 @@
-import type {Reader, Slice} from '#core'
+import type {Module, Reader} from '#core'
 import {paperKinds} from './decision.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Whether a paper is secret by its kind, or because its record is. */
 export async function isSecretPaper(
-  {db, slices}: {db: Reader; slices: Slice[]},
+  {db, modules}: {db: Reader; modules: Module[]},
   {matter, subjectId}: Pick<DecisionTable, 'matter' | 'subjectId'>,
 ): Promise<boolean> {
-  const kind = (await paperKinds(slices)).get(matter)
+  const kind = (await paperKinds(modules)).get(matter)
   return kind?.secrecy !== undefined || (await kind?.isSecret?.(db, subjectId)) === true
 }

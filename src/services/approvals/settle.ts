@@ -29,7 +29,7 @@ const endings: Partial<Record<Outcome, Ending>> = {
  * proposed
  */
 export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, given: Signature, pen: Pen) {
-  const kind = await paperKind(deps.slices, decision.matter)
+  const kind = await paperKind(deps.modules, decision.matter)
   const {outcome, words} = given
   if (outcome !== 'return') await assertUnchanged(tx, deps, decision)
   const returnedTo = outcome === 'return' ? Number(given.returnTo) : null
@@ -83,7 +83,7 @@ function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable,
 
 /** Makes sure that what is decided is what was proposed, apart from names that changed. @throws Refusal conflict */
 async function assertUnchanged(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
-  const kind = await paperKind(deps.slices, decision.matter)
+  const kind = await paperKind(deps.modules, decision.matter)
   const now = await kind.draw(tx.db, decision.subjectId, namesOf(decision))
   const frozen = {...decision, document: contentOf(decision)}
   if (!now || hashOf(frozen) !== decision.contentHash || !readsTheSame(frozen, now))

@@ -17,7 +17,7 @@ const noName = ' '.repeat(46)
  * post alone.
  */
 export async function signersOf(
-  deps: Pick<Deps, 'abilityOf' | 'slices' | 'clock'>,
+  deps: Pick<Deps, 'abilityOf' | 'modules' | 'clock'>,
   db: Reader,
   {offices, unitId, matter}: {offices: readonly Office[]; unitId: string; matter: string},
 ): Promise<Signer[]> {

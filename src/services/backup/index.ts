@@ -1,4 +1,4 @@
-import {canSome, hasRole, type Slice} from '#core'
+import {canSome, hasRole, type Module} from '#core'
 import {later} from '#lib'
 import {backupSubject, backupsMade, makeBackupJob} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
@@ -13,7 +13,7 @@ export {recordedBackup} from './backup.job.ts'
 export {firstInstant, isKeyCopied, lastBackup, makeBackupJob} from './backup.store.ts'
 export {restoreBackup, whyNot} from './restore.ts'
 
-export const backup: Slice = {
+export const backup: Module = {
   name: 'backup',
   publicRoutes: restoreRoutes,
   pages: {under: ['health'], read: async () => (await import('./backup.routes.ts')).backupRoutes},

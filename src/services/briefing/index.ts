@@ -1,5 +1,5 @@
 // The governor's Monday page: one A4 of what to sign, what is late, the worst risks and the week's meetings.
-import {can, type Slice} from '#core'
+import {can, type Module} from '#core'
 import {later} from '#lib'
 import {hasMail} from '#services/mail'
 
@@ -11,7 +11,7 @@ declare module '#core' {
   }
 }
 
-export const monday: Slice = {
+export const monday: Module = {
   name: 'monday',
   pages: {under: ['monday'], read: async () => (await import('./monday.routes.ts')).mondayRoutes},
   abilities({allow, has}) {

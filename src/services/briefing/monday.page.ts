@@ -8,14 +8,14 @@ export async function mondayPage(deps: Deps, caller: Caller, t: Translate) {
   const week = {from, to: addDays(from, 6)}
   const news = await Promise.all([
     ownLate(deps, caller),
-    ...deps.slices.map((slice) => slice.monday?.(deps, caller, week) ?? []),
+    ...deps.modules.map((module) => module.monday?.(deps, caller, week) ?? []),
   ])
   return {title: t('monday.title'), week: t('monday.week', week), parts: fitted(news.flat(), t)}
 }
 
 /** As a number only, because some are of dockets. */
 async function ownLate(deps: Deps, caller: Caller): Promise<MondayNews[]> {
-  const tasks = (await Promise.all(deps.slices.map((slice) => slice.tasks?.(deps, caller) ?? []))).flat()
+  const tasks = (await Promise.all(deps.modules.map((module) => module.tasks?.(deps, caller) ?? []))).flat()
   const {length: count} = tasks.filter(({dueOn}) => dueOn !== null && dueOn < deps.clock.today())
   const [list, href] = ['monday.list.own', '/#overdue']
   const line = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}

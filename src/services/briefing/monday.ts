@@ -108,7 +108,7 @@ export function fitted(news: readonly MondayNews[], t: Translate) {
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** What it has for the governor's weekly briefing. */
     monday?(deps: Deps, caller: Caller, week: Week): Promise<MondayNews[]>
   }

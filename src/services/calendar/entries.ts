@@ -1,12 +1,12 @@
 import {hash} from 'node:crypto'
-import type {Caller, Deps, Slice} from '#core'
+import type {Caller, Deps, Module} from '#core'
 import type {CalendarEntry, Days} from './entry.ts'
 
 /** A reader's entries that touch these days, in order of time. Cancelled ones are among them. */
 export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> {
-  const asked = deps.slices.flatMap((slice) => [
-    slice.calendar?.entries?.(deps, caller, days) ?? [],
-    deadlinesOf(slice, deps, caller),
+  const asked = deps.modules.flatMap((module) => [
+    module.calendar?.entries?.(deps, caller, days) ?? [],
+    deadlinesOf(module, deps, caller),
   ])
   const order = ({day, startsAt = '', key}: CalendarEntry) => `${day} ${startsAt} ${key}`
   return (await Promise.all(asked))
@@ -16,7 +16,7 @@ export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Pr
 }
 
 /** A task is known by its page and what is to be done there, so that it stays the same entry when its day moves. */
-async function deadlinesOf({tasks, calendar}: Slice, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
+async function deadlinesOf({tasks, calendar}: Module, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
   if (!tasks || !calendar?.deadline) return []
   const alike = new Map<string, number>()
   return (await tasks(deps, caller)).flatMap((task): CalendarEntry[] => {

@@ -39,7 +39,7 @@ export type CalendarSource = {
 export const plainDeadline = ({label}: Task) => ({label: label.values ? {key: 'calendar.task'} : label})
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     calendar?: CalendarSource
   }
 }

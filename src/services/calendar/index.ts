@@ -1,6 +1,6 @@
 // Each person's meetings, audits and deadlines, for the calendar that he uses anyway.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 import {changedHands} from '#services/accounts'
 import type {Ctx} from '#web'
@@ -13,7 +13,7 @@ export const entryForMail = later(async () => (await import('./ics.ts')).entryFo
 const sendFeed = later(async () => (await import('./feed.routes.ts')).sendFeed)
 const revokeFeed = later(async () => (await import('./feed.actions.ts')).revokeFeed)
 
-export const calendar: Slice = {
+export const calendar: Module = {
   name: 'calendar',
   publicRoutes: (router, deps) => void router.get('/calendar/:token.ics', (ctx) => sendFeed(ctx as Ctx, deps)),
   pages: {under: ['account'], read: async () => (await import('./feed.routes.ts')).feedRoutes},

@@ -1,5 +1,5 @@
 // The way of a record's papers on its page, and what failed on the sender's first page.
-import {type Slice, type Translate, translator} from '#core'
+import {type Module, type Translate, translator} from '#core'
 import {bangkokDay} from '#thai'
 import type {PanelsFor} from '#web'
 import {stateOf, untaken, type Way, waysOf} from './dispatch.store.ts'
@@ -57,7 +57,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
 const [toldForMs, patienceMs] = [14 * 86_400_000, 3_600_000]
 
 /** A mail that failed, or has waited for an hour. */
-export const dispatchTasks: NonNullable<Slice['tasks']> = async ({db, clock}, {actor}) => {
+export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock}, {actor}) => {
   const ago = (ms: number) => new Date(Date.parse(clock.now()) - ms).toISOString()
   const ways = (await untaken(db, actor.accountId ?? '', ago(toldForMs))).filter(
     (way) => stateOf(way) === 'failed' || (stateOf(way) === 'waiting' && way.recordedAt < ago(patienceMs)),

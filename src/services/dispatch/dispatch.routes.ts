@@ -77,7 +77,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     },
   ]
   const {label, edition, back, help} = paper
-  const kind = deps.slices.find(({records}) => records?.[of.subject])?.records?.[of.subject]
+  const kind = deps.modules.find(({records}) => records?.[of.subject])?.records?.[of.subject]
   const record = (await kind?.names?.(deps.db, [of.id], ctx.state.lang))?.get(of.id) ?? label
   const place = {
     title: t('dispatch.title'),

@@ -59,7 +59,7 @@ export const untaken = (db: Reader, senderId: string, since: string) =>
     .execute()
 
 /** The open accounts that hold one of these roles for a unit today. */
-export async function holdersOver({db, clock, slices}: Deps, roles: Role[], unitId: string): Promise<Recipient[]> {
+export async function holdersOver({db, clock, modules}: Deps, roles: Role[], unitId: string): Promise<Recipient[]> {
   const today = clock.today()
   const grants = await holders(db, roles, today)
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
@@ -68,7 +68,7 @@ export async function holdersOver({db, clock, slices}: Deps, roles: Role[], unit
     .where('closedAt', 'is', null)
     .orderBy('account.name')
     .execute()
-  const reach = await slices.find(({scopes}) => scopes?.unit)?.scopes?.unit?.(db, grants, today)
+  const reach = await modules.find(({scopes}) => scopes?.unit)?.scopes?.unit?.(db, grants, today)
   const over = grants.filter(({id}) => reach?.get(id)?.includes(unitId))
   return [...new Map(over.map(({accountId, name}) => [accountId, {accountId, name}])).values()]
 }

@@ -83,7 +83,7 @@ export const followJob = 'dispatch.follow'
 export const dispatchAddress = ({subject, id}: Of, paper: string): string => `/dispatch/${subject}/${id}/${paper}`
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** What it sends out by mail, by the record's subject. */
     dispatches?: Record<string, () => Promise<Dispatching>>
   }

@@ -1,6 +1,6 @@
 // Papers by mail: one form, one outbox and one record of the way, for the papers of every department.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 import {hasMail} from '#services/mail'
 import {followJob} from './dispatch.ts'
@@ -11,11 +11,11 @@ export {forgetDispatches, stopDispatches} from './forget.store.ts'
 
 const page = () => import('./dispatch.page.ts')
 
-export const dispatch: Slice = {
+export const dispatch: Module = {
   name: 'dispatch',
   pages: {under: ['dispatch'], read: async () => (await import('./dispatch.routes.ts')).dispatchRoutes},
   panels: async (deps, caller, of, lang) =>
-    hasMail(deps) && deps.slices.some(({dispatches}) => dispatches?.[of.subject])
+    hasMail(deps) && deps.modules.some(({dispatches}) => dispatches?.[of.subject])
       ? (await page()).dispatchPanels(deps, caller, of, lang)
       : [],
   tasks: async (deps, caller) => (hasMail(deps) ? (await page()).dispatchTasks(deps, caller) : []),

@@ -2,8 +2,8 @@ import type {Caller, Deps} from '#core'
 import type {Of, Outgoing} from './dispatch.ts'
 
 /** What the record's own slice says of it. */
-export const dispatchingOf = ({slices}: Pick<Deps, 'slices'>, subject: string) =>
-  slices
+export const dispatchingOf = ({modules}: Pick<Deps, 'modules'>, subject: string) =>
+  modules
     .flatMap(({dispatches = {}}) => Object.entries(dispatches))
     .find(([name]) => name === subject)?.[1]()
 

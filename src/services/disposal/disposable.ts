@@ -29,8 +29,8 @@ export type Disposable = {
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** Records that it can destroy, by their kind in `rules/parameters/retention.json`. */
-    disposes?: Record<string, () => Promise<Disposable>>
+    disposables?: Record<string, () => Promise<Disposable>>
   }
 }

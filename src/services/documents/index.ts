@@ -1,7 +1,7 @@
 // Official papers: from one template and one view model, a print page and a Word file; kept as they were once they went
 // out.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 
 export {lengthOf} from './column-widths.ts'
@@ -15,7 +15,7 @@ export {filledIn, withheld} from './withheld.ts'
 
 export const wordFile = later(async () => (await import('./word/word.ts')).wordFile)
 
-export const documents: Slice = {
+export const documents: Module = {
   name: 'documents',
   jobs: {
     'documents.keep-earlier': async (deps, run) => (await import('./keep-earlier.ts')).keepEarlier(deps, run),

@@ -103,7 +103,7 @@ export async function showIssued(
 async function changedSince(deps: Deps, {named}: IssuedPaperTable, t: Translate): Promise<Note[]> {
   const notes: Note[] = []
   for (const [kind, those] of Map.groupBy(JSON.parse(named) as Named[], (each) => each.kind)) {
-    const record = deps.slices.map(({records}) => records?.[kind]).find((each) => each !== undefined)
+    const record = deps.modules.map(({records}) => records?.[kind]).find((each) => each !== undefined)
     const ids = those.map(({id}) => id)
     const names = await (record?.letterheads?.(deps.db, ids) ?? record?.names?.(deps.db, ids, 'th'))
     const renamed = those.filter(({id, name}) => names?.get(id) && names.get(id) !== name)
@@ -130,7 +130,7 @@ function editionNotes(ctx: Ctx, row: IssuedPaperTable, editions: readonly Editio
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** Documents that go out and are archived as they were. */
     sends?(): Promise<PaperForm[]>
   }

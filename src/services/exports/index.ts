@@ -1,4 +1,4 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {exportRecord} from './export.record.ts'
 
 declare module '#core' {
@@ -13,4 +13,4 @@ export {mostDirect, type Sheet, type SheetAsked, type SheetForm, type SheetOf} f
 export {takeSheet} from './take-sheet.ts'
 
 /** Each slice allows `read` of `Export` to the people for whom its jobs write files. */
-export const exports: Slice = {name: 'exports', records: {Export: exportRecord}}
+export const exports: Module = {name: 'exports', records: {Export: exportRecord}}

@@ -19,7 +19,7 @@ async function download(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function readableFile(ctx: Ctx, deps: Deps): Promise<{file: FileTable; kind: RecordKind}> {
   const file = await fileById(deps.db, String(ctx.params.id))
-  const kind = file && deps.slices.map((slice) => slice.records?.[file.subject]).find(Boolean)
+  const kind = file && deps.modules.map((module) => module.records?.[file.subject]).find(Boolean)
   const readable = kind?.readable(deps.db, ctx.state.caller.ability)
   if (!file || !kind || !readable || !(await isAmong(deps.db, file.id, readable))) throw notFound()
   return {file, kind}

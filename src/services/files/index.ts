@@ -1,4 +1,4 @@
-import {type Slice, transact} from '#core'
+import {type Module, transact} from '#core'
 import {type JobRunner, unlessCopiesHeld} from '#services/jobs'
 import {forgetFiles} from './file.actions.ts'
 import {expiredFiles} from './file.store.ts'
@@ -31,7 +31,7 @@ const forget: JobRunner = async (deps, {caller, signal}) => {
   }
 }
 
-export const files: Slice = {
+export const files: Module = {
   name: 'files',
   pages: {under: ['files'], read: async () => (await import('./file.routes.ts')).fileRoutes},
   jobs: {'files.forget': unlessCopiesHeld(forget), 'files.seal': sealStoredFiles},

@@ -1,11 +1,11 @@
 // What a new installation still lacks, on the administrator's first page until all of it is done.
-import {can, type Slice} from '#core'
+import {can, type Module} from '#core'
 import {holdersOf} from '#services/accounts'
 import {isKeyCopied, lastBackup} from '#services/backup'
 import {isSettingSaid} from '#services/settings'
 import type {Tile} from '#services/tasks'
 
-export const firstSteps: NonNullable<Slice['tiles']> = async ({db, clock, config}, {ability}) => {
+export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, config}, {ability}) => {
   if (config.demo || !can(ability, 'read', 'Health', {})) return []
   const today = clock.today()
   const [isNamed, administrators, isCopied, backup, heads] = await Promise.all([

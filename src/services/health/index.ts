@@ -1,4 +1,4 @@
-import {canSome, hasRole, type Slice} from '#core'
+import {canSome, hasRole, type Module} from '#core'
 import {later} from '#lib'
 
 declare module '#core' {
@@ -11,7 +11,7 @@ const firstSteps = later(async () => (await import('./first-steps.ts')).firstSte
 
 export {type Check, doctor} from './checks.ts'
 
-export const health: Slice = {
+export const health: Module = {
   name: 'health',
   pages: {under: ['health'], read: async () => (await import('./health.routes.ts')).healthRoutes},
   abilities({actor, allow}) {

@@ -1,4 +1,4 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 
 declare module '#core' {
   interface Permissions {
@@ -15,7 +15,7 @@ export {eventsReached, readableAmong} from './trail-list.store.ts'
 export {type TrailProblem, type Verification, verifyTrail} from './verify.ts'
 export {eventWords, fieldLabel, type RecordNames, sayValue, subjectOfField} from './words.ts'
 
-export const trail: Slice = {
+export const trail: Module = {
   name: 'trail',
   pages: {under: ['trail'], read: async () => (await import('./trail.routes.ts')).trailRoutes},
   abilities({actor: {accountId}, allow}) {

@@ -8,11 +8,11 @@ export type Reached = {subject: string; kind: RecordKind; readable: Expression<s
 
 const fewAre = 300
 
-const keptKinds = keptFor<Deps['slices'], Map<string, RecordKind>>(1)
+const keptKinds = keptFor<Deps['modules'], Map<string, RecordKind>>(1)
 
 /** All kinds of record, by their subject's name. */
-export const recordKinds = ({slices}: Pick<Deps, 'slices'>): Map<string, RecordKind> =>
-  keptKinds(slices, '', () => new Map(slices.flatMap((slice) => Object.entries(slice.records ?? {}))))
+export const recordKinds = ({modules}: Pick<Deps, 'modules'>): Map<string, RecordKind> =>
+  keptKinds(modules, '', () => new Map(modules.flatMap((module) => Object.entries(module.records ?? {}))))
 
 /** The ids of one kind that an ability may read, or null when it may read none. */
 export function readableOf(db: Reader, ability: Ability, kind: RecordKind | undefined): Expression<string> | null {
@@ -24,7 +24,7 @@ export function readableOf(db: Reader, ability: Ability, kind: RecordKind | unde
  * the newest events.
  */
 export async function reachOf(
-  deps: Pick<Deps, 'slices' | 'db'>,
+  deps: Pick<Deps, 'modules' | 'db'>,
   ability: Ability,
   only: string | null = null,
 ): Promise<Reached[]> {

@@ -27,7 +27,7 @@ export const toneOf = (type: string) => (/\.(viewed|revealed|downloaded|exported
  * `all` links to the rest, if there is more. Empty for a record that the reader may not see.
  */
 export async function timelineFor(
-  deps: Pick<Deps, 'db' | 'slices'>,
+  deps: Pick<Deps, 'db' | 'modules'>,
   {ability}: Pick<Caller, 'ability'>,
   subject: string,
   subjectId: string,

@@ -1,7 +1,7 @@
 // Checks that the trail is as it was written. It is read once from end to end, a number of events at a time.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {decodeTime} from 'ulid'
-import {hashPayload, type Reader, type Slice} from '#core'
+import {hashPayload, type Module, type Reader} from '#core'
 import {disposedAmong, nextEvents, untoldRows, type VerifiedEvent} from './verify.store.ts'
 
 /** The texts are the messages `trail.problem.<problem>`. */
@@ -26,9 +26,9 @@ const tolerated = 1000
  * events whose id and instant contradict each other. Reports records of these slices that no event tells of. Uses the
  * same memory whatever the length.
  */
-export async function verifyTrail(db: Reader, slices: readonly Slice[] = []): Promise<Verification> {
+export async function verifyTrail(db: Reader, modules: readonly Module[] = []): Promise<Verification> {
   const found: Verification = {events: 0, ok: true, problems: [], disposed: 0}
-  for (const [subject, {table}] of slices.flatMap(({records = {}}) => Object.entries(records)))
+  for (const [subject, {table}] of modules.flatMap(({records = {}}) => Object.entries(records)))
     if (table) await findUntold(db, {subject, table}, found)
   for (let after = ''; ; ) {
     const events = await nextEvents(db, after, atOnce)

@@ -1,4 +1,4 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {tableAnswers} from './answer/answer.ts'
 import {sentTables} from './sent/sent.ts'
 
@@ -18,7 +18,7 @@ declare module '#core' {
   }
 }
 
-export const tables: Slice = {
+export const tables: Module = {
   name: 'tables',
   pages: {
     under: ['settings', 'tables'],

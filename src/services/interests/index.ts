@@ -9,11 +9,11 @@ type Matter = {names?: string[]; words?: string; agencyId?: string}
 export type TiedTo = (deps: Deps, people: readonly Person[], matter: Matter) => Promise<string[]>
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     tiedTo?: TiedTo
   }
 }
 
 /** Show the answer only to whoever decides who takes part, and to the person himself. */
 export const tiedTo = async (deps: Deps, people: readonly Person[], matter: Matter) =>
-  new Set((await Promise.all(deps.slices.map((slice) => slice.tiedTo?.(deps, people, matter) ?? []))).flat())
+  new Set((await Promise.all(deps.modules.map((module) => module.tiedTo?.(deps, people, matter) ?? []))).flat())

@@ -1,4 +1,4 @@
-import {hasRole, type Slice} from '#core'
+import {hasRole, type Module} from '#core'
 import {forgetJobs} from './job.store.ts'
 import type {JobRunner} from './job.ts'
 
@@ -24,7 +24,7 @@ const forgetOldJobs: JobRunner = async (deps) => {
   return {forgotten: await forgetJobs(deps.db, before)}
 }
 
-export const jobs: Slice = {
+export const jobs: Module = {
   name: 'jobs',
   pages: {under: ['jobs'], read: async () => (await import('./job.routes.ts')).jobRoutes},
   abilities({actor, allow}) {

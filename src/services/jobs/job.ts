@@ -64,7 +64,7 @@ export function nextNight(now: string): string {
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** By job name, which is stored with each planned job. */
     jobs?: Record<string, JobRunner>
   }

@@ -9,8 +9,8 @@ import {type JobResult, type JobRunner, mostAttempts, pauseAfter} from './job.ts
 export type Runners = Map<string, JobRunner>
 
 /** The runners of all slices, by the kind of job. */
-export const runnersOf = (deps: Pick<Deps, 'slices'>): Runners =>
-  new Map(deps.slices.flatMap((slice) => Object.entries(slice.jobs ?? {})))
+export const runnersOf = (deps: Pick<Deps, 'modules'>): Runners =>
+  new Map(deps.modules.flatMap((module) => Object.entries(module.jobs ?? {})))
 
 /** Who takes jobs and for how long at a time; `closing` tells when to stop. */
 export type Taker = {holder: string; leaseMs: number; closing: AbortSignal}

@@ -39,16 +39,16 @@ export async function asFarAsRecorded(
   return [{text: unrecorded.text}, ...(unrecorded.isWhole ? [] : blocks.filter(({text}) => text !== unrecorded.text))]
 }
 
-export const livePagesOf = ({slices}: Pick<Deps, 'slices'>): Map<string, LivePage> =>
-  new Map(slices.flatMap(({live = {}}) => Object.entries(live)))
+export const livePagesOf = ({modules}: Pick<Deps, 'modules'>): Map<string, LivePage> =>
+  new Map(modules.flatMap(({livePages: live = {}}) => Object.entries(live)))
 
 /** For the partial `paper/blocks`. */
 export const blocksModel = (blocks: readonly Block[]) =>
   blocks.map(({heading = null, text = null, table = null}) => ({heading, text, table}))
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** By names such as `hr-report`. */
-    live?: Record<string, LivePage>
+    livePages?: Record<string, LivePage>
   }
 }

@@ -1,5 +1,5 @@
 // Mail: the outbox, and the addresses of accounts. Nobody else talks to the mail server.
-import {type Caller, canSome, type Deps, type Slice} from '#core'
+import {type Caller, canSome, type Deps, type Module} from '#core'
 import {later} from '#lib'
 import type {Tile} from '#services/tasks'
 import {addressesOf} from './address.store.ts'
@@ -40,7 +40,7 @@ async function tiles(deps: Deps, {actor: {accountId}, ability}: Caller): Promise
 
 const stops = new WeakMap<Deps, () => Promise<void>>()
 
-export const mail: Slice = {
+export const mail: Module = {
   name: 'mail',
   pages: {under: ['account', 'health'], read: async () => (await import('./routes.ts')).routes},
   tiles,

@@ -1,5 +1,5 @@
 // Orders by which people decide in another's place: delegated, acting for, acting in.
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandateState, mandatesAddress} from './mandate.ts'
@@ -9,7 +9,7 @@ export {type MandateRow, mandatesOf} from './mandate.store.ts'
 export {lastDayOf, type MandateState, mandateAddress, mandateState} from './mandate.ts'
 export {citeAnew, endByLines, endByOrder, endOfOfficials, giveByOrder, mandatesBetween} from './mandate-by-order.ts'
 
-export const mandates: Slice = {
+export const mandates: Module = {
   name: 'mandates',
   pages: {under: ['mandates'], read: async () => (await import('./mandate.routes.ts')).mandateRoutes},
   abilities,

@@ -10,7 +10,7 @@ import type {NewMandate} from './mandate.ts'
  * person confirms it.
  * @throws Refusal invalid: an unknown or closed account, oneself, or agencies beyond the office; forbidden
  */
-export async function recordMandate(tx: Tx, deps: Pick<Deps, 'slices'>, given: NewMandate): Promise<string> {
+export async function recordMandate(tx: Tx, deps: Pick<Deps, 'modules'>, given: NewMandate): Promise<string> {
   await assertKnown(tx, deps, given)
   const {matters, agencies, limit, ...rest} = given
   const drawn = {
@@ -26,7 +26,7 @@ export async function recordMandate(tx: Tx, deps: Pick<Deps, 'slices'>, given: N
   return id
 }
 
-async function assertKnown(tx: Tx, deps: Pick<Deps, 'slices'>, given: NewMandate): Promise<void> {
+async function assertKnown(tx: Tx, deps: Pick<Deps, 'modules'>, given: NewMandate): Promise<void> {
   const units = new Set((await openUnits(tx.db, tx.today)).map(({id}) => id))
   const accounts = new Set((await openAccounts(tx.db)).map(({id}) => id))
   const problems: Problem[] = []
@@ -46,8 +46,8 @@ async function assertKnown(tx: Tx, deps: Pick<Deps, 'slices'>, given: NewMandate
 }
 
 /** The units whose papers reach an office of this unit: the unit itself and those that report to it. */
-export async function reachOf({db, today}: Tx, {slices}: Pick<Deps, 'slices'>, unitId: string): Promise<Set<string>> {
-  const resolve = slices.map(({scopes}) => scopes?.unit).find(Boolean)
+export async function reachOf({db, today}: Tx, {modules}: Pick<Deps, 'modules'>, unitId: string): Promise<Set<string>> {
+  const resolve = modules.map(({scopes}) => scopes?.unit).find(Boolean)
   const reached = await resolve?.(db, [{id: unitId, scopeKind: 'unit', scopeId: unitId}], today)
   return new Set(reached?.get(unitId))
 }

@@ -51,7 +51,7 @@ async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {
   const today = deps.clock.today()
   // closed units too, because an older order may name them
   const units = new Map((await officeUnits(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
-  return {caller, lang, today, units, kinds: await paperKinds(deps.slices), t: wordsFor(ctx)}
+  return {caller, lang, today, units, kinds: await paperKinds(deps.modules), t: wordsFor(ctx)}
 }
 
 async function showMandates(ctx: Ctx, deps: Deps): Promise<void> {
@@ -86,8 +86,8 @@ async function showMandate(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** The page of the order that gave the mandate, for those who may read that order. */
-async function orderAddressOf({db, slices}: Deps, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
-  const kind = slices.map(({records}) => records?.Order).find(Boolean)
+async function orderAddressOf({db, modules}: Deps, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
+  const kind = modules.map(({records}) => records?.Order).find(Boolean)
   const readable = orderId === null ? null : kind?.readable(db, ability)
   if (orderId === null || !readable) return null
   const found = await db
@@ -108,7 +108,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     units: units.map(({id, label}) => ({value: id, label})),
     usualUnit: units.find(({province}) => province)?.id ?? null,
     accounts: accounts.map(({id, name, accountName}) => ({value: id, label: `${name} (${accountName})`})),
-    kinds: await paperKinds(deps.slices),
+    kinds: await paperKinds(deps.modules),
     accept: acceptedFiles(scans),
   }
   show(ctx, deps, 'form', mandateForm(choices, given, wordsFor(ctx)), given.status)
@@ -118,7 +118,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'record', 'Mandate')) throw forbidden()
   const upload = ctx.state.uploads.find(({field}) => field === 'scan')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const given = readForm(newMandate([...(await paperKinds(deps.slices)).keys()]), ctx.state.body)
+    const given = readForm(newMandate([...(await paperKinds(deps.modules)).keys()]), ctx.state.body)
     const id = await recordMandate(tx, deps, given)
     if (upload)
       await storeFile(tx, {

@@ -35,7 +35,7 @@ export async function concernedBy(deps: Deps, changes: readonly Change[]): Promi
   for (const record of records.slice(0, mostRecords)) for (const id of await idsIn(deps, record)) named.add(id)
   const grants = await allGrantsInForce(db, today)
   const reach = new Map<string, string[]>()
-  for (const [kind, resolve] of deps.slices.flatMap(({scopes = {}}) => Object.entries(scopes))) {
+  for (const [kind, resolve] of deps.modules.flatMap(({scopes = {}}) => Object.entries(scopes))) {
     const some = grants.filter(({role, scopeKind}) => scopeKind === kind && rolesOfMany.includes(role))
     if (some.length > 0) for (const [id, ids] of await resolve(db, some, today)) reach.set(id, ids)
   }

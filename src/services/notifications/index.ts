@@ -1,6 +1,6 @@
 // Notices: what stands on 'my work' reaches its person by mail, or as two lines for LINE.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 import {hasMail} from '#services/mail'
 import {choices} from './notice.store.ts'
@@ -9,7 +9,7 @@ import {digestJob, lookJob, noteChanges, planDigests} from './planning.ts'
 
 export {lineAddress} from './notice.ts'
 
-export const notice: Slice = {
+export const notice: Module = {
   name: 'notice',
   pages: {under: ['account', 'line'], read: async () => (await import('./notice.routes.ts')).noticeRoutes},
   records: choices.record,

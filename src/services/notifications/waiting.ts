@@ -1,6 +1,6 @@
 // What waits for somebody, asked of the slices as 'my work' asks them, and stripped of all that is personal.
 
-import type {Caller, Deps, Slice} from '#core'
+import type {Caller, Deps, Module} from '#core'
 import {blindIndex, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {type Task, type Tile, waits} from '#services/tasks'
@@ -15,12 +15,12 @@ export async function waitingFor(deps: Deps, caller: Caller, between?: () => Pro
   const found = new Map<string, Waiting>()
   const today = deps.clock.today()
   const next = once(() => nextWorkingDay(deps, today))
-  for (const slice of deps.slices.filter(({tiles, tasks}) => tiles || tasks)) {
+  for (const module of deps.modules.filter(({tiles, tasks}) => tiles || tasks)) {
     await between?.()
-    const [tiles = [], tasks = []] = await Promise.all([slice.tiles?.(deps, caller), slice.tasks?.(deps, caller)])
+    const [tiles = [], tasks = []] = await Promise.all([module.tiles?.(deps, caller), module.tasks?.(deps, caller)])
     const all = [...tiles.filter(waits), ...tasks]
     const near = all.some(({dueOn}) => dueOn && dueOn > today) ? await next() : today
-    for (const it of all.flatMap((it) => stripped(deps, slice, it, near)))
+    for (const it of all.flatMap((it) => stripped(deps, module, it, near)))
       found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
   }
   return [...found.values()]
@@ -31,7 +31,7 @@ const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
   addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
 /** A day that is near, and again one that has passed, is something to tell by itself. */
-function stripped({keys, clock}: Deps, slice: Slice, it: Task | Tile, near: Day): Waiting[] {
+function stripped({keys, clock}: Deps, module: Module, it: Task | Tile, near: Day): Waiting[] {
   if (it.notice === 'none') return []
   const [day, today] = [it.dueOn ?? null, clock.today()]
   const count = 'count' in it ? it.count : null
@@ -42,7 +42,7 @@ function stripped({keys, clock}: Deps, slice: Slice, it: Task | Tile, near: Day)
   const when = day === null || day > near ? null : day < today ? ('late' as const) : ('near' as const)
   // without a session `/health` answers monitoring programs, and does not ask to sign in
   const href = it.href.startsWith('/health') ? '/' : it.href
-  const said = slice.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
+  const said = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
   const unlisted = said.label === null || it.unlisted === true
   const one = {...said, unlisted, day, when, key: keyOf(), count: count ?? 1, latest: it.latest ?? ''}
   return [

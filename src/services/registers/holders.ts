@@ -9,11 +9,11 @@ type Held = Pick<RegisterNumberTable, 'id' | 'subject' | 'subjectId'>
  * The addresses of the records that have these numbers, by the id of the number's row; only those the reader may read.
  */
 export async function readableHolders(
-  {db, slices}: {db: Reader; slices: Deps['slices']},
+  {db, modules}: {db: Reader; modules: Deps['modules']},
   ability: Ability,
   numbers: readonly Held[],
 ): Promise<Map<string, string>> {
-  const kinds = new Map(slices.flatMap(({records}) => Object.entries(records ?? {})))
+  const kinds = new Map(modules.flatMap(({records}) => Object.entries(records ?? {})))
   const bySubject = Map.groupBy(
     numbers.filter(({subject}) => subject !== null),
     ({subject}) => subject ?? '',

@@ -1,5 +1,5 @@
 // Registers of numbers, shared by all slices that issue papers or keep the numbers of other offices.
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {abilities} from './abilities.ts'
 import {registerNames, visibleRegisterIds} from './register.store.ts'
 import {registerAddress} from './register.ts'
@@ -27,7 +27,7 @@ export {
 } from './register.ts'
 export {keepTypedOrderNumber, typedNumberProblem} from './typed-number.ts'
 
-export const registers: Slice = {
+export const registers: Module = {
   name: 'registers',
   abilities,
   pages: {under: ['registers'], read: async () => (await import('./register.routes.ts')).registerRoutes},

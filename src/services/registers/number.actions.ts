@@ -34,7 +34,7 @@ export const told = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'uni
  */
 export async function takeNumber(
   tx: Tx,
-  deps: Pick<Deps, 'slices'>,
+  deps: Pick<Deps, 'modules'>,
   which: Which,
   wanted: WantedNumber,
   holder: Holder,
@@ -54,7 +54,7 @@ export async function kindOf(tx: Tx, {provinceId, code}: Which): Promise<Registe
 /** The same, from a register whose row is locked. */
 export async function takeFrom(
   tx: Tx,
-  deps: Pick<Deps, 'slices'>,
+  deps: Pick<Deps, 'modules'>,
   register: RegisterTable,
   wanted: WantedNumber,
   holder: Holder,
@@ -106,7 +106,7 @@ function assertPassedOver(register: RegisterTable, known: RegisterNumberTable | 
 /** The refusal of a number that is taken; it names the paper to those who may see it. */
 async function usedBy(
   tx: Tx,
-  {slices}: Pick<Deps, 'slices'>,
+  {modules}: Pick<Deps, 'modules'>,
   {
     number,
     subject,
@@ -121,7 +121,7 @@ async function usedBy(
   const written = writtenNumber({number, year})
   const {db, ability} = tx
   const shown =
-    subject === null || (await readableHolders({db, slices}, ability, [{id: '', subject, subjectId}])).size > 0
+    subject === null || (await readableHolders({db, modules}, ability, [{id: '', subject, subjectId}])).size > 0
   return shown
     ? invalidField('number', 'register.problem.usedBy', {number: written, label, day: takenOn})
     : invalidField('number', 'register.problem.used', {number: written})
@@ -133,7 +133,7 @@ async function usedBy(
  */
 export async function keepOutsideNumber(
   tx: Tx,
-  deps: Pick<Deps, 'slices'>,
+  deps: Pick<Deps, 'modules'>,
   from: {provinceId: string; issuer: string; year: number; number: string},
   {on, ...holder}: Holder,
 ): Promise<void> {

@@ -67,7 +67,7 @@ export async function releaseNumber(tx: Tx, registerId: string, number: number):
 /** Gives a number to a paper that is kept outside this program. */
 export async function enterPaper(
   tx: Tx,
-  deps: Pick<Deps, 'slices'>,
+  deps: Pick<Deps, 'modules'>,
   registerId: string,
   wanted: WantedNumber,
   {label, takenOn}: {label: string; takenOn: Day},

@@ -35,7 +35,7 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
 /** The register of orders goes on after this number. @throws Refusal invalid: another paper took it meanwhile */
 export async function keepTypedOrderNumber(
   tx: Tx,
-  deps: Pick<Deps, 'slices'>,
+  deps: Pick<Deps, 'modules'>,
   {provinceId, text}: {provinceId: string; text: string},
   holder: Holder,
 ): Promise<void> {

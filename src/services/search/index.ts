@@ -1,16 +1,16 @@
 // One search over the records of all slices, each of which says what of its own can be found, and by whom.
 
-import type {Listener, Slice} from '#core'
+import type {Listener, Module} from '#core'
 import {later, once} from '#lib'
 
 export {indexed} from './entry.store.ts'
 export {leadingOf, startOf} from './search.ts'
 export type {Question, Source} from './source.ts'
 
-const listenersOf = (slices: Slice[]): Listener[] =>
-  slices.flatMap(({search}) => {
+const listenersOf = (modules: Module[]): Listener[] =>
+  modules.flatMap(({search}) => {
     if (!search?.hears) return []
-    const sources = once(() => search.sources(slices))
+    const sources = once(() => search.sources(modules))
     return {
       hears: search.hears,
       async listen(tx, events) {
@@ -19,9 +19,9 @@ const listenersOf = (slices: Slice[]): Listener[] =>
     } satisfies Listener
   })
 
-export const search: Slice = {
+export const search: Module = {
   name: 'search',
   pages: {under: ['search'], read: async () => (await import('./search.routes.ts')).searchRoutes},
-  listeners: ({slices}) => listenersOf(slices),
+  listeners: ({modules}) => listenersOf(modules),
   jobs: {'search.index': later(async () => (await import('./sources.ts')).indexAll)},
 }

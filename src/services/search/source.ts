@@ -61,8 +61,8 @@ export type Source = {
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** What the search finds of it. `hears`: the record types whose events update the index. */
-    search?: {hears?: readonly string[]; sources(slices: readonly Slice[]): Promise<Source[]>}
+    search?: {hears?: readonly string[]; sources(modules: readonly Module[]): Promise<Source[]>}
   }
 }

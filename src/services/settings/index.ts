@@ -1,4 +1,4 @@
-import {canSome, hasRole, type Slice, translator} from '#core'
+import {canSome, hasRole, type Module, translator} from '#core'
 import {formatDay, isDay} from '#thai'
 import {settingLabel} from './setting.page.ts'
 import {isSettingKey} from './setting.ts'
@@ -19,7 +19,7 @@ export {isSettingSaid, readSetting, readSettings, saidOf, settingFrom} from './s
 export type {SettingKey, SettingValue} from './setting.ts'
 export {wrongDays} from './setting.ts'
 
-export const settings: Slice = {
+export const settings: Module = {
   name: 'settings',
   pages: {under: ['settings'], read: async () => (await import('./routes.ts')).routes},
   abilities({actor, allow}) {

@@ -43,7 +43,7 @@ export const tilesOf =
 export const waits = ({tone, count}: Tile): boolean => (tone === 'due' || tone === 'breached') && count !== 0
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     tiles?(deps: Deps, caller: Caller): Promise<Tile[]>
     tasks?(deps: Deps, caller: Caller): Promise<Task[]>
     /** Notifications say of its tiles and tasks only that something waits. */

@@ -75,8 +75,8 @@ function menuOf(ctx: Ctx, deps: Deps): Entry[] {
 }
 
 /** The navigation entries of a caller: those on the rail, and the rest, for which it has no room. */
-export function entriesFor({slices}: Pick<Deps, 'slices'>, {ability, actor}: Pick<Caller, 'ability' | 'actor'>) {
-  const mine = slices.flatMap((slice) => slice.nav ?? []).filter((entry) => entry.shows(ability, actor, slices))
+export function entriesFor({modules}: Pick<Deps, 'modules'>, {ability, actor}: Pick<Caller, 'ability' | 'actor'>) {
+  const mine = modules.flatMap((module) => module.nav ?? []).filter((entry) => entry.shows(ability, actor, modules))
   const last = mine.filter(({place}) => place === 'end')
   const first = mine.filter(({place}) => place !== 'end')
   const room = Math.max(0, mostEntries - last.length)

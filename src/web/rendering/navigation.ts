@@ -1,4 +1,4 @@
-import type {Ability, Actor, Slice} from '#core'
+import type {Ability, Actor, Module} from '#core'
 /**
  * `place: 'end'` puts an entry after those of the departments. An entry that its reader needs only `seldom` makes room
  * when the rail is full, and stands on the first page instead.
@@ -11,11 +11,11 @@ export type NavEntry = {
   under?: string[]
   place?: 'end'
   seldom?: (ability: Ability) => boolean
-  shows(ability: Ability, actor: Actor, slices: readonly Slice[]): boolean
+  shows(ability: Ability, actor: Actor, modules: readonly Module[]): boolean
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     nav?: NavEntry[]
   }
 }

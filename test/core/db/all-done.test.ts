@@ -5,7 +5,7 @@ import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 test('when one of several statements fails, none of them leaves anything', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const row = () => ({id: newId(), accountId: null, at: '', location: null})
   const taken = row()

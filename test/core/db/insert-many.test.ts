@@ -13,7 +13,7 @@ const submissions = (count: number) =>
   }))
 
 test('many rows arrive whole and in order, also when they fill no batch', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const rows = submissions(777)
   await transact(deps, caller, (tx) => insertMany(tx.db, 'submission', rows))
@@ -22,7 +22,7 @@ test('many rows arrive whole and in order, also when they fill no batch', async 
 })
 
 test('many rows overwrite those of the same id, and nothing else', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const rows = submissions(300)
   const written = rows.map((row, at) => (at % 3 ? row : {...row, location: `/changed/${at}`}))
@@ -38,7 +38,7 @@ test('many rows overwrite those of the same id, and nothing else', async (t) => 
 })
 
 test('of rows that are known as they were, only the columns that differ in one of them are overwritten', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const rows = submissions(300)
   const changes = rows.map((row, at) => ({row, next: at === 7 ? {...row, location: '/changed'} : row}))
@@ -57,7 +57,7 @@ test('of rows that are known as they were, only the columns that differ in one o
 })
 
 test('many rows written and nothing recorded are not committed', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const now = deps.clock.now()
   const account = {accountName: 'x', name: 'x', passwordHash: null, officialId: null, lang: 'th'}
@@ -69,7 +69,7 @@ test('many rows written and nothing recorded are not committed', async (t) => {
 })
 
 test('many events are appended with their payloads', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   const happenings = Array.from({length: 600}, (_, at) => ({
     type: 'test.thing.made',

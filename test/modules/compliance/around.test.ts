@@ -1,5 +1,5 @@
 import test from 'ava'
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {langs, translator} from '#core'
 import {checkAll, compliance} from '#modules/compliance'
 import {catalogueOf} from '#modules/compliance/catalogue.ts'
@@ -66,7 +66,7 @@ test('the menu leads to the checks for who may know results of others', async (t
 test('every authority and every number of the catalogue has its words', (t) => {
   for (const lang of langs) {
     const say = translator(lang)
-    for (const rule of catalogueOf({slices}).rules.values()) {
+    for (const rule of catalogueOf({modules}).rules.values()) {
       t.truthy(say(`compliance.authority.${rule.id.split('/')[0]}`))
       for (const version of rule.versions)
         for (const name of Object.keys(version.parameters)) t.truthy(say(`compliance.parameter.${name}`))

@@ -193,7 +193,7 @@ test('a start plans one check, for rules that a new release may have changed', a
 
 test('a catalogue that cannot be read ends the program, naming the file', async (t) => {
   const {deps} = await province(t)
-  const error = await t.throwsAsync(async () => loadRules({...deps, slices: [compliance]}))
+  const error = await t.throwsAsync(async () => loadRules({...deps, modules: [compliance]}))
   t.regex(error?.message ?? '', /civil-service\/absence-over-15-days\.json: subject/)
 })
 

@@ -87,8 +87,8 @@ export const onDay = (deps: Deps, day: string): Deps => ({...deps, clock: clockO
 
 /** The same parts as if a rule had been taken out of the catalogue. */
 export function withoutRule(deps: Deps, id: string): Deps {
-  const slices = [...deps.slices]
-  const {rules} = catalogueOf({slices})
+  const modules = [...deps.modules]
+  const {rules} = catalogueOf({modules})
   ;(rules as Map<string, Rule>).delete(id)
-  return {...deps, slices}
+  return {...deps, modules}
 }

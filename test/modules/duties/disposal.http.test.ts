@@ -188,7 +188,7 @@ onceOf(test)('with the years, gifts, advice and plans of the example destroyed, 
   on(runOut)
   for (const kind of ['duty', 'gift', 'advice', 'development-plan'])
     for (const address of await destroyed(kind)) t.is((await head.getJson(address)).json().destroyedOn, runOut, address)
-  t.deepEqual((await verifyTrail(deps.db, deps.slices)).problems, [])
+  t.deepEqual((await verifyTrail(deps.db, deps.modules)).problems, [])
   const years = await deps.db.selectFrom('duty').select('id').execute()
   const pages = [
     ...['/', '/trail', '/decisions', '/compliance', '/open', '/integrity/gifts', '/duties/ethics'],

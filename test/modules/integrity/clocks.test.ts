@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {translator} from '#core'
 import {percentRoundedDown} from '#core/rules'
 import {evaluateByClosures, periodsOf, readFacts, ruleOf} from '#core/rules/engine'
@@ -17,7 +17,7 @@ import {cutOf} from '#modules/integrity/penalty/cut.ts'
 import {shippedCalendar} from '#thai'
 import {type Story, storyOf} from './clock-stories.ts'
 
-const catalogue = catalogueOf({slices})
+const catalogue = catalogueOf({modules})
 const calendar = shippedCalendar()
 const law: Law = (name) =>
   ruleOf(catalogue, lawNumbers[name].rule).versions[0]?.parameters[lawNumbers[name].name] as number

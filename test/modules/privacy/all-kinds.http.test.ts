@@ -39,7 +39,7 @@ onceOf(test)('records of all kinds go one after the other, and figures that lack
     [],
   )
   t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
-  t.deepEqual((await verifyTrail(db, deps.slices)).problems, [])
+  t.deepEqual((await verifyTrail(db, deps.modules)).problems, [])
 
   const gap = /ถูกทำลายแล้ว ตัวเลขนี้จึงไม่รวม/
   const said = [

@@ -304,7 +304,7 @@ onceOf(test)(
       for (const {href} of (await list.page()).lines) t.is((await head.getJson(href)).json().destroyedOn, runOut)
     }
     t.deepEqual(await figures(), before)
-    t.deepEqual((await verifyTrail(deps.db, deps.slices)).problems, [])
+    t.deepEqual((await verifyTrail(deps.db, deps.modules)).problems, [])
     const secretary = await as('secretary')
     const meetings = await deps.db.selectFrom('meeting').select('id').execute()
     for (const {id} of meetings) t.true((await secretary.get(`/meetings/${id}`)).status < 500)

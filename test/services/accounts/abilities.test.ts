@@ -1,5 +1,5 @@
 import test from 'ava'
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {console as atConsole, buildAbility, can, canSome, roles, transact} from '#core'
 import {accountIdOf, actorOfAccount, confirmGrant, grantRole, identity, linkFor, makeAccount} from '#services/accounts'
 import {abilities} from '#services/accounts/abilities.ts'
@@ -19,7 +19,7 @@ const grantOf = (role: (typeof roles)[number], accountId = 'me') => ({
 })
 
 test('an administrator’s ability knows accounts, grants and settings, and nothing of officials', async (t) => {
-  const deps = await testDeps(t, {slices})
+  const deps = await testDeps(t, {modules})
   const {caller} = await person(deps, {roles: ['administrator']})
   const subjects = new Set(caller.ability.rules.filter((rule) => !rule.inverted).map(({subject}) => String(subject)))
   t.false(subjects.has('Official'))
@@ -41,7 +41,7 @@ test('nobody, whatever his roles, may grant to himself or confirm what he grante
 })
 
 test('a prohibition holds whatever another slice allows', (t) => {
-  const everything = slices.flatMap((slice) => slice.abilities ?? [])
+  const everything = modules.flatMap((module) => module.abilities ?? [])
   const guest = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: 'e', unitId: 'unit'}
   const givers = roles.filter((role) => {
     const ability = buildAbility(everything, grantOf(role), new Map([['g', ['unit']]]))
@@ -62,7 +62,7 @@ test('the governor, the Chief of the Provincial Office and a holder of the same 
 })
 
 test('the trail of an account and a grant is readable to whom they are', async (t) => {
-  const deps = await testDeps(t, {slices: [identity]})
+  const deps = await testDeps(t, {modules: [identity]})
   const admin = await person(deps, {roles: ['administrator']})
   const governor = await person(deps, {roles: ['governor']})
   const auditor = await person(deps, {roles: ['auditor']})
@@ -80,7 +80,7 @@ test('the trail of an account and a grant is readable to whom they are', async (
 })
 
 test('the console makes accounts, grants and links by the same rules', async (t) => {
-  const deps = await testDeps(t, {slices: [identity]})
+  const deps = await testDeps(t, {modules: [identity]})
   const actor = atConsole('root')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   const scopeId = await unit(deps)

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {Deps, Role, Slice} from '#core'
+import type {Deps, Module, Role} from '#core'
 import {type Clock, newId} from '#lib'
 import {identity} from '#services/accounts'
 import {hashPassword} from '#services/accounts/password.ts'
@@ -21,7 +21,7 @@ function movedClock(): MovedClock {
 }
 
 /** A stand-in for the first page, to see whether a session is open. */
-const home: Slice = {
+const home: Module = {
   name: 'home',
   pages: {
     under: [''],
@@ -36,8 +36,8 @@ const home: Slice = {
 export type Office = {deps: Deps; clock: MovedClock; client: Client}
 
 /** An installation with nothing but identity, on a clock of its own. */
-export async function office(t: ExecutionContext, options: {demo?: boolean; slices?: Slice[]} = {}): Promise<Office> {
-  const deps = await testDeps(t, {slices: [identity, home, ...(options.slices ?? [])], demo: options.demo === true})
+export async function office(t: ExecutionContext, options: {demo?: boolean; modules?: Module[]} = {}): Promise<Office> {
+  const deps = await testDeps(t, {modules: [identity, home, ...(options.modules ?? [])], demo: options.demo === true})
   const clock = movedClock()
   deps.clock = clock
   return {deps, clock, client: await serve(t, deps)}

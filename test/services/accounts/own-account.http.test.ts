@@ -147,7 +147,7 @@ test('what has ended is forgotten by night: sessions, forms sent, failures', asy
 })
 
 test('the office sets how long a session lasts, and the next request of everybody goes by it', async (t) => {
-  const {deps, client, clock} = await office(t, {slices: [settings]})
+  const {deps, client, clock} = await office(t, {modules: [settings]})
   const {caller} = await account(deps, 'admin', ['administrator'])
   const say = (key: 'sessions.idleHours' | 'sessions.absoluteHours', value: number, from: string | null = null) =>
     transact(deps, caller, (tx) =>

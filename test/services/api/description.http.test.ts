@@ -158,7 +158,7 @@ once("the example's pages answer, and its forms ask, as they are described", asy
 
 once('no address is open to tokens until somebody has decided so', async (t) => {
   const deps = await testDeps(t)
-  const open = (await allRoutes(deps)).filter(({method, path}) => areaOf(deps.slices, method, path) !== null)
+  const open = (await allRoutes(deps)).filter(({method, path}) => areaOf(deps.modules, method, path) !== null)
   const byPath = Map.groupBy(open, ({path}) => path)
   const found = [...byPath].map(([path, routes]) => [path, ...routes.map(({method}) => method).sort()].join(' '))
   const file = 'test/services/api/open-to-tokens.txt'

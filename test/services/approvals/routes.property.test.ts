@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {type Caller, type Deps, offices, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {type DecisionTable, propose, type RouteTemplate, recordOnPaper, sign, stepsOf} from '#services/approvals'
@@ -58,7 +58,7 @@ type Act = typeof act extends fc.Arbitrary<infer A> ? A : never
 
 test('whatever is done in whatever order, a paper is at one office at most, and approved only by who decides', async (t) => {
   const bought = purchases(routes as never)
-  const deps = await testDeps(t, {slices: [...slices, bought.slice]})
+  const deps = await testDeps(t, {modules: [...modules, bought.slice]})
   const {id} = await province(deps)
   const unitId = id('จังหวัดมุกดาหาร')
   const holders: TestPerson[] = []

@@ -55,7 +55,7 @@ inLibreOffice(test)('the Word file is one page, however much there is', async (t
   const deps = await testDeps(t)
   const {cookie} = await person(deps, {roles: ['governor']})
   const {url} = await serve(t, deps)
-  const {slices} = deps
+  const {modules} = deps
   const files: Uint8Array[] = []
   for (const text of [
     'สั้น',
@@ -64,10 +64,10 @@ inLibreOffice(test)('the Word file is one page, however much there is', async (t
     'W'.repeat(900),
   ]) {
     const monday = async () => mondayParts.map((part) => newsOf(part, Array(500).fill(text)))
-    deps.slices = [...slices, {name: 'much', monday}]
+    deps.modules = [...modules, {name: 'much', monday}]
     files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
   }
-  deps.slices = [...slices, {name: 'full', monday: async () => full}]
+  deps.modules = [...modules, {name: 'full', monday: async () => full}]
   files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
   t.deepEqual(
     pagesOf(files).map(({length}) => length),

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {pino} from 'pino'
-import {slices} from '#app/modules.ts'
-import type {Slice} from '#core'
+import {modules} from '#app/modules.ts'
+import type {Module} from '#core'
 import {meetingEntry} from '#modules/committee'
 import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
 import {entryForMail, plainDeadline} from '#services/calendar'
@@ -64,9 +64,9 @@ test('a feed ends when its account gets a password by a link', async (t) => {
 
 test('the token is in no table and no log, even when the feed fails', async (t) => {
   const lines: string[] = []
-  const failing: Slice = {name: 'failing', calendar: {entries: () => Promise.reject(new Error('away'))}}
+  const failing: Module = {name: 'failing', calendar: {entries: () => Promise.reject(new Error('away'))}}
   const log = pino({level: 'debug'}, {write: (line) => void lines.push(line)})
-  const {deps, own} = await somebody(t, {log, slices: [...slices, failing]})
+  const {deps, own} = await somebody(t, {log, modules: [...modules, failing]})
   const made = await own.postJson(page, {submission: '0'.repeat(26)})
   const token = /([\w-]{43})\.ics$/.exec(made.json().link)?.[1] ?? ''
   // half a feed would take the other half out of the calendar
@@ -89,11 +89,11 @@ test('a deadline that moves is the same entry with a higher sequence, and has no
   const label = {key: 'myWork.reply', values: {title: 'นายสมชาย'}}
   const task: Task = {label, about: label, href: '/one', dueOn: '2027-02-01'}
   const tasks = async () => [task, {...task, href: '/undated', dueOn: null}]
-  const more: Slice[] = [
+  const more: Module[] = [
     {name: 'open', tasks, calendar: {deadline: plainDeadline}},
     {name: 'silent', tasks},
   ]
-  const {own} = await somebody(t, {slices: [...slices, ...more]})
+  const {own} = await somebody(t, {modules: [...modules, ...more]})
   const path = await feedOf(own)
   const {entries: before} = await fetched(t, own, path)
   t.like(before, [{summary: 'ครบกำหนด: งานที่รอท่านในระบบ', start: '2027-02-01', sequence: 1}])

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, hasRole, type Slice, transact} from '#core'
+import {type Deps, hasRole, type Module, transact} from '#core'
 import {forbidden, newId} from '#lib'
 import {exportJob, exportRoutes, exports, mostDirect, type SheetOf} from '#services/exports'
 import {files} from '#services/files'
@@ -14,7 +14,7 @@ const list = '/lists'
 type Length = {rows: number; counted?: boolean; breakAt?: number}
 
 /** A list with this many rows, which administrators may export. */
-function listOf(length: Length): Slice {
+function listOf(length: Length): Module {
   const sheetOf: SheetOf = async (_, {actor}, {query}) => {
     if (!hasRole(actor, 'administrator')) throw forbidden()
     async function* rows() {
@@ -47,7 +47,7 @@ function listOf(length: Length): Slice {
 }
 
 async function office(t: ExecutionContext, length: Length) {
-  const deps = await testDeps(t, {slices: [jobs, files, exports, settings, listOf(length)]})
+  const deps = await testDeps(t, {modules: [jobs, files, exports, settings, listOf(length)]})
   const [asker, other] = [
     await person(deps, {roles: ['administrator']}),
     await person(deps, {roles: ['administrator']}),
@@ -127,8 +127,8 @@ test('while it is written the page says how far it is', async (t) => {
     payload: {query: {}, form: 'csv', lang: 'th'},
     accountId: asker.accountId,
   })
-  const watching = {...deps, slices: deps.slices.map((slice) => ({...slice, jobs: watched(slice.jobs)}))}
-  function watched(own: Slice['jobs']): NonNullable<Slice['jobs']> {
+  const watching = {...deps, modules: deps.modules.map((module) => ({...module, jobs: watched(module.jobs)}))}
+  function watched(own: Module['jobs']): NonNullable<Module['jobs']> {
     return Object.fromEntries(
       Object.entries(own ?? {}).map(([kind, run]) => [
         kind,

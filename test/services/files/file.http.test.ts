@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, historyOf, type Slice, transact} from '#core'
+import {type Deps, historyOf, type Module, transact} from '#core'
 import {files, type NewFile, storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
 import {samples} from '../../support/files.ts'
 import {person, type TestPerson} from '../../support/people.ts'
 
 /** Jobs stand in for records. Each may be read by one account. */
-const papers = (confidential: boolean): Slice => ({
+const papers = (confidential: boolean): Module => ({
   name: 'papers',
   abilities: ({actor, allow}) => allow('read', 'Paper', {id: actor.accountId}),
   records: {
@@ -23,7 +23,7 @@ const papers = (confidential: boolean): Slice => ({
 })
 
 const open = async (t: ExecutionContext, confidential = false) => {
-  const deps = await testDeps(t, {slices: [files, papers(confidential)]})
+  const deps = await testDeps(t, {modules: [files, papers(confidential)]})
   return {deps, client: await serve(t, deps), owner: await person(deps), other: await person(deps)}
 }
 

@@ -22,7 +22,7 @@ async function whole(deps: Deps, id: string): Promise<Buffer> {
 }
 
 test('a file comes back as it was stored, over many chunks, encrypted or not', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const bytes = Buffer.concat([Buffer.from('%PDF-1.7\n'), randomBytes(700_000)])
   for (const more of [{}, {sealWith: deps.keys}]) {
@@ -34,7 +34,7 @@ test('a file comes back as it was stored, over many chunks, encrypted or not', a
 })
 
 test('a file that is sent again is not stored twice, encrypted or not', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: samples.pdf}]
   for (const more of [{subjectId: 'plain'}, {subjectId: 'sealed', sealWith: deps.keys}]) {
@@ -45,7 +45,7 @@ test('a file that is sent again is not stored twice, encrypted or not', async (t
 })
 
 test('of an encrypted file neither content nor name stands readable anywhere', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const id = await store(deps, caller, {name: 'ลับมาก.txt', bytes: Buffer.from('ความลับ'), sealWith: deps.keys})
   const row = await deps.db.selectFrom('file').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
@@ -57,7 +57,7 @@ test('of an encrypted file neither content nor name stands readable anywhere', a
 })
 
 test('a file that was changed or cut short in the database never arrives whole', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const bytes = Buffer.concat([Buffer.from('%PDF-1.7\n'), Buffer.alloc(300_000)])
   const [changed, cut] = [await store(deps, caller, {bytes}), await store(deps, caller, {bytes})]
@@ -73,7 +73,7 @@ test('a file that was changed or cut short in the database never arrives whole',
 })
 
 test('a file larger than the office allows is refused, and what it allows can be settled', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const problem = async (megabytes: number) =>
     ((await t.throwsAsync(store(deps, caller, {name: 'a.txt', bytes: text(megabytes)}))) as Refusal).problems[0]
@@ -93,7 +93,7 @@ test('a file larger than the office allows is refused, and what it allows can be
 })
 
 test('a program dressed up as a report is refused, and nothing of it is kept', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const refusal = (await t.throwsAsync(store(deps, caller, {bytes: samples.exe, field: 'evidence'}))) as Refusal
   t.like(refusal.problems[0], {field: 'evidence', message: {key: 'file.otherKind', values: {found: 'exe'}}})
@@ -101,7 +101,7 @@ test('a program dressed up as a report is refused, and nothing of it is kept', a
 })
 
 test('attaching and removing stand in the history of the record', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const id = await store(deps, caller)
   await transact(deps, caller, (tx) => removeFile(tx, id, 'แนบผิดเรื่อง'))
@@ -115,7 +115,7 @@ test('attaching and removing stand in the history of the record', async (t) => {
 })
 
 test('files whose time is over are deleted in the night, with a record; the others stay', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const ago = (hours: number) => new Date(Date.now() - hours * 3_600_000).toISOString()
   const expired = await store(deps, caller, {expiresAt: ago(1), subjectId: 'old'})
@@ -134,7 +134,7 @@ test('files whose time is over are deleted in the night, with a record; the othe
 })
 
 test('an owner who knows his files has his own limit and kind for them', async (t) => {
-  const deps = await testDeps(t, {slices: [files]})
+  const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const bytes = text(26)
   await t.throwsAsync(store(deps, caller, {name: 'ใหญ่.txt', bytes}))

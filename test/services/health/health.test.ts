@@ -11,7 +11,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 async function open(t: ExecutionContext): Promise<Deps> {
-  const deps = await testDeps(t, {slices: [health, jobs, files]})
+  const deps = await testDeps(t, {modules: [health, jobs, files]})
   const dataDir = mkdtempSync(join(tmpdir(), 'mukda-health-'))
   const secretFile = join(dataDir, 'secret')
   writeFileSync(secretFile, 'x', {mode: 0o600})

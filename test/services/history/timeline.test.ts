@@ -5,7 +5,7 @@ import {happen, makePapers, papers} from '../../support/papers.ts'
 import {person} from '../../support/people.ts'
 
 test('a record’s timeline tells its newest events in words, and leads to the rest', async (t) => {
-  const deps = await testDeps(t, {slices: [papers()]})
+  const deps = await testDeps(t, {modules: [papers()]})
   const reader = await person(deps, {name: 'ผู้อ่าน'})
   const [id = ''] = await makePapers(deps, reader)
   for (let round = 1; round <= 21; round++)
@@ -17,7 +17,7 @@ test('a record’s timeline tells its newest events in words, and leads to the r
 })
 
 test('the timeline of a record one may not read is empty', async (t) => {
-  const deps = await testDeps(t, {slices: [papers()]})
+  const deps = await testDeps(t, {modules: [papers()]})
   const [reader, other] = [await person(deps), await person(deps)]
   const [id = ''] = await makePapers(deps, reader)
   await happen(deps, reader, [id])
@@ -26,7 +26,7 @@ test('the timeline of a record one may not read is empty', async (t) => {
 })
 
 test('what happens daily is left to the trail, to which the history leads', async (t) => {
-  const deps = await testDeps(t, {slices: [papers({routine: ['settings.setting.changed']})]})
+  const deps = await testDeps(t, {modules: [papers({routine: ['settings.setting.changed']})]})
   const reader = await person(deps)
   const [id = ''] = await makePapers(deps, reader)
   await happen(deps, reader, [id])

@@ -9,7 +9,7 @@ import {person, type TestPerson} from '../../support/people.ts'
 import {watch} from '../../support/plans.ts'
 
 const open = async (t: ExecutionContext) => {
-  const deps = await testDeps(t, {slices: [papers()]})
+  const deps = await testDeps(t, {modules: [papers()]})
   return {deps, reader: await person(deps), other: await person(deps)}
 }
 

@@ -22,13 +22,13 @@ const forged = (more: {at?: string; payloadHash?: string | null} = {}) => ({
 })
 
 test('a trail that is as it was written holds', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   await recorded(deps, 30)
   t.deepEqual(await verifyTrail(deps.db), {events: 31, ok: true, problems: [], disposed: 0})
 })
 
 test('a payload that is not what its event says is reported', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   await recorded(deps)
   const changed = forged({payloadHash: 'a'.repeat(64)})
   const added = forged()
@@ -44,7 +44,7 @@ test('a payload that is not what its event says is reported', async (t) => {
 })
 
 test('a payload that is gone is reported, unless its disposal stands on record', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const caller = await recorded(deps)
   const events = await deps.db
     .selectFrom('event')
@@ -63,7 +63,7 @@ test('a payload that is gone is reported, unless its disposal stands on record',
 })
 
 test('an event that claims an instant after it was written is reported', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const late = forged({at: new Date(Date.now() + 60_000).toISOString()})
   const unreadable = forged({at: 'some day'})
   await deps.db.insertInto('event').values([late, unreadable]).execute()
@@ -75,7 +75,7 @@ test('an event that claims an instant after it was written is reported', async (
 })
 
 test('work on a day of the example that is still to come is dated when it is written, and earlier work on its day', async (t) => {
-  const deps = await testDeps(t, {slices: []})
+  const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   for (const day of ['2020-01-15', '2999-01-15'])
     await transact({...deps, clock: clockAt(day, `${day}T03:00:00.000Z`)}, caller, async (tx) =>
@@ -89,7 +89,7 @@ test('work on a day of the example that is still to come is dated when it is wri
 test('a record that no event tells of is reported', async (t) => {
   const deps = await testDeps(t)
   const {accountId} = await person(deps)
-  const {problems, ok} = await verifyTrail(deps.db, deps.slices)
+  const {problems, ok} = await verifyTrail(deps.db, deps.modules)
   t.false(ok)
   t.deepEqual(problems, [{event: accountId, problem: 'untold', record: 'Account'}])
 })

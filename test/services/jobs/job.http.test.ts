@@ -10,7 +10,7 @@ const runner = (run: JobRunner) => [jobs, {name: 'test', jobs: {[kind]: run}}]
 const opened: JobRunner = async () => ({location: '/jobs', said: {key: 'job.lead'}, secret: 'ลับ'})
 
 test('who asked for a job sees how it ended and where its result is', async (t) => {
-  const deps = await testDeps(t, {slices: runner(opened)})
+  const deps = await testDeps(t, {modules: runner(opened)})
   const asker = await person(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
   const id = await planJob(deps.db, {kind, accountId: asker.accountId})
@@ -26,7 +26,7 @@ test('who asked for a job sees how it ended and where its result is', async (t) 
 })
 
 test('the administrator sees the kind and state of anybody’s job, and nothing it holds', async (t) => {
-  const deps = await testDeps(t, {slices: runner(opened)})
+  const deps = await testDeps(t, {modules: runner(opened)})
   const asker = await person(deps)
   const administrator = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(administrator.cookie)
@@ -39,7 +39,7 @@ test('the administrator sees the kind and state of anybody’s job, and nothing 
 })
 
 test('a job of somebody else is not found, as one that never was', async (t) => {
-  const deps = await testDeps(t, {slices: runner(opened)})
+  const deps = await testDeps(t, {modules: runner(opened)})
   const [asker, other] = [await person(deps), await person(deps)]
   const client = (await serve(t, deps)).as(other.cookie)
   const id = await planJob(deps.db, {kind, accountId: asker.accountId})
@@ -52,7 +52,7 @@ test('a job of somebody else is not found, as one that never was', async (t) => 
 })
 
 test('the list of jobs shows one’s own, latest first, and keeps its place', async (t) => {
-  const deps = await testDeps(t, {slices: runner(opened)})
+  const deps = await testDeps(t, {modules: runner(opened)})
   const [asker, other] = [await person(deps), await person(deps)]
   const client = (await serve(t, deps)).as(asker.cookie)
   await planJob(deps.db, {kind, accountId: other.accountId})
@@ -76,7 +76,7 @@ test('how far a job is can be seen while its transaction holds the database', as
     end = resolve
   })
   const deps = await testDeps(t, {
-    slices: runner((p, {caller, progress}) =>
+    modules: runner((p, {caller, progress}) =>
       transact(p, caller, async (tx) => {
         tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'mark'})
         progress(0.5, {key: 'job.mayLeave'})

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {slices} from '#app/modules.ts'
+import {modules} from '#app/modules.ts'
 import {translator} from '#core'
 import {nextNight} from '#services/jobs/job.ts'
 import {bangkokMinute} from '#thai'
@@ -20,7 +20,7 @@ test('the next night begins at one in the morning in Bangkok, within a day', (t)
 })
 
 test('every kind of work has a name, for whoever looks after the installation', (t) => {
-  const kinds = slices.flatMap(({jobs}) => Object.keys(jobs ?? {}))
+  const kinds = modules.flatMap(({jobs}) => Object.keys(jobs ?? {}))
   t.true(kinds.length > 0)
   for (const lang of ['th', 'en'] as const) for (const kind of kinds) t.truthy(translator(lang)(`job.kind.${kind}`))
 })

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, type Slice, transact} from '#core'
+import {type Deps, type Module, transact} from '#core'
 import {Refusal} from '#lib'
 import {type JobRunner, jobProgress, jobs, planJob, runJobs} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
-const withRunner = (t: ExecutionContext, run: JobRunner, more: Partial<Slice> = {}) =>
-  testDeps(t, {slices: [jobs, {name: 'test', jobs: {'test.work': run}, ...more}]})
+const withRunner = (t: ExecutionContext, run: JobRunner, more: Partial<Module> = {}) =>
+  testDeps(t, {modules: [jobs, {name: 'test', jobs: {'test.work': run}, ...more}]})
 
 const kind = 'test.work'
 
@@ -116,7 +116,7 @@ test('the job of an account that was closed meanwhile is not done', async (t) =>
 })
 
 test('jobs that ended ninety days ago are forgotten, with what they were asked', async (t) => {
-  const deps = await testDeps(t, {slices: [jobs]})
+  const deps = await testDeps(t, {modules: [jobs]})
   const old = await planJob(deps.db, {kind: 'gone', payload: {name: 'สมชาย'}})
   const recent = await planJob(deps.db, {kind: 'gone'})
   const ended = (id: string, days: number) =>

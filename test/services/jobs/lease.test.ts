@@ -10,7 +10,7 @@ import {freshAddress} from '../../support/database.ts'
 const kind = 'test.work'
 
 const withRunner = (t: ExecutionContext, run: JobRunner) =>
-  testDeps(t, {slices: [jobs, {name: 'test', jobs: {[kind]: run}}]})
+  testDeps(t, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
 
 const jobRow = (deps: Deps, id: string) =>
   deps.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
@@ -35,7 +35,7 @@ async function threePrograms(t: ExecutionContext, before: (db: Deps['db']) => Pr
   const programs = [1, 2, 3].map(() => {
     const db = openDatabase(address)
     t.teardown(() => db.destroy())
-    return depsOn(db, {slices: [jobs, {name: 'test', jobs: {[kind]: run}}]})
+    return depsOn(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
   })
   const {db} = programs[0]!
   const planned = await Promise.all(Array.from({length: 30}, () => planJob(db, {kind})))
@@ -143,7 +143,7 @@ test('a program that closes asks the running job to stop, and hands it back unfi
 })
 
 test('each night the work of the night waits once, however many programs there are', async (t) => {
-  const deps = await testDeps(t, {slices: [jobs]})
+  const deps = await testDeps(t, {modules: [jobs]})
   const programs = [startJobs(deps, {pollMs: 20}), startJobs(deps, {pollMs: 20})]
   const waiting = () => deps.db.selectFrom('job').select(['kind', 'runAt', 'slot']).execute()
   await until(async () => (await waiting()).length > 0)
@@ -164,7 +164,7 @@ test('a program killed in the middle of a job leaves nothing half-written, and a
     await transact(p, caller, async (tx) => tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'after'}))
     return {}
   }
-  const deps = depsOn(db, {slices: [jobs, {name: 'test', jobs: {[kind]: run}}]})
+  const deps = depsOn(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
   const id = await planJob(db, {kind})
   const child = spawn(process.execPath, ['test/support/killed-job.ts', address], {stdio: ['ignore', 'pipe', 'inherit']})
   await once(child.stdout, 'data')

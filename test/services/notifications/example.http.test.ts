@@ -39,12 +39,12 @@ onceOf(test)('each notice of the example leads only to what its reader may read,
     if (!actor) throw new Error(accountName)
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
     const hidden = [...surnames, ...accounts.map(({name}) => name).filter((name) => name.includes(' '))]
-    for (const slice of deps.slices) {
-      const tasks = (await slice.tasks?.(deps, caller)) ?? []
-      const labels = [...tasks, ...((await slice.tiles?.(deps, caller)) ?? [])].map(({label}) => label)
+    for (const module of deps.modules) {
+      const tasks = (await module.tasks?.(deps, caller)) ?? []
+      const labels = [...tasks, ...((await module.tiles?.(deps, caller)) ?? [])].map(({label}) => label)
       const values = [...labels, ...tasks.map(({about}) => about)].flatMap(({values}) => Object.values(values ?? {}))
       hidden.push(...values.map(String).filter((it) => it.length > 8 && /[ก-๙]/.test(it)))
-      if (slice.discreet) hidden.push(...tasks.map(({label}) => words(label.key, label.values)))
+      if (module.discreet) hidden.push(...tasks.map(({label}) => words(label.key, label.values)))
     }
     t.deepEqual(
       hidden.filter((it) => all.includes(it)),

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {slices} from '#app/modules.ts'
-import {type Slice, transact} from '#core'
+import {modules} from '#app/modules.ts'
+import {type Module, transact} from '#core'
 import {planJob, runJobs} from '#services/jobs'
 import {usual} from '#services/notifications/notice.ts'
 import {digestJob} from '#services/notifications/planning.ts'
@@ -29,7 +29,7 @@ const task = (href: string, more: Partial<Task> = {}): Task => ({
 /** Somebody with three roles, and a slice that knows nothing of notices. */
 async function desk(t: ExecutionContext) {
   const work = {tasks: [] as Task[], tiles: [] as Tile[], asked: [] as (string | null)[], fails: false}
-  const slice: Slice = {
+  const module: Module = {
     name: 'plain',
     tiles: async (_, {actor}) => (actor.accountId === me.accountId ? work.tiles : []),
     async tasks(_, {actor}) {
@@ -39,7 +39,7 @@ async function desk(t: ExecutionContext) {
     },
   }
   const deps = await testDeps(t, {
-    slices: [...slices.filter((it) => !it.tiles || ['notice', 'settings'].includes(it.name)), slice],
+    modules: [...modules.filter((it) => !it.tiles || ['notice', 'settings'].includes(it.name)), module],
   })
   const me = await person(deps, {roles: ['auditor', 'hr-officer', 'front-office']})
   const bystander = await person(deps)

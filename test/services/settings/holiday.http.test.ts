@@ -4,7 +4,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 test('everybody signed in sees the holidays; the head of HR and the administrator keep them', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const [official, head] = [await person(deps), await person(deps, {roles: ['hr-head']})]
   const client = await serve(t, deps)
   const seen = (await client.as(official.cookie).getJson('/settings/holidays')).json()
@@ -23,7 +23,7 @@ test('everybody signed in sees the holidays; the head of HR and the administrato
 })
 
 test('a holiday is taken out with a reason and put back', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   const path = '/settings/holidays/2027-04-13'
@@ -40,7 +40,7 @@ test('a holiday is taken out with a reason and put back', async (t) => {
 })
 
 test('the form of a whole year begins with the table as it stands, and sent unchanged it changes no holiday', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['hr-head']})
   const client = (await serve(t, deps)).as(cookie)
   const before = (await client.getJson('/settings/holidays?year=2570')).json()
@@ -55,7 +55,7 @@ test('the form of a whole year begins with the table as it stands, and sent unch
 })
 
 test('each page of the holidays stands in both languages', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   for (const path of ['', '/new', '/years/new', '/2027-04-13', '?year=2580'])

@@ -14,7 +14,7 @@ const songkran = '2027-04-13'
 const reason = 'มติคณะรัฐมนตรี'
 
 test('with nothing said by the office its calendar is the shipped one', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const calendar = await holidayCalendar(deps.db)
   for (const {day} of shippedHolidays()) t.is(calendar.holiday(day), shippedCalendar().holiday(day))
   t.true(calendar.covers(songkran))
@@ -22,7 +22,7 @@ test('with nothing said by the office its calendar is the shipped one', async (t
 })
 
 test('a day the office adds is no working day, one it takes out is, and one it puts back is none again', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['hr-head']})
   const open = async (day: string) => isWorkingDay(day, await holidayCalendar(deps.db))
   t.true(await open('2027-03-05'))
@@ -43,7 +43,7 @@ test('a program sees at once what another one’s office said of holidays', asyn
   const address = await freshAddress()
   const [first, second] = [openDatabase(address), openDatabase(address)]
   t.teardown(() => Promise.all([first.destroy(), second.destroy()]))
-  const deps = depsOn(first, {slices: [settings]})
+  const deps = depsOn(first, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const before = await holidayCalendar(second)
   t.is(await holidayCalendar(second), before, 'kept while nothing is said')
@@ -54,7 +54,7 @@ test('a program sees at once what another one’s office said of holidays', asyn
 })
 
 test('what a work says of holidays counts inside it, and nowhere when it is not committed', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const undone = transact(deps, caller, async (tx) => {
     await addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason})
@@ -66,7 +66,7 @@ test('what a work says of holidays counts inside it, and nowhere when it is not 
 })
 
 test('a whole year said by the office stands alone: what it does not list is no holiday', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const days = '1 ม.ค. 2570 วันขึ้นปีใหม่\n\n๑๓ เมษายน ๒๕๗๐ - วันสงกรานต์\n'
   t.is(await transact(deps, caller, (tx) => addHolidayYear(tx, {year: 2570, days, reason})), 2)
@@ -102,7 +102,7 @@ test('a name that is too long is refused, not cut', (t) => {
 })
 
 test('a day that is a holiday already is not added again', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const add = transact(deps, caller, (tx) => addHoliday(tx, {day: songkran, name: 'ก', reason}))
   const refusal = (await t.throwsAsync(add)) as Refusal

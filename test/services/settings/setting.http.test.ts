@@ -4,7 +4,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 test('the administrator changes a setting with a reason, and the page says since when, by whom and why', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator'], name: 'นางสาวมุกดา ดูแลระบบ'})
   const client = (await serve(t, deps)).as(cookie)
   const sent = await client.post('/settings/files.megabytes', {value: '๑๐', reason: 'เครือข่ายช้า'})
@@ -26,7 +26,7 @@ test('the administrator changes a setting with a reason, and the page says since
 })
 
 test('a wrong value comes back with what was typed, and every problem at once', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   const page = await client.post('/settings/files.megabytes', {value: '6000', from: '1/2/69', reason: ''})
@@ -37,7 +37,7 @@ test('a wrong value comes back with what was typed, and every problem at once', 
 })
 
 test('a setting changed by another meanwhile is shown again, with what was typed', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   await client.post('/settings/files.megabytes', {value: '10', reason: 'ก'})
@@ -48,7 +48,7 @@ test('a setting changed by another meanwhile is shown again, with what was typed
 })
 
 test('settings are the administrator’s alone; a setting that does not exist is not found', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const [head, administrator] = [
     await person(deps, {roles: ['hr-head']}),
     await person(deps, {roles: ['administrator']}),

@@ -18,12 +18,12 @@ const change = (more: Partial<SettingChange>): SettingChange => ({
 })
 
 test('a setting nobody touched has the value it shipped with', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   t.is(await readSetting(deps.db, key, '2027-01-15'), 25)
 })
 
 test('a setting changes from its day on, for as long as was said; the days before keep what they had', async (t) => {
-  const deps = await testDeps(t, {slices: [settings], today: '2027-01-15'})
+  const deps = await testDeps(t, {modules: [settings], today: '2027-01-15'})
   const {caller} = await person(deps, {roles: ['administrator']})
   const say = (more: Partial<SettingChange>) => transact(deps, caller, (tx) => changeSetting(tx, key, change(more)))
   const on = (day: string) => readSetting(deps.db, key, day)
@@ -43,7 +43,7 @@ test('a setting changes from its day on, for as long as was said; the days befor
 })
 
 test('what a setting was is never overwritten, not even by hand', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   await transact(deps, caller, (tx) => changeSetting(tx, key, change({})))
   await t.throwsAsync(deps.db.updateTable('setting').set({value: '1'}).execute(), {message: /append-only/})
@@ -51,13 +51,13 @@ test('what a setting was is never overwritten, not even by hand', async (t) => {
 })
 
 test('the example province is called by its own name', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   await exampleSettings(deps)
   t.is(await readSetting(deps.db, 'office.name', deps.clock.today()), 'สำนักงานจังหวัดมุกดาหาร')
 })
 
 test('nobody settles the past, or a time that ends before it begins', async (t) => {
-  const deps = await testDeps(t, {slices: [settings], today: '2027-01-15'})
+  const deps = await testDeps(t, {modules: [settings], today: '2027-01-15'})
   const {caller} = await person(deps, {roles: ['administrator']})
   const problem = async (more: Partial<SettingChange>) => {
     const error = await t.throwsAsync(transact(deps, caller, (tx) => changeSetting(tx, key, change(more))))
@@ -68,7 +68,7 @@ test('nobody settles the past, or a time that ends before it begins', async (t) 
 })
 
 test('of two who change the same setting at once, the second is told of the first', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const both = await Promise.allSettled(
     [10, 20].map((value) => transact(deps, caller, (tx) => changeSetting(tx, key, change({value})))),
@@ -80,7 +80,7 @@ test('of two who change the same setting at once, the second is told of the firs
 })
 
 test('only the administrator changes settings', async (t) => {
-  const deps = await testDeps(t, {slices: [settings]})
+  const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['hr-head']})
   const error = await t.throwsAsync(transact(deps, caller, (tx) => changeSetting(tx, key, change({}))))
   t.is((error as Refusal).kind, 'forbidden')

@@ -58,7 +58,7 @@ export const addresseeOf = async (deps: Deps, db: Reader, {agencyId}: Pick<Engag
 
 /** The two units between which the audit's letters go. */
 export const partiesOf = (
-  deps: Pick<Deps, 'slices'>,
+  deps: Pick<Deps, 'modules'>,
   db: Reader,
   {unitId, agencyId}: Pick<EngagementRow, 'unitId' | 'agencyId'>,
 ): Promise<Named[]> =>

@@ -1,5 +1,5 @@
 // What happened to findings after a paper about them went out. It stands beside the paper, never within it.
-import {canSome, type Reader, type Slice, type Translate, translator} from '#core'
+import {canSome, type Module, type Reader, type Translate, translator} from '#core'
 import {knownDecision, openDecision} from '#services/approvals'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {shownAnswer} from '../finding/answer/answer.page.ts'
@@ -39,7 +39,7 @@ export async function sinceReport(db: Reader, engagement: Reported, t: Translate
 }
 
 /** While the report waits for its decision, whoever reads it also reads the answers that it does not have. */
-export const lateAnswerPanels: NonNullable<Slice['panels']> = async ({db}, {ability}, {subject, id}, lang) => {
+export const lateAnswerPanels: NonNullable<Module['panels']> = async ({db}, {ability}, {subject, id}, lang) => {
   if (subject !== 'Engagement' || !canSome(ability, 'decide', 'DecisionStep')) return []
   const paper = await openDecision(db, subject, id)
   const engagement = paper && (await knownDecision(db, ability, paper.id))?.readable && (await engagementById(db, id))

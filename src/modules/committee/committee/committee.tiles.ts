@@ -1,10 +1,10 @@
-import {can, canSome, type Slice} from '#core'
+import {can, canSome, type Module} from '#core'
 import {visibleCommittees} from './committee.store.ts'
 import {committeesAddress} from './committee.ts'
 import {readCommittees} from './read-committee.ts'
 
 /** Tells a secretary of vacant seats and of terms about to end. */
-export const committeeTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+export const committeeTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'keep', 'Committee')) return []
   const today = clock.today()
   const rows = await visibleCommittees(db, ability, {kind: null, closed: false, text: ''})

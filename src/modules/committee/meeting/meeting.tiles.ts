@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {nextMeetings, repliesOf} from './meeting.store.ts'
 import {isInquiry, meetingAddress, meetingSubject, roomAddress} from './meeting.ts'
 import {mayKeep} from './meeting-reading.ts'
@@ -10,7 +10,7 @@ const looksAt = 5
  * A member is asked to answer a notice, and then led to the meeting and its papers until it is over; a secretary is led
  * to today's meeting.
  */
-export const meetingTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability, actor}) => {
+export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
   if (actor.accountId === null || !canSome(ability, 'read', meetingSubject)) return []
   const today = clock.today()
   const rows = (await nextMeetings(db, ability, today, looksAt)).filter(({state}) => state !== 'draft')

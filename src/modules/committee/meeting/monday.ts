@@ -1,9 +1,9 @@
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {meetingEntries} from './meeting.calendar.ts'
 import {meetingsAddress} from './meeting.ts'
 
 /** The meetings to which the reader was called, told as his calendar tells them. */
-export const mondayNews: NonNullable<Slice['monday']> = async (deps, caller, week) => {
+export const mondayNews: NonNullable<Module['monday']> = async (deps, caller, week) => {
   const lines = (await meetingEntries(deps, caller, week))
     .filter(({status}) => status === undefined)
     .sort((one, other) => `${one.day} ${one.startsAt}`.localeCompare(`${other.day} ${other.startsAt}`))

@@ -1,10 +1,10 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {tilesOf} from '#services/tasks'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {minutesUnanswered, minutesUnremarked} from './minutes.store.ts'
 import {minutesAddress, minutesSubject} from './minutes.ts'
 
-const remarksToAnswer: NonNullable<Slice['tiles']> = async ({db}, {ability}) => {
+const remarksToAnswer: NonNullable<Module['tiles']> = async ({db}, {ability}) => {
   if (!canSome(ability, 'keep', minutesSubject)) return []
   return (await minutesUnanswered(db, ability)).map(({meetingId, ...values}) => ({
     label: {key: 'minutes.remarkTile', values},
@@ -15,7 +15,7 @@ const remarksToAnswer: NonNullable<Slice['tiles']> = async ({db}, {ability}) => 
 }
 
 /** Asks a member to look over minutes that were sent to him, until he has made a remark. */
-const minutesToRead: NonNullable<Slice['tiles']> = async ({db}, {ability, actor}) => {
+const minutesToRead: NonNullable<Module['tiles']> = async ({db}, {ability, actor}) => {
   const {accountId} = actor
   if (accountId === null || !canSome(ability, 'comment', minutesSubject)) return []
   const waiting = await minutesUnremarked(db, ability, accountId)

@@ -26,11 +26,11 @@ export async function offersFor(of: {db: Reader; today: Day}, {ability, actor}: 
 
 /** The kind of record, if this person may put it before a committee. @throws Refusal not-found */
 export function kindFor(
-  {slices}: Pick<Deps, 'slices'>,
+  {modules}: Pick<Deps, 'modules'>,
   {ability}: Pick<Caller, 'ability'>,
   subject: string,
 ): OfferKind {
-  const kind = offerKinds(slices).get(subject)
+  const kind = offerKinds(modules).get(subject)
   if (!kind?.may(ability)) throw notFound()
   return kind
 }

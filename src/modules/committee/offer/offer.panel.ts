@@ -1,6 +1,6 @@
 // Shows on a record's page what committees decided about it, and on a meeting's page the offers waiting for an agenda.
 
-import {type Ability, type Caller, can, type Deps, type Slice, type Translate, translator} from '#core'
+import {type Ability, type Caller, can, type Deps, type Module, type Translate, translator} from '#core'
 import {draftToCite} from '#modules/personnel'
 import {confirmButton, type Panel, type PanelsFor} from '#web'
 import {itemAddress, itemTones} from '../agenda/agenda-item.ts'
@@ -17,7 +17,7 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
   const {ability} = caller
   const t = translator(lang)
   if (subject === meetingSubject) return waitingPanel(deps, caller, id, t)
-  const kind = offerKinds(deps.slices).get(subject)
+  const kind = offerKinds(deps.modules).get(subject)
   if (!kind) return []
   const items = await itemsFrom(db, ability, subject, id)
   const mayOffer = kind.may(ability) && (await kind.offers(deps, ability, {ids: [id]})).length > 0
@@ -92,7 +92,7 @@ async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string
   return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersAddress}}]
 }
 
-export const offerTiles: NonNullable<Slice['tiles']> = async ({db, clock}, caller) => {
+export const offerTiles: NonNullable<Module['tiles']> = async ({db, clock}, caller) => {
   const offers = await offersFor({db, today: clock.today()}, caller)
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []

@@ -63,8 +63,8 @@ export function offerRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const recordAddress = ({slices}: Deps, {subject, subjectId}: {subject: string; subjectId: string}): string =>
-  slices.find(({records}) => records?.[subject])?.records?.[subject]?.href?.(subjectId) ?? '/'
+const recordAddress = ({modules}: Deps, {subject, subjectId}: {subject: string; subjectId: string}): string =>
+  modules.find(({records}) => records?.[subject])?.records?.[subject]?.href?.(subjectId) ?? '/'
 
 /** Only secretaries of committees may go on. @throws Refusal not-found */
 function assertKeeper(ctx: Ctx): void {
@@ -75,7 +75,7 @@ const offersOfCaller = (ctx: Ctx, {db, clock}: Deps) => offersFor({db, today: cl
 
 async function showOffers(ctx: Ctx, deps: Deps): Promise<void> {
   assertKeeper(ctx)
-  const page = offersPage(await offersOfCaller(ctx, deps), offerKinds(deps.slices), meetingReader(ctx, deps))
+  const page = offersPage(await offersOfCaller(ctx, deps), offerKinds(deps.modules), meetingReader(ctx, deps))
   show(ctx, deps, 'committee/offer/index', page)
 }
 
@@ -97,7 +97,7 @@ async function showPlacing(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function showOffering(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
-  const kinds = [...offerKinds(deps.slices)].filter(([, each]) => each.may(ability))
+  const kinds = [...offerKinds(deps.modules)].filter(([, each]) => each.may(ability))
   const asked = queryOf(ctx)
   const subject = String(given.values?.subject ?? asked.subject ?? kinds[0]?.[0] ?? '')
   if (kinds.length === 0) throw forbidden()
@@ -126,7 +126,7 @@ async function showOffering(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitOffering(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ability} = ctx.state.caller
-  if (![...offerKinds(deps.slices).values()].some((kind) => kind.may(ability))) throw forbidden()
+  if (![...offerKinds(deps.modules).values()].some((kind) => kind.may(ability))) throw forbidden()
   const given = readForm(offerForm, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await offerRecords(tx, deps, given)

@@ -1,6 +1,6 @@
 // เรื่องที่เสนอเข้าที่ประชุม: records that other departments put before a committee and its secretary takes up.
 import {z} from 'zod'
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import type {Concerned, OfferKind} from '#services/agenda-offers'
 import {choice, flag, optionalText, requiredText, ticked} from '#web/fields'
 import {parts} from '../agenda/agenda-item.ts'
@@ -36,5 +36,5 @@ export const withdrawalForm = z.object({version})
 export const concernedIn = ({concerned}: Pick<OfferTable, 'concerned'>): Concerned[] => JSON.parse(concerned)
 
 /** The kinds of record that can be put before a committee, by the name of their subject. */
-export const offerKinds = (slices: readonly Slice[]): Map<string, OfferKind> =>
-  new Map(slices.flatMap(({offers = {}}) => Object.entries(offers)))
+export const offerKinds = (modules: readonly Module[]): Map<string, OfferKind> =>
+  new Map(modules.flatMap(({offers = {}}) => Object.entries(offers)))

@@ -1,11 +1,11 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import type {Tile} from '#services/tasks'
 import {fiscalYearOf} from '#thai'
 import {projectsByCommittee, untoldByCommittee} from './oversight.store.ts'
 import {planAddress, projectSubject} from './oversight.ts'
 
 /** The number of projects watched this year. A secretary first sees the findings that must be reported. */
-export const oversightTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+export const oversightTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'read', projectSubject)) return []
   const year = fiscalYearOf(clock.today())
   const [untold, chosen] = await Promise.all([

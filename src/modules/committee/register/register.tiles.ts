@@ -1,9 +1,9 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {countOverdue} from './register.store.ts'
 import {tasksAddress} from './register.ts'
 
-export const registerTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+export const registerTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'keep', resolutionSubject)) return []
   const count = await countOverdue(db, ability, clock.today())
   return count === 0 ? [] : [{label: {key: 'resolutions.tasks.tile'}, count, href: tasksAddress, tone: 'due'}]

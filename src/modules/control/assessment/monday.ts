@@ -1,10 +1,10 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {lateByAgency} from '#services/briefing'
 import {assessmentAddress, assessmentSubject, controlAddress} from '../control.ts'
 import {lateAssessments} from './assessment.store.ts'
 
 /** The agencies that are late with ปค.4 and ปค.5. */
-export const mondayNews: NonNullable<Slice['monday']> = async ({db}, {ability}, {from}) => {
+export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', assessmentSubject)) return []
   const late = await lateAssessments(db, ability, from)
   const agencies = late.map(({id, agency}) => ({agency, count: 1, href: assessmentAddress(id)}))

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {asText} from '#services/briefing'
 import {fiscalYearOf} from '#thai'
 import {planAddress, planSubject} from '../control.ts'
@@ -6,7 +6,7 @@ import {plans} from './plan.store.ts'
 import {risksIn} from './plan.ts'
 
 /** The risks of the latest plan in force, as they were approved or, once it was reported on, as they remain. */
-export const mondayNews: NonNullable<Slice['monday']> = async ({db}, {ability}, {from}) => {
+export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', planSubject)) return []
   const plan = await plans
     .all(db, ability)

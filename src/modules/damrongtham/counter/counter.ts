@@ -1,6 +1,6 @@
 // What consumers' disputes and requests for permissions add to the slice.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 import {judgedDispute} from '../consumer/consumer.judged.ts'
 import {offeredDisputes} from '../consumer/consumer.offer.ts'
@@ -18,4 +18,4 @@ export const counter = {
     ...Object.values((await import('../consumer/consumer.papers.ts')).disputePapers),
     ...Object.values((await import('../permission/permission.papers.ts')).requestPapers),
   ],
-} satisfies Partial<Slice>
+} satisfies Partial<Module>

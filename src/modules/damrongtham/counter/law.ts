@@ -16,7 +16,7 @@ const numbers = {
 
 export type Law = (name: keyof typeof numbers, day: Day) => number
 
-export const lawOf = (deps: Pick<Deps, 'slices'>, db: Reader): Promise<Law> => namedNumbers(deps, db, numbers)
+export const lawOf = (deps: Pick<Deps, 'modules'>, db: Reader): Promise<Law> => namedNumbers(deps, db, numbers)
 
 /** Something to do; `what` is a message key. */
 export type Due = {what: string; dueOn: Day | null}

@@ -5,7 +5,7 @@ import {numbersInForce} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 import {reminderDay} from './link-facts.ts'
 
-export async function linkClock(deps: Pick<Deps, 'slices'>, db: Reader) {
+export async function linkClock(deps: Pick<Deps, 'modules'>, db: Reader) {
   const inForce = await numbersInForce(deps, db)
   const of = (rule: string) => (name: string, day: Day) => {
     const number = inForce({rule: `interior/${rule}`, name}, day)

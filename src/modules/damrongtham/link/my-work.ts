@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import type {NavEntry} from '#web'
 import {liveCounts, type Shelf, waitingFor} from './link.store.ts'
@@ -7,7 +7,7 @@ import {isOverdue, linkAddress, linkSubject, linksAddress} from './link.ts'
 /** The list has the others. */
 const mostTasks = 30
 
-export const linkTasks: NonNullable<Slice['tasks']> = async ({db, clock}, {ability}) => {
+export const linkTasks: NonNullable<Module['tasks']> = async ({db, clock}, {ability}) => {
   const waiting = (action: 'answer' | 'keep') =>
     canSome(ability, action, linkSubject) ? waitingFor(db, ability, action, mostTasks) : []
   return (await Promise.all([waiting('answer'), waiting('keep')])).flat().map((link): Task => {
@@ -27,7 +27,7 @@ export const linkTasks: NonNullable<Slice['tasks']> = async ({db, clock}, {abili
   })
 }
 
-export const linkTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+export const linkTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'open', linkSubject)) return []
   const counts = await liveCounts(db, ability, clock.today())
   const [sent, proposed] = ['sent', 'proposed'].map((is) => counts.find(({state}) => state === is))

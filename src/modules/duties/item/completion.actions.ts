@@ -26,11 +26,11 @@ export const followEvents =
   (tx: Tx, events: readonly Recorded[]): Promise<void> => {
     const isHeard = ({hears}: Completion) =>
       events.some(({subject}) => subject === dutySubject || hears.includes(subject))
-    return follow(tx, new Map(completionsOf(deps.slices).filter(([, completion]) => isHeard(completion))))
+    return follow(tx, new Map(completionsOf(deps.modules).filter(([, completion]) => isHeard(completion))))
   }
 
 /** For the years that were open before items followed their records. */
 export const followRecords: JobRunner = async (deps, {caller}) => {
-  await transact(deps, caller, (tx) => follow(tx, new Map(completionsOf(deps.slices))))
+  await transact(deps, caller, (tx) => follow(tx, new Map(completionsOf(deps.modules))))
   return {}
 }

@@ -1,4 +1,4 @@
-import type {Reader, Slice} from '#core'
+import type {Module, Reader} from '#core'
 import type {Day} from '#thai'
 
 /** A record that finishes the items of a yearly duty whose list names it in `doneBy`. */
@@ -13,11 +13,11 @@ export type Completion = {
 }
 
 declare module '#core' {
-  interface Slice {
+  interface Module {
     /** By the names that lists use in `doneBy`. */
     completions?: Record<string, Completion>
   }
 }
 
-export const completionsOf = (slices: readonly Slice[]): [string, Completion][] =>
-  slices.flatMap(({completions}) => Object.entries(completions ?? {}))
+export const completionsOf = (modules: readonly Module[]): [string, Completion][] =>
+  modules.flatMap(({completions}) => Object.entries(completions ?? {}))

@@ -64,7 +64,7 @@ async function evidenceShown({deps, caller, duty, may, t, item}: Opened, rows: r
 
 /** Which record has finished the item, or will. A name that no slice knows finishes nothing. */
 function recordNotice({item: {doneBy, recordOn, state}, deps, t}: Opened) {
-  if (!completionsOf(deps.slices).some(([name]) => name === doneBy)) return null
+  if (!completionsOf(deps.modules).some(([name]) => name === doneBy)) return null
   if (!recordOn && state !== 'open') return null
   const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})
   return {tone: recordOn ? 'good' : 'info', title: null, text, items: []}

@@ -1,6 +1,6 @@
 // Openness: what the office publishes for ITA, and its measures for integrity.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 import {measures, measureTasks, results} from './measure/measure.ts'
 
@@ -15,10 +15,10 @@ export const openness = {
     isOpen: later(async () => (await import('./open.routes.ts')).hasPublished),
     read: async () => (await import('./open.routes.ts')).openRoutes,
   },
-  live: {
+  livePages: {
     'anti-corruption-plan': later(async () => (await import('./measure/measure.live.ts')).antiCorruptionPlan),
     'anti-corruption-report': later(async () => (await import('./measure/measure.live.ts')).antiCorruptionReport),
     'integrity-measures': later(async () => (await import('./measure/measure.live.ts')).integrityMeasures),
     'integrity-measures-report': later(async () => (await import('./measure/measure.live.ts')).integrityReport),
   },
-} satisfies Partial<Slice>
+} satisfies Partial<Module>

@@ -1,6 +1,6 @@
 // A gift that an official or his family received. He reports it, the governor decides, and it is returned, handed over
 // to the state, or kept by custom.
-import {type Actor, canSome, type DefineAbilities, type Slice} from '#core'
+import {type Actor, canSome, type DefineAbilities, type Module} from '#core'
 import {isOfOneRecord} from '#services/accounts'
 import type {GiftTable} from './tables.ts'
 
@@ -44,7 +44,7 @@ export const countsFrom = ({knownOn, receivedOn}: Pick<GiftTable, 'knownOn' | 'r
 const isOfficial = ({officialId, grants}: Actor): boolean =>
   officialId !== null || grants.some(({role}) => role !== 'administrator' && !isOfOneRecord(role))
 
-export const giftTiles: NonNullable<Slice['tiles']> = async (_, {ability}) =>
+export const giftTiles: NonNullable<Module['tiles']> = async (_, {ability}) =>
   canSome(ability, 'report', giftSubject)
     ? [{label: {key: 'gift.nav'}, count: null, href: giftsAddress, tone: 'neutral', icon: 'shield'}]
     : []

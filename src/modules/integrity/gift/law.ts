@@ -5,7 +5,7 @@ const gift = (name: string) => ({rule: 'prime-minister/gift-reported', name})
 const notice = (name: string) => ({rule: 'anti-corruption/post-change-notified', name})
 
 /** The numbers of the law on gifts and interests, each as it is in force on a day. */
-export const giftLaw = (deps: Pick<Deps, 'slices'>, db: Reader) =>
+export const giftLaw = (deps: Pick<Deps, 'modules'>, db: Reader) =>
   namedNumbers(deps, db, {
     customaryBaht: gift('baht'),
     reportDays: gift('days'),

@@ -1,5 +1,5 @@
 // What waits for somebody about gifts and about posts that ask for a declaration.
-import {type Action, can, canSome, type Slice} from '#core'
+import {type Action, can, canSome, type Module} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
 import {openPostChanges, ownInterests} from '../interest/interest.store.ts'
@@ -8,7 +8,7 @@ import {openGifts} from './gift.store.ts'
 import {giftAddress, giftName, giftSubject} from './gift.ts'
 import {giftLaw} from './law.ts'
 
-export const giftTasks: NonNullable<Slice['tasks']> = async (deps, {ability, actor}) => {
+export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, actor}) => {
   const {db} = deps
   const [gifts, changes, interests] = await Promise.all([
     openGifts(db, ability),

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import type {Tile} from '#services/tasks'
 import {dashboardAddress} from '../dashboard/reading.ts'
 import {indicatorsAddress} from '../indicator/result.ts'
@@ -6,7 +6,7 @@ import {reportsMissing, resultsMissing} from '../report/report.store.ts'
 import {agreementAddress, agreementsAddress} from './agreement.ts'
 
 /** Reports that are overdue, and indicators the reader answers for that still lack a result. */
-export const agreementTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {actor, ability}) => {
+export const agreementTiles: NonNullable<Module['tiles']> = async ({db, clock}, {actor, ability}) => {
   if (actor.kind !== 'account') return []
   const today = clock.today()
   const reports = canSome(ability, 'report', 'Agreement')

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import type {Tile} from '#services/tasks'
 import {appraisalsAddress, roundAddress, roundSubject} from '../round/round.ts'
 import {resultsToTell} from './appraisal.store.ts'
@@ -6,7 +6,7 @@ import {appraisalSubject, assessmentsAddress, reviewsAddress, shareSubject} from
 import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './tasks.store.ts'
 
 /** What waits for the reader as official, assessor, reviewer or HR. It is marked late from the day after it was due. */
-export const appraisalTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability, actor}) => {
+export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
   if (actor.kind !== 'account') return []
   const today = clock.today()
   const tile = (name: string, {count, dueOn}: Waiting, href: string): Tile => ({

@@ -13,7 +13,7 @@ export const announcement: PaperForm = {
     const paper =
       latest?.state === 'approved'
         ? {...latest, document: contentOf(latest)}
-        : await (await paperKinds(deps.slices)).get(roundMatter)?.draw(db, id)
+        : await (await paperKinds(deps.modules)).get(roundMatter)?.draw(db, id)
     if (!round || !paper) return null
     const names = await officeNames(deps, db, round.unitId)
     const [head = '', subject = ''] = paper.title.split(' เรื่อง ')

@@ -44,7 +44,7 @@ export const mayAskCertificate = (ability: Tx['ability'], row: OfficialRow): boo
 /** The offices that sign a certificate. */
 const offices = ['governor', 'head-of-office', 'unit-head'] as const
 
-type Asked = Pick<Deps, 'abilityOf' | 'slices' | 'clock'>
+type Asked = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
 
 /** The people who may sign today. For the people of a group, the head of its office signs. */
 export async function certificateSigners(deps: Asked, db: Reader, {unitId}: {unitId: string}) {

@@ -54,11 +54,11 @@ export const structure: LivePage = async (asked) => {
 /** The numbers are those in force, the office's own where it set some. */
 async function criteria(asked: LiveAsked): Promise<Block[]> {
   const {deps, db, t} = asked
-  const ask = deps.slices.map(({lawNumbers}) => lawNumbers).find(Boolean)
+  const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no slice knows the law')
   const blocks: Block[] = []
   for (const [name, rule] of Object.entries({probation: 'probation-evaluated', appraisal: 'appraisal-weights'})) {
-    const {periods, instrument} = await ask({slices: deps.slices, db}, `civil-service/${rule}`)
+    const {periods, instrument} = await ask({modules: deps.modules, db}, `civil-service/${rule}`)
     const {parameters} = periods.findLast(({from}) => from <= dayOf(asked)) ?? periods[0] ?? {}
     const text = t(`yearTold.plan.${name}Text`, {...(parameters as Record<string, number>), instrument})
     blocks.push({heading: t(`yearTold.plan.${name}`), text})

@@ -28,7 +28,7 @@ export const fieldsOf = ({tab, unit}: ProbationFilter, without = ''): [string, s
 export type ProbationLaw = {firstMonths: number; all: LawNumbers}
 
 export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
-  const ask = deps.slices.map(({lawNumbers}) => lawNumbers).find(Boolean)
+  const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no slice knows the law')
   return {
     firstMonths: await readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),

@@ -131,7 +131,7 @@ function listIn(value: unknown): unknown {
 }
 
 /** The columns that only their own slice can put into words, and those words. */
-async function saidBySlice({db}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
+async function valuesByModule({db}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
   if (table === 'officialEntry') return [['kind'], await entryInWords(String(row.kind), String(row.details))]
   if (table !== 'difference') return [[], []]
   return [['name', 'about', 'ours', 'theirs'], await differenceInWords(db, row as never)]
@@ -141,7 +141,7 @@ async function saidBySlice({db}: Deps, {table}: CopiedTable, row: Row): Promise<
 export async function rowInWords(deps: Deps, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
   const first = Object.keys(wordsAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
-  const [done, said] = await saidBySlice(deps, it, row)
+  const [done, said] = await valuesByModule(deps, it, row)
   const columns = Object.keys(row).filter((column) => isTold(column) && !done.includes(column))
   const facts = columns
     .sort((one, other) => place(one) - place(other))

@@ -110,7 +110,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     disposableOf(deps, list.kind),
   ])
   const [address, keeps] = [disposalAddress(list.id), can(caller.ability, 'keep', disposalSubject, list)]
-  const hrefOf = keeps ? deps.slices.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
+  const hrefOf = keeps ? deps.modules.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
   const isKnown = paper && (await knownDecision(deps.db, caller.ability, paper.id))
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const facts = {

@@ -1,5 +1,5 @@
 // How long records are kept, and their destruction by approved lists.
-import {can, canSome, type Slice} from '#core'
+import {can, canSome, type Module} from '#core'
 import {later} from '#lib'
 import {approvedLists, disposals, holds, periods} from './retention.store.ts'
 import {
@@ -12,7 +12,7 @@ import {
   retentionAddress,
 } from './retention.ts'
 
-export const retention: Slice = {
+export const retention: Module = {
   name: 'retention',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...periods.record, ...disposals.record, ...holds.record},

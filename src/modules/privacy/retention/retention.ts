@@ -79,12 +79,13 @@ export const directKinds = kinds.flatMap(({kind, direct}) => (direct ? kind : []
 /** These are no papers of the office. They go by night after the days of their setting, unless their kind is held. */
 export const passing = {'working-copy': 'imports.keptDays', 'traffic-log': 'traffic.keptDays'} as const
 
-export const offeredKinds = ({slices}: Pick<Deps, 'slices'>): string[] =>
-  kinds.map(({kind}) => kind).filter((kind) => slices.some(({disposes}) => disposes?.[kind]))
+export const offeredKinds = ({modules}: Pick<Deps, 'modules'>): string[] =>
+  kinds.map(({kind}) => kind).filter((kind) => modules.some(({disposables: disposes}) => disposes?.[kind]))
 
 /** @throws Refusal not-found */
-export function disposableOf({slices}: Pick<Deps, 'slices'>, kind: string): Promise<Disposable> {
-  const read = offeredKinds({slices}).includes(kind) && slices.map(({disposes}) => disposes?.[kind]).find(Boolean)
+export function disposableOf({modules}: Pick<Deps, 'modules'>, kind: string): Promise<Disposable> {
+  const read =
+    offeredKinds({modules}).includes(kind) && modules.map(({disposables: disposes}) => disposes?.[kind]).find(Boolean)
   if (!read) throw notFound()
   return read()
 }

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {later} from '#lib'
 import {daysBetween} from '#thai'
@@ -37,7 +37,7 @@ const judgedLog: JudgedSubject = {
 
 const forgetJob = 'traffic.forget'
 
-export const traffic: Slice = {
+export const traffic: Module = {
   name: 'traffic',
   pages: {under: ['traffic'], read: async () => (await import('./traffic.routes.ts')).trafficRoutes},
   records: logs.record,

@@ -1,5 +1,5 @@
 // Records in the trail every page that an external assessor opens. Once his time is over, he is told so.
-import {type Actor, type Caller, canSome, type Deps, type RecordKind, type Slice, transact} from '#core'
+import {type Actor, type Caller, canSome, type Deps, type Module, type RecordKind, transact} from '#core'
 import {dayBegan, forbidden} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {stateOf, teamAddress} from './assessor.ts'
@@ -16,7 +16,7 @@ export const viewRecord: Record<string, RecordKind> = {
   },
 }
 
-type Passes = NonNullable<Slice['passes']>
+type Passes = NonNullable<Module['middleware']>
 
 const ofTheOffice = /^\/(audit|files|decisions)(\/|$)/
 

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {assessmentAddress, assessmentSubject, isAssessorsTurn, isCompleted, selfKind} from '../assessment/assessment.ts'
 import {stateOf, teamAddress} from './assessor.ts'
@@ -8,7 +8,7 @@ import {readTeam} from './read-team.ts'
  * Tells the head of the audit unit about assessors who turned out to have ties, and an assessor where his assessment
  * is.
  */
-export const assessorTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability, actor}) => {
+export const assessorTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
   if (actor.grants.some(({role, scopeKind}) => role === 'external-assessor' && scopeKind === 'quality-assessment'))
     return (await visibleAssessments(db, ability)).map(({id, state}) => {

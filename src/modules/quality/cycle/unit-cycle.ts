@@ -6,7 +6,7 @@ import {lawNumbers} from '../readiness/law-number.ts'
 import {cycleDays} from './cycle.store.ts'
 import {type Cycle, cycleOf} from './cycle.ts'
 
-export async function unitCycle(deps: Pick<Deps, 'clock' | 'db' | 'slices'>, unitId: string): Promise<Cycle> {
+export async function unitCycle(deps: Pick<Deps, 'clock' | 'db' | 'modules'>, unitId: string): Promise<Cycle> {
   const [{lastCompletedOn, establishedOn}, years] = await Promise.all([
     cycleDays(deps.db, unitId),
     numberInForce(deps, deps.db, lawNumbers.externalYears, deps.clock.today()),

@@ -1,6 +1,6 @@
 // The unit's readiness, as a number on the first page.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {ownAuditUnits} from '#modules/audit'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {qualityAddress} from '../quality-tabs.ts'
@@ -8,7 +8,7 @@ import {standardsOn} from '../standard/standard.ts'
 import {readReadiness} from './read-readiness.ts'
 import {percentOfAll} from './readiness.ts'
 
-export const readinessTiles: NonNullable<Slice['tiles']> = async (deps, {ability, actor}) => {
+export const readinessTiles: NonNullable<Module['tiles']> = async (deps, {ability, actor}) => {
   if (actor.kind !== 'account') return []
   const [unit] = await ownAuditUnits(deps.db, ability, 'read', evidenceSubject)
   if (!unit) return []

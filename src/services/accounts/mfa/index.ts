@@ -1,6 +1,6 @@
 // The second factor: one gate on every session, whichever way it was opened.
 
-import type {Slice} from '#core'
+import type {Module} from '#core'
 import {later} from '#lib'
 import {formRoute} from '#web'
 import {addresses} from './factor.ts'
@@ -9,7 +9,7 @@ export const resetFactor = later(async () => (await import('./reset.actions.ts')
 
 const steps = async () => (await import('./step.routes.ts')).steps
 
-export const factor: Slice = {
+export const factor: Module = {
   name: 'factor',
   // a session at the gate is nobody's to every other page, so these ask for it themselves
   publicRoutes(router, deps) {

@@ -1,5 +1,5 @@
 // Signing in through a provider of OpenID Connect. Its library is loaded when somebody first goes there.
-import {canSome, offered, type Slice} from '#core'
+import {canSome, type Module, offered} from '#core'
 import {later} from '#lib'
 import {type Ctx, formRoute} from '#web'
 
@@ -7,7 +7,7 @@ const routes = () => import('./sign-on.routes.ts')
 const actions = () => import('./sign-on.actions.ts')
 const ownLink = () => import('./own-link.routes.ts')
 
-export const signOn: Slice = {
+export const signOn: Module = {
   name: 'sign-on',
   publicRoutes(router, deps) {
     router.get('/sign-on', async (ctx) => (await routes()).leave(ctx as Ctx, deps))

@@ -37,7 +37,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   if (!canSome(ability, 'read', 'TableAnswer')) throw forbidden()
   const t = wordsFor(ctx)
   const rows = await tableAnswers.all(deps.db, ability).execute()
-  const units = deps.slices.map(({records}) => records?.Unit).find(Boolean)
+  const units = deps.modules.map(({records}) => records?.Unit).find(Boolean)
   const unitIds = [...new Set(rows.flatMap(({unitId}) => unitId ?? []))]
   const offices = unitIds.length > 0 ? await units?.names?.(deps.db, unitIds, ctx.state.lang) : undefined
   const items = rows

@@ -129,7 +129,7 @@ test('the engagements of the example go one without the other, and then all; wha
   )
   t.true(audited.some(Boolean))
   t.deepEqual(await lastAudited(), audited)
-  t.deepEqual((await verifyTrail(db, deps.slices)).problems, [])
+  t.deepEqual((await verifyTrail(db, deps.modules)).problems, [])
   const told = await auditResults({deps, db, provinceId, fiscalYear: 2569, on: ended, t: translator('th')})
   t.regex(JSON.stringify(told), /ถูกทำลายแล้ว/)
 

@@ -1,5 +1,5 @@
 // Tiles about findings and document requests: for the agency, for the auditors, and for the governor by agency.
-import {can, canSome, type Slice} from '#core'
+import {can, canSome, type Module} from '#core'
 import {type Tile, tilesOf} from '#services/tasks'
 import {agenciesById} from '../../agencies.ts'
 import {agencyCounts} from '../../auditee/notice.store.ts'
@@ -11,7 +11,7 @@ import {findingCounts} from './board.counts.store.ts'
 import {unitsInspected} from './board.store.ts'
 import {type BoardFilter, boardAddress, boardFields} from './board.ts'
 
-type Tiles = NonNullable<Slice['tiles']>
+type Tiles = NonNullable<Module['tiles']>
 
 /** How many agencies are named. */
 const mostAgencies = 5

@@ -1,4 +1,4 @@
-import {type Action, type Caller, can, type Deps, type Slice, type Translate, translator} from '#core'
+import {type Action, type Caller, can, type Deps, type Module, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {filesForMany, type ShownFile} from '#services/files'
 import {formatDay} from '#thai'
@@ -118,7 +118,7 @@ export async function followUpOf(
 }
 
 /** The panel on the page of every issued finding. */
-export const followUpPanels: NonNullable<Slice['panels']> = async (deps, caller, {subject, id}, lang) => {
+export const followUpPanels: NonNullable<Module['panels']> = async (deps, caller, {subject, id}, lang) => {
   const panel = subject === 'Finding' ? await followUpOf(deps, caller, id, lang) : null
   return panel ? [panel] : []
 }

@@ -1,9 +1,9 @@
 // A tile for the head of the audit unit: serious findings the governor must be informed of.
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {countUrgent} from '../finding.store.ts'
 import {urgentAddress, urgentClock, urgentStanding} from './urgent.ts'
 
-export const findingTiles: NonNullable<Slice['tiles']> = async (deps, {ability}) => {
+export const findingTiles: NonNullable<Module['tiles']> = async (deps, {ability}) => {
   if (!canSome(ability, 'issue', 'Finding')) return []
   const {count, since} = await countUrgent(deps.db, ability)
   if (since === null) return []

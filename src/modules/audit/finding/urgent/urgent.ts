@@ -1,7 +1,7 @@
 // The time limit for a serious finding: the governor must be informed within the number of working days set by the
 // rule.
 import {z} from 'zod'
-import type {Reader, Slice} from '#core'
+import type {Module, Reader} from '#core'
 import {numberInForce} from '#modules/compliance'
 import {holidayCalendar} from '#services/settings'
 import {addWorkingDays, type Calendar, type Day, daysBetween} from '#thai'
@@ -20,7 +20,11 @@ const usualWorkingDays = 1
 
 export type UrgentClock = {workingDays: number; calendar: Calendar}
 
-export const urgentClock = async (deps: {slices: readonly Slice[]}, db: Reader, today: Day): Promise<UrgentClock> => ({
+export const urgentClock = async (
+  deps: {modules: readonly Module[]},
+  db: Reader,
+  today: Day,
+): Promise<UrgentClock> => ({
   workingDays: (await numberInForce(deps, db, rule, today)) ?? usualWorkingDays,
   calendar: await holidayCalendar(db),
 })

@@ -1,4 +1,4 @@
-import {canSome, type Slice} from '#core'
+import {canSome, type Module} from '#core'
 import {addDays} from '#thai'
 import {appraisalsAddress} from '../../round/round.ts'
 import {formsReminded, remindedSince, sharesReminded} from './reminder.store.ts'
@@ -7,7 +7,7 @@ import {formsReminded, remindedSince, sharesReminded} from './reminder.store.ts'
 const daysKept = 60
 
 /** Shows the reader what HR has reminded them of, until they have done it. */
-export const reminderTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability, actor}) => {
+export const reminderTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
   if (actor.kind !== 'account' || !(await remindedSince(db, addDays(clock.today(), -daysKept)))) return []
   const counts = await Promise.all([
     canSome(ability, 'assess', 'AppraisalShare') ? sharesReminded(db, ability) : 0,

@@ -34,7 +34,7 @@ type Signed = Discipline & {
  * Enters a signed order of discipline as issued, secret and applied, under the next number of the province. Whether the
  * caller may is asked before. @throws Refusal conflict: something prevents it
  */
-export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'slices'>, given: Signed) {
+export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, given: Signed) {
   const {provinceId, subject, cites, orderedOn, cancels = null, note} = given
   const people = await officialsHeld(tx.db, [given.officialId])
   const {row, line, plan} = await planned(tx.db, given)

@@ -65,7 +65,7 @@ export async function showLine(
     line: row && {row, name: official ? fullName(official) : ''},
   }
   const t = wordsFor(ctx)
-  const matters = [...(await paperKinds(deps.slices))].map(([value, {label}]) => ({value, label: t(label)}))
+  const matters = [...(await paperKinds(deps.modules))].map(([value, {label}]) => ({value, label: t(label)}))
   const does = await actionSaid(deps.db, order)
   const form = actsAs(does ?? '')
     ? actingForm(order, {...found, matters}, given, t)
@@ -86,7 +86,7 @@ export async function readLine(
   const does = (await actionSaid(tx.db, order)) ?? ''
   const body = line ? {...sent, officialId: line.officialId} : sent
   if (actsAs(does)) {
-    const matters = [...(await paperKinds(deps.slices)).keys()]
+    const matters = [...(await paperKinds(deps.modules)).keys()]
     return withinOffice(tx, deps, readForm(actingLine(matters), body, more))
   }
   if (does === 'renew') return lineOfRenewal(readForm(renewalLine, body, more))

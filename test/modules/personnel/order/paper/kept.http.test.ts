@@ -92,7 +92,7 @@ test('who may not see what somebody earns does not see it in a kept order either
 test('an order that went out before papers were kept is drawn once, and marked so', async (t) => {
   const {deps, hr, print} = await issued(t)
   const text = sheetOf((await hr.get(print)).text)
-  const before = {...deps, slices: deps.slices}
+  const before = {...deps, modules: deps.modules}
   const row = await deps.db.selectFrom('issuedPaper').selectAll().executeTakeFirstOrThrow()
   t.is(row.afterwards, 0)
   // a second order, whose paper was never kept
