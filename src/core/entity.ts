@@ -21,7 +21,7 @@ import {
 
 type Names = NonNullable<RecordKind['names']>
 
-type About<T extends Table, S extends Subject> = Omit<Telling<T>, 'subject'> & {
+type EntityOptions<T extends Table, S extends Subject> = Omit<Telling<T>, 'subject'> & {
   subject: S
   /** The action that lets somebody see a record, where it is not `read`. */
   seenBy?: NoInfer<Action<S>>
@@ -45,7 +45,7 @@ export const namesFrom =
     return new Map((rows as unknown as RowOf<T>[]).map((row) => [row.id, nameOf(row)]))
   }
 
-export function noun<T extends Table, S extends Subject>(table: T, about: About<T, S>) {
+export function entity<T extends Table, S extends Subject>(table: T, about: EntityOptions<T, S>) {
   type Row = RowOf<T>
   const {name, page} = about
   const subject: Subject = about.subject

@@ -39,7 +39,7 @@ export {askTexts, keptTextsQuery, type Shown, textsQuery} from './db/texts.ts'
 export {together} from './db/together.ts'
 export {tryAgain} from './db/try-again.ts'
 export {unlessThere} from './db/unless-there.ts'
-export {namesFrom, noun} from './entity.ts'
+export {entity, namesFrom} from './entity.ts'
 export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
 export type {Deps, Module, ResolveScope, TiesOf} from './module.ts'
 export {

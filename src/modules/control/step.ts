@@ -81,14 +81,14 @@ export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, for
   })
 }
 
-type Noun<Row> = {one(db: Reader, ability: Ability, id: string): Promise<Row | undefined>}
+type Entity<Row> = {one(db: Reader, ability: Ability, id: string): Promise<Row | undefined>}
 
 /** Finds the record of an address for whoever may do this with it. */
 export const finder =
-  <Row extends object, S extends Subject>({db}: Deps, noun: Noun<Row>, subject: S, action: Action<S>) =>
+  <Row extends object, S extends Subject>({db}: Deps, entity: Entity<Row>, subject: S, action: Action<S>) =>
   async (ctx: Ctx): Promise<Row> => {
     const {ability} = ctx.state.caller
-    const row = await noun.one(db, ability, String(ctx.params.id))
+    const row = await entity.one(db, ability, String(ctx.params.id))
     if (!row) throw notFound()
     if (!can(ability, action, subject, row)) throw forbidden()
     return row

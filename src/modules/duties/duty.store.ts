@@ -2,9 +2,9 @@ import {
   type Ability,
   can,
   canSome,
+  entity,
   keptQuery,
   namesFrom,
-  noun,
   type Reader,
   type RecordKind,
   type Role,
@@ -41,7 +41,7 @@ export const dutyName = ({kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYea
   t('duty.name', {kind: t(`duty.kind.${kind}`), year: fiscalYear})
 
 /** `keep`: open and close a year, hand out its items. `answer`: work on an item, which its owner may too. */
-export const duties = noun('duty', {
+export const duties = entity('duty', {
   subject: dutySubject,
   event: 'duties.duty',
   name: namesFrom('duty', (row) => dutyName(row)),
@@ -61,7 +61,7 @@ export const duties = noun('duty', {
   },
 })
 
-export const items = noun('dutyItem', {
+export const items = entity('dutyItem', {
   subject: itemSubject,
   event: 'duties.item',
   name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),

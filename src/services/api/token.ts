@@ -1,6 +1,6 @@
 // A token lets a program do a part of what its account may do.
 import {z} from 'zod'
-import {noun} from '#core'
+import {entity} from '#core'
 import {addDays, addYears, type Day} from '#thai'
 import {choice, choices, requiredText, thaiDate} from '#web/fields'
 
@@ -62,7 +62,7 @@ export function tokenState({endedAt, lastDay}: Pick<TokenTable, 'endedAt' | 'las
   return lastDay < today ? 'expired' : 'live'
 }
 
-export const tokens = noun('apiToken', {
+export const tokens = entity('apiToken', {
   subject: 'Token',
   event: 'api.token',
   name: 'name',

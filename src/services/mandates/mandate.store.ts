@@ -1,9 +1,9 @@
-import {type Ability, noun, type Reader, visible, type Writer} from '#core'
+import {type Ability, entity, type Reader, visible, type Writer} from '#core'
 import type {MandateTable} from '#services/accounts'
 import {inThaiOrder} from '#thai'
 import {mandateAddress} from './mandate.ts'
 
-export const mandates = noun('mandate', {
+export const mandates = entity('mandate', {
   subject: 'Mandate',
   event: 'mandate.mandate',
   name: 'orderNumber',

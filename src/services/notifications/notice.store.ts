@@ -1,4 +1,4 @@
-import {lockRow, noun, type Reader, type Writer} from '#core'
+import {entity, lockRow, type Reader, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {NoticeToldTable} from './tables.ts'
 
@@ -8,7 +8,7 @@ declare module '#core' {
   }
 }
 
-export const choices = noun('noticeChoice', {
+export const choices = entity('noticeChoice', {
   subject: 'NoticeChoice',
   event: 'account.notice',
   name: null,

@@ -1,8 +1,8 @@
-import {type Ability, noun, type Reader} from '#core'
+import {type Ability, entity, type Reader} from '#core'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {annualReportAddress} from './annual-report.ts'
 
-export const annualReports = noun('annualAuditReport', {
+export const annualReports = entity('annualAuditReport', {
   subject: 'AnnualAuditReport',
   event: 'audit.annual-report',
   name: 'fiscalYear',

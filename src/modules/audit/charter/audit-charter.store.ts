@@ -1,11 +1,11 @@
-import {type Ability, namesFrom, noun, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, entity, namesFrom, type Reader, type Writer, withEvents} from '#core'
 import {decided} from '../approval.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../tables.ts'
 import {charterAddress} from './audit-charter.ts'
 
 const told = {subject: 'AuditCharter', event: 'audit.charter'} as const
 
-export const charters = noun('auditCharter', {
+export const charters = entity('auditCharter', {
   ...told,
   // whoever sees a charter because it was published does not see its drafts
   toldTo: 'inspect',

@@ -1,9 +1,9 @@
-import {type Ability, noun, type Reader, reaches, visible, type Writer, withEvents} from '#core'
+import {type Ability, entity, type Reader, reaches, visible, type Writer, withEvents} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {engagementAddress, stepDays} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
 
-export const engagements = noun('engagement', {
+export const engagements = entity('engagement', {
   subject: 'Engagement',
   event: 'audit.engagement',
   name: 'title',

@@ -1,12 +1,12 @@
 import {sql} from 'kysely'
-import {type Ability, lockRow, noun, type Reader, visible, type Writer} from '#core'
+import {type Ability, entity, lockRow, type Reader, visible, type Writer} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {FindingTable} from '../tables.ts'
 import {heardColumns} from './answer/answer.store.ts'
 import type {Heard} from './answer/answer.ts'
 import {findingAddress} from './finding.ts'
 
-export const findings = noun('finding', {
+export const findings = entity('finding', {
   subject: 'Finding',
   event: 'audit.finding',
   seenBy: 'inspect',

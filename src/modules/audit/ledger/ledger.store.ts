@@ -1,9 +1,9 @@
 import {sql} from 'kysely'
-import {insertMany, noun, type Reader, type Writer} from '#core'
+import {entity, insertMany, type Reader, type Writer} from '#core'
 import type {LedgerRowTable} from './tables.ts'
 
 /** Whoever may read a ledger may read its history and download its file. Each download is recorded. */
-export const ledgers = noun('ledger', {
+export const ledgers = entity('ledger', {
   subject: 'Ledger',
   event: 'audit.ledger',
   name: 'title',

@@ -1,4 +1,4 @@
-import {type Ability, lockRow, namesFrom, noun, type Reader, type Writer} from '#core'
+import {type Ability, entity, lockRow, namesFrom, type Reader, type Writer} from '#core'
 import {decided} from '../approval.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {longTermPlanAddress} from './long-term-audit-plan.ts'
@@ -6,7 +6,7 @@ import {longTermPlanAddress} from './long-term-audit-plan.ts'
 /** What the trail tells of a long-term plan, and of its items. */
 export const toldOf = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
 
-export const longTermPlans = noun('longTermAuditPlan', {
+export const longTermPlans = entity('longTermAuditPlan', {
   ...toldOf,
   name: namesFrom(
     'longTermAuditPlan',

@@ -1,10 +1,10 @@
 import {sql} from 'kysely'
-import {type Ability, namesFrom, noun, type Reader, unlessThere, visible} from '#core'
+import {type Ability, entity, namesFrom, type Reader, unlessThere, visible} from '#core'
 import {invalidField} from '#lib'
 import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 
 /** Whoever may read a working paper may read its history and download its files. Each download is recorded. */
-export const papers = noun('workingPaper', {
+export const papers = entity('workingPaper', {
   subject: 'WorkingPaper',
   event: 'audit.working-paper',
   name: namesFrom('workingPaper', ({reference, title}) => `${reference} ${title}`),

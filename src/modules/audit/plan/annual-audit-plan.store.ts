@@ -1,4 +1,4 @@
-import {type Ability, namesFrom, noun, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, entity, namesFrom, type Reader, type Writer, withEvents} from '#core'
 import {decided} from '../approval.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../tables.ts'
 import {planAddress} from './annual-audit-plan.ts'
@@ -6,7 +6,7 @@ import {planAddress} from './annual-audit-plan.ts'
 /** What the trail tells of a plan, its editions and their items. */
 export const toldOf = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
 
-export const plans = noun('annualAuditPlan', {
+export const plans = entity('annualAuditPlan', {
   ...toldOf,
   // whoever sees a plan because it was published does not see its drafts
   toldTo: 'inspect',

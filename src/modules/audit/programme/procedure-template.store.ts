@@ -1,11 +1,11 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, matches, noun, type Reader, visible} from '#core'
+import {type Ability, entity, matches, type Reader, visible} from '#core'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {Words} from './procedure.ts'
 import {type LibraryFilter, libraryAddress} from './procedure-template.ts'
 
 /** Whoever may read the library may read the history of its procedures. */
-export const library = noun('procedureTemplate', {
+export const library = entity('procedureTemplate', {
   subject: 'ProcedureTemplate',
   event: 'audit.procedure-template',
   name: 'subject',

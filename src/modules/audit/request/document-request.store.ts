@@ -1,11 +1,11 @@
 import {sql} from 'kysely'
-import {type Ability, type Action, namesFrom, noun, type Reader, visible} from '#core'
+import {type Ability, type Action, entity, namesFrom, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 
 /** Both sides can read a request and its answer. Every download of a file is recorded. */
-export const requests = noun('documentRequest', {
+export const requests = entity('documentRequest', {
   subject: 'DocumentRequest',
   event: 'audit.request',
   name: namesFrom('documentRequest', ({what}) => (what.length > 120 ? `${what.slice(0, 120)}…` : what)),

@@ -1,8 +1,8 @@
-import {inBatches, lockRow, namesFrom, noun, type Reader, unlessThere, upsert, type Writer} from '#core'
+import {entity, inBatches, lockRow, namesFrom, type Reader, unlessThere, upsert, type Writer} from '#core'
 import {conflict, keptWhile} from '#lib'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 
-export const riskAssessments = noun('riskAssessment', {
+export const riskAssessments = entity('riskAssessment', {
   subject: 'RiskAssessment',
   event: 'audit.risk-assessment',
   name: namesFrom('riskAssessment', ({fiscalYear}) => `การประเมินความเสี่ยง พ.ศ. ${fiscalYear}`),

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, canSome, noun, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {type Ability, canSome, entity, type Reader, type RecordKind, visible, withEvents} from '#core'
 import {readSettings} from '#services/settings'
 import type {Day} from '#thai'
 import {openStates} from '../finding/follow-up/follow-up.ts'
@@ -35,7 +35,7 @@ export const tortsToHandOver = 'audit.torts-to-hand-over'
  * nothing, since its own head or contact may be the one. 'settle': handing a case over, and ending it early. An
  * auditor who is impaired with regard to the agency sees nothing of its cases.
  */
-export const cases = noun('tortCase', {
+export const cases = entity('tortCase', {
   subject: 'TortCase',
   event: 'audit.tort',
   toldTo: 'confide',

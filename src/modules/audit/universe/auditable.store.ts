@@ -1,12 +1,12 @@
 import {sql} from 'kysely'
-import {type Ability, noun, type Reader, visible, type Writer} from '#core'
+import {type Ability, entity, type Reader, visible, type Writer} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {stampYears} from '../audit-year.store.ts'
 import type {AuditableTable} from '../tables.ts'
 import {auditableAddress, lineOf} from './auditable.ts'
 
 /** Whoever adds, changes or removes an item also recounts its year. */
-export const auditables = noun('auditable', {
+export const auditables = entity('auditable', {
   subject: 'Auditable',
   event: 'audit.auditable',
   name: 'name',

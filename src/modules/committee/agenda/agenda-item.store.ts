@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, can, insertMany, noun, type Reader, visible, type Writer} from '#core'
+import {type Ability, can, entity, insertMany, type Reader, visible, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Concerned} from '#services/agenda-offers'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
@@ -9,7 +9,7 @@ import type {AgendaChangeTable} from './tables.ts'
 /** Whoever reads the item may read its history, but these fields are for whoever keeps it. */
 const forKeepers = new Set(['discussion', 'parties', 'copies'])
 
-export const items = noun('agendaItem', {
+export const items = entity('agendaItem', {
   subject: itemSubject,
   event: 'committee.agenda-item',
   name: 'title',

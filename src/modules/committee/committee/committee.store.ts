@@ -1,9 +1,9 @@
-import {type Ability, matches, noun, type Reader} from '#core'
+import {type Ability, entity, matches, type Reader} from '#core'
 import type {CommitteeTable} from '../tables.ts'
 import {committeeAddress} from './committee.ts'
 
 /** Whoever may read a committee may also read the history of its members. */
-export const committees = noun('committee', {
+export const committees = entity('committee', {
   subject: 'Committee',
   event: 'committee.committee',
   name: 'name',

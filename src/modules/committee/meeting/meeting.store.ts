@@ -1,12 +1,12 @@
 import {sql} from 'kysely'
-import {type Ability, lockRow, noun, type Reader, visible, type Writer, withEvents} from '#core'
+import {type Ability, entity, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
 import {meetingAddress, meetingSubject} from './meeting.ts'
 
 export type MeetingRow = MeetingTable & {committeeName: string; committeeKind: string; failedOn: string | null}
 
 /** Whoever may read a meeting may also read its history and its papers. */
-export const meetings = noun('meeting', {
+export const meetings = entity('meeting', {
   subject: meetingSubject,
   event: 'committee.meeting',
   name: meetingNames,

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, noun, type Reader, visible, withEvents} from '#core'
+import {type Ability, entity, type Reader, visible, withEvents} from '#core'
 import {visibleItemIds} from '../agenda/agenda-item.store.ts'
 import type {AgendaItemTable, BallotTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
 import {minutesSubject, nothingToCorrect} from './minutes.ts'
@@ -7,7 +7,7 @@ import type {MinutesCommentTable} from './tables.ts'
 
 const event = 'committee.minutes'
 
-export const allMinutes = noun('minutes', {
+export const allMinutes = entity('minutes', {
   subject: minutesSubject,
   event,
   name: minutesNames,

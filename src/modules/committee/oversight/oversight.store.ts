@@ -1,9 +1,9 @@
-import {type Ability, canSome, noun, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {type Ability, canSome, entity, type Reader, type RecordKind, visible, withEvents} from '#core'
 import {projectAddress, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Projects taken out of the plan still have a history. */
-export const projects = noun('oversightProject', {
+export const projects = entity('oversightProject', {
   subject: projectSubject,
   event: 'committee.oversight',
   name: 'name',

@@ -1,10 +1,10 @@
-import {type Ability, noun, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, entity, type Reader, type Writer, withEvents} from '#core'
 import type {BallotTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
 import {resolutionAddress, resolutionSubject} from './resolution.ts'
 
 const event = 'committee.resolution'
 
-export const resolutions = noun('resolution', {
+export const resolutions = entity('resolution', {
   subject: resolutionSubject,
   event,
   name: resolutionNames,

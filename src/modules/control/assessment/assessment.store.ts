@@ -1,4 +1,4 @@
-import {type Ability, canSome, noun, type Reader, translator, visible, withEvents} from '#core'
+import {type Ability, canSome, entity, type Reader, translator, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import {assessmentAddress, assessmentSubject} from '../control.ts'
 import {openStates} from '../report/report.ts'
@@ -12,7 +12,7 @@ const named = (db: Reader) =>
     .selectAll('controlAssessment')
     .select('unit.name as agency')
 
-export const assessments = noun('controlAssessment', {
+export const assessments = entity('controlAssessment', {
   subject: assessmentSubject,
   event: 'control.assessment',
   async name(db, ids, lang) {

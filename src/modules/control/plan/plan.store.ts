@@ -1,8 +1,8 @@
-import {namesFrom, noun, type Reader, translator, withEvents} from '#core'
+import {entity, namesFrom, type Reader, translator, withEvents} from '#core'
 import {planAddress, planSubject} from '../control.ts'
 import {gravestFirst} from './plan.ts'
 
-export const plans = noun('riskPlan', {
+export const plans = entity('riskPlan', {
   subject: planSubject,
   event: 'control.plan',
   name: namesFrom('riskPlan', ({fiscalYear}) => translator('th')('control.name.plan', {fiscalYear})),

@@ -1,7 +1,7 @@
-import {namesFrom, noun, type Reader, translator} from '#core'
+import {entity, namesFrom, type Reader, translator} from '#core'
 import {reportAddress, reportSubject, reviewSubject} from '../control.ts'
 
-export const reports = noun('controlReport', {
+export const reports = entity('controlReport', {
   subject: reportSubject,
   event: 'control.report',
   name: namesFrom('controlReport', ({fiscalYear}) => translator('th')('control.name.report', {fiscalYear})),
@@ -12,7 +12,7 @@ export const reports = noun('controlReport', {
 })
 
 /** Its drafts and their history are the auditors' own. Others read it as it was signed. */
-export const reviews = noun('controlReview', {
+export const reviews = entity('controlReview', {
   subject: reviewSubject,
   event: 'control.review',
   name: null,

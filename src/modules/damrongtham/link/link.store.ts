@@ -2,8 +2,8 @@ import {
   type Ability,
   type Action,
   canSome,
+  entity,
   namesFrom,
-  noun,
   type Reader,
   type RecordKind,
   visible,
@@ -27,7 +27,7 @@ const yes = (is: number) => is === 1
  * `open`: its page and letter. `read`: its history and results too, which are not for the agency. `answer`: what the
  * agency does; `attend`: it is one's daily work there. `keep` and `settle`: as of a matter.
  */
-export const links = noun('link', {
+export const links = entity('link', {
   ...told,
   seenBy: 'open',
   toldTo: 'read',

@@ -1,4 +1,4 @@
-import {canSome, namesFrom, noun, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {canSome, entity, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
 import {matterAddress, matterNumber, matterSubject, noteSubject} from './matter.ts'
 
 declare module '#core' {
@@ -15,7 +15,7 @@ const told = {subject: matterSubject, event: 'damrongtham.matter'} as const
  * `keep`: work on it. `settle`: what only the head of the centre does. An agency reads what it was sent, never the matter.
  * `count`: numbers by agency and topic.
  */
-export const matters = noun('matter', {
+export const matters = entity('matter', {
   ...told,
   name: namesFrom('matter', matterNumber),
   // what people wrote stands in the matter alone, where it can be hidden or handed over

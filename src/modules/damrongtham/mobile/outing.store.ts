@@ -1,4 +1,4 @@
-import {type Ability, noun, type Reader, visible, withEvents} from '#core'
+import {type Ability, entity, type Reader, visible, withEvents} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {matterSubject} from '../matter/matter.ts'
 import {outingAddress, outingSubject, servedIn} from './outing.ts'
@@ -9,7 +9,7 @@ declare module '#core' {
   }
 }
 
-export const outings = noun('outing', {
+export const outings = entity('outing', {
   subject: outingSubject,
   event: 'damrongtham.outing',
   name: 'villages',

@@ -1,4 +1,4 @@
-import {type Ability, amongFew, noun, type Reader, visible, withEvents} from '#core'
+import {type Ability, amongFew, entity, type Reader, visible, withEvents} from '#core'
 import {matterSubject} from '../matter/matter.ts'
 import type {Headings, Outside} from './outside.ts'
 
@@ -18,7 +18,7 @@ export const outsideNumbers = withEvents('outsideNumber', {
   untold: ['referenceKey', 'keyedVersion'],
 })
 
-export const layouts = noun('outsideLayout', {
+export const layouts = entity('outsideLayout', {
   subject: 'OutsideLayout',
   event: 'damrongtham.outside-layout',
   name: 'systemName',

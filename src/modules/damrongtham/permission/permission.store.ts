@@ -1,4 +1,4 @@
-import {type Abilities, type Ability, namesFrom, noun, type Reader, visible, withEvents} from '#core'
+import {type Abilities, type Ability, entity, namesFrom, type Reader, visible, withEvents} from '#core'
 import {matterNumber} from '../matter/matter.ts'
 import {manualAddress, manualSubject, requestAddress, requestSubject} from './permission.ts'
 import type {} from './tables.ts'
@@ -17,7 +17,7 @@ const atTheCentre =
     allow(['read', 'keep'], subject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
   }
 
-export const manuals = noun('permissionManual', {
+export const manuals = entity('permissionManual', {
   subject: manualSubject,
   event: 'damrongtham.manual',
   name: 'title',
@@ -28,7 +28,7 @@ export const manuals = noun('permissionManual', {
 
 const told = {subject: requestSubject, event: 'damrongtham.permission'} as const
 
-export const requests = noun('permissionRequest', {
+export const requests = entity('permissionRequest', {
   ...told,
   name: namesFrom('permissionRequest', matterNumber),
   lists: ['gaps', 'lacking'],

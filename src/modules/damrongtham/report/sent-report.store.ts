@@ -1,4 +1,4 @@
-import {type Ability, noun, type Reader} from '#core'
+import {type Ability, entity, type Reader} from '#core'
 import {type Period, reportsAddress} from './report.ts'
 import {periodKey, sentReportSubject} from './sent-report.ts'
 
@@ -8,7 +8,7 @@ declare module '#core' {
   }
 }
 
-export const sentReports = noun('centreReport', {
+export const sentReports = entity('centreReport', {
   subject: sentReportSubject,
   event: 'damrongtham.report',
   name: 'memoNumber',

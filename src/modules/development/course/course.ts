@@ -1,5 +1,5 @@
 // A course of the year's plan, and the people who are named for it.
-import {canSome, noun, type Translate} from '#core'
+import {canSome, entity, type Translate} from '#core'
 import type {Day} from '#thai'
 import {namedAfterOfficial} from '../names.store.ts'
 import {developmentAddress, keepers, type Recorded} from '../year/year.ts'
@@ -63,7 +63,7 @@ export const courseSubject = 'Course'
 export const participantSubject = 'CourseParticipant'
 export const courseAddress = (id: string): string => `${developmentAddress}/courses/${id}`
 
-export const courses = noun('course', {
+export const courses = entity('course', {
   subject: courseSubject,
   event: 'development.course',
   name: 'title',
@@ -76,7 +76,7 @@ export const courses = noun('course', {
 })
 
 /** Everybody reads a course, so what became of one person has a history of its own. Nobody records his own result. */
-export const participants = noun('courseParticipant', {
+export const participants = entity('courseParticipant', {
   subject: participantSubject,
   event: 'development.participant',
   name: namedAfterOfficial('courseParticipant'),

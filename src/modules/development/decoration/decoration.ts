@@ -1,5 +1,5 @@
 // A proposal for a royal decoration, from the year's list to the gazette.
-import {canSome, noun} from '#core'
+import {canSome, entity} from '#core'
 import type {Day} from '#thai'
 import type {NavEntry} from '#web'
 
@@ -42,7 +42,7 @@ export type Proposal = {
 
 export const decorationsAddress = '/duties/decorations'
 
-export const proposals = noun('decorationProposal', {
+export const proposals = entity('decorationProposal', {
   subject: 'DecorationProposal',
   event: 'development.decoration',
   name: 'decoration',

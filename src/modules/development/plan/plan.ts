@@ -1,5 +1,5 @@
 // The individual development plan: what one official is to learn in a year, agreed between him and his superior.
-import {type Ability, canSome, type DefineAbilities, noun, withEvents} from '#core'
+import {type Ability, canSome, type DefineAbilities, entity, withEvents} from '#core'
 import type {Day} from '#thai'
 import {namedAfterOfficial} from '../names.store.ts'
 import {developmentAddress, keepers, type Recorded} from '../year/year.ts'
@@ -79,7 +79,7 @@ const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor: {off
 
 const event = 'development.plan'
 
-export const plans = noun('individualPlan', {
+export const plans = entity('individualPlan', {
   subject: planSubject,
   event,
   name: namedAfterOfficial('individualPlan'),

@@ -1,6 +1,6 @@
 // The province's plan for the development of its people in one fiscal year.
 
-import {namesFrom, noun, type Reader, translator} from '#core'
+import {entity, namesFrom, type Reader, translator} from '#core'
 import {conflict} from '#lib'
 import {dutyOfYear, insiders} from '#modules/duties'
 
@@ -31,7 +31,7 @@ export const yearSubject = 'DevelopmentYear'
 export const developmentAddress = '/duties/development'
 export const yearAddress = (fiscalYear: number, page = ''): string => `${developmentAddress}${page}?year=${fiscalYear}`
 
-export const years = noun('developmentYear', {
+export const years = entity('developmentYear', {
   subject: yearSubject,
   event: 'development.year',
   name: namesFrom('developmentYear', ({fiscalYear: year}) => translator('th')('development.title', {year})),

@@ -1,4 +1,4 @@
-import {type Ability, keptQuery, noun, type Reader, withEvents} from '#core'
+import {type Ability, entity, keptQuery, type Reader, withEvents} from '#core'
 import type {Day} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
 import {breachAddress, breachSubject, questionAddress, questionSubject} from './ethics.ts'
@@ -19,7 +19,7 @@ export const activities = withEvents('ethicsActivity', {
 })
 
 /** Read by who asked and by those who answer. The trail says only that it was asked and answered. */
-export const questions = noun('ethicsQuestion', {
+export const questions = entity('ethicsQuestion', {
   subject: questionSubject,
   event: 'duties.advice',
   name: null,
@@ -37,7 +37,7 @@ export const questions = noun('ethicsQuestion', {
 })
 
 /** The official reads his own, and never keeps them. */
-export const breaches = noun('ethicsBreach', {
+export const breaches = entity('ethicsBreach', {
   subject: breachSubject,
   event: 'duties.misconduct',
   name: null,

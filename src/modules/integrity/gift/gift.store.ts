@@ -1,8 +1,8 @@
-import {type Ability, namesFrom, noun, type Reader} from '#core'
+import {type Ability, entity, namesFrom, type Reader} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
 import {giftAddress, giftName, giftSubject, itemsOf} from './gift.ts'
 
-export const gifts = noun('gift', {
+export const gifts = entity('gift', {
   subject: giftSubject,
   event: 'integrity.gift',
   name: namesFrom('gift', giftName),

@@ -1,9 +1,9 @@
-import {namesFrom, noun, type Reader} from '#core'
+import {entity, namesFrom, type Reader} from '#core'
 import type {Day} from '#thai'
 import {policiesAddress, policySubject} from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
-export const policies = noun('giftPolicy', {
+export const policies = entity('giftPolicy', {
   subject: policySubject,
   event: 'integrity.giftPolicy',
   toldTo: 'inspect',

@@ -1,10 +1,10 @@
-import {type Ability, namesFrom, noun, type Reader} from '#core'
+import {type Ability, entity, namesFrom, type Reader} from '#core'
 import {fullName} from '#thai'
 import {interestSubject, interestsOfAddress, postChangeAddress, postChangeSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
 /** All of one official have one history. */
-export const interests = noun('interest', {
+export const interests = entity('interest', {
   subject: interestSubject,
   of: 'officialId',
   event: 'integrity.interest',
@@ -13,7 +13,7 @@ export const interests = noun('interest', {
   page: {label: 'interest.one', words: 'interest', href: interestsOfAddress},
 })
 
-export const postChanges = noun('postChange', {
+export const postChanges = entity('postChange', {
   subject: postChangeSubject,
   event: 'integrity.postChange',
   name: 'name',

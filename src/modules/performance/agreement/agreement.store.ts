@@ -1,11 +1,11 @@
 import {sql} from 'kysely'
-import {type Ability, lockRow, matches, noun, type Reader, visible, type Writer} from '#core'
+import {type Ability, entity, lockRow, matches, type Reader, visible, type Writer} from '#core'
 import {conflict} from '#lib'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
 import {agreementAddress, agreementSubject, agreementTitle} from './agreement.ts'
 
-export const agreements = noun('agreement', {
+export const agreements = entity('agreement', {
   subject: agreementSubject,
   event: 'performance.agreement',
   name: async (db, ids) => {

@@ -1,5 +1,5 @@
 // Appraisals and what belongs to them, written together with their events.
-import {noun, type Reader, withEvents} from '#core'
+import {entity, type Reader, withEvents} from '#core'
 import {formatWeight} from '../decimal.ts'
 import {namesOf} from './appraisal.store.ts'
 import {appraisalSubject, formAddress, grievanceSubject, resultSubject} from './appraisal.ts'
@@ -25,7 +25,7 @@ const weights = ['resultsWeight', 'behaviourWeight'] as const
 const superiors = ['assessorId', 'assessorOffice', 'reviewerId', 'reviewerOffice', 'upperId', 'upperOffice'] as const
 
 /** Lock a form before changing any of its shares. */
-export const forms = noun('appraisal', {
+export const forms = entity('appraisal', {
   ...named,
   subject: appraisalSubject,
   page: {label: 'appraisal.one', href: formAddress},
@@ -35,7 +35,7 @@ export const forms = noun('appraisal', {
 })
 
 /** The same rows for what only readers of the result may know. */
-export const results = noun('appraisal', {
+export const results = entity('appraisal', {
   ...named,
   subject: resultSubject,
   page: {label: 'appraisal.result', href: formAddress},
@@ -71,7 +71,7 @@ export const developments = withEvents('appraisalDevelopment', {
   own: ['recordedAt', 'recordedByName'],
 })
 
-export const grievances = noun('appraisalGrievance', {
+export const grievances = entity('appraisalGrievance', {
   subject: grievanceSubject,
   event: 'performance.appraisal-grievance',
   name: namedAfter('officialId', 'appraisalGrievance'),

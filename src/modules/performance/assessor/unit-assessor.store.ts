@@ -1,9 +1,9 @@
-import {type Ability, noun, type Reader, visible} from '#core'
+import {type Ability, entity, type Reader, visible} from '#core'
 import {namedAfter} from '../appraisal/records.store.ts'
 import type {UnitAssessorTable} from '../appraisal/tables.ts'
 import {unitAssessorSubject} from './unit-assessor.ts'
 
-export const unitAssessors = noun('unitAssessor', {
+export const unitAssessors = entity('unitAssessor', {
   subject: unitAssessorSubject,
   event: 'performance.unit-assessor',
   own: ['recordedAt', 'recordedByName'],

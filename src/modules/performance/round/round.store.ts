@@ -1,9 +1,9 @@
-import {type Ability, canSome, noun, type Reader, translator, visible} from '#core'
+import {type Ability, canSome, entity, type Reader, translator, visible} from '#core'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {bandsOf, competenciesIn, roundAddress, roundName, roundSubject} from './round.ts'
 
-export const rounds = noun('appraisalRound', {
+export const rounds = entity('appraisalRound', {
   subject: roundSubject,
   event: 'performance.appraisal-round',
   name: async (db, ids, lang) => {

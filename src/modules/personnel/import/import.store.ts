@@ -1,11 +1,11 @@
 // The queries for imports and their rows.
 import {sql} from 'kysely'
-import {type Ability, insertMany, noun, type Reader, type Writer} from '#core'
+import {type Ability, entity, insertMany, type Reader, type Writer} from '#core'
 import {type ImportOutcome, importAddress, type TouchedRow} from './import.ts'
 import {type ColumnSet, moved} from './import-row.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
-export const imports = noun('import', {
+export const imports = entity('import', {
   subject: 'Import',
   event: 'personnel.import',
   own: ['version'],

@@ -1,5 +1,5 @@
 // Liaison with the ก.พ. office: its systems are compared with the register by file, and its letters are answered.
-import {type Ability, type Action, canSome, type DefineAbilities, noun, type Subject, type Translate} from '#core'
+import {type Ability, type Action, canSome, type DefineAbilities, entity, type Subject, type Translate} from '#core'
 import {registrars} from '../abilities.ts'
 import type {} from './tables.ts'
 
@@ -24,7 +24,7 @@ export const liaisonAbilities: DefineAbilities = ({allow, has, units, provinces}
   if (has('head-of-office')) allow('read', 'CommissionLetter', {unitId: {$in: provinces('head-of-office')}})
 }
 
-export const comparisons = noun('comparison', {
+export const comparisons = entity('comparison', {
   subject: 'Comparison',
   event: 'personnel.comparison',
   name: 'fileName',
@@ -32,7 +32,7 @@ export const comparisons = noun('comparison', {
   page: {label: 'comparison.one', words: 'comparison', href: comparisonAddress},
 })
 
-export const letters = noun('commissionLetter', {
+export const letters = entity('commissionLetter', {
   subject: 'CommissionLetter',
   event: 'personnel.commissionLetter',
   name: 'title',

@@ -1,4 +1,14 @@
-import {type Ability, contains, inBatches, insertMany, noun, type Reader, visible, type Writer, withEvents} from '#core'
+import {
+  type Ability,
+  contains,
+  entity,
+  inBatches,
+  insertMany,
+  type Reader,
+  visible,
+  type Writer,
+  withEvents,
+} from '#core'
 import type {Day} from '#thai'
 import {type DatedKind, datedTables} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -6,7 +16,7 @@ import {disciplineKinds, type OrderAction, orderAddress, undoes, writtenOrder} f
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /** Whoever may read an order may also read its events and scans. */
-export const orders = noun('personnelOrder', {
+export const orders = entity('personnelOrder', {
   subject: 'Order',
   event: 'personnel.order',
   name: async (db, ids) => {

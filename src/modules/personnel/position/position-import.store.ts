@@ -1,9 +1,9 @@
-import {noun, type Reader} from '#core'
+import {entity, type Reader} from '#core'
 import {positionImportAddress, postKey} from './position-import.ts'
 import {postsNumbered} from './position-link.store.ts'
 
 /** Whoever sent a workbook of posts may read its events. */
-export const positionImports = noun('positionImport', {
+export const positionImports = entity('positionImport', {
   subject: 'PositionImport',
   event: 'personnel.position-import',
   own: ['version'],

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, inBatches, insertMany, noun, type Reader, visible, type Writer} from '#core'
+import {type Ability, entity, inBatches, insertMany, type Reader, visible, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
@@ -10,7 +10,7 @@ import {type Named, numberWritings} from './position-link.ts'
 import type {PositionStateTable, PositionTable} from './tables.ts'
 
 /** Whoever may read a post may read its events. */
-export const positions = noun('position', {
+export const positions = entity('position', {
   subject: 'Position',
   event: 'personnel.position',
   own: ['version'],

@@ -1,4 +1,4 @@
-import {noun, type Reader} from '#core'
+import {entity, type Reader} from '#core'
 import {privacyAddress} from '../privacy.ts'
 
 declare module '#core' {
@@ -12,7 +12,7 @@ export const activitiesAddress = `${privacyAddress}/activities`
 export const activityAddress = (key: string): string => `${activitiesAddress}/${key}`
 
 /** The record itself is for all whose data it is about; its history is for those who answer for it. */
-export const activities = noun('processingActivity', {
+export const activities = entity('processingActivity', {
   subject: activitySubject,
   event: 'privacy.processing',
   name: 'name',

@@ -1,4 +1,4 @@
-import {noun, type Reader} from '#core'
+import {entity, type Reader} from '#core'
 import {breachAddress, breachSubject} from './breach.ts'
 
 declare module '#core' {
@@ -8,7 +8,7 @@ declare module '#core' {
 }
 
 /** The officer reads little of the trail himself, so those who do may know of a breach and attach their part of it. */
-export const breaches = noun('dataBreach', {
+export const breaches = entity('dataBreach', {
   subject: breachSubject,
   event: 'privacy.dataBreach',
   seenBy: 'know',

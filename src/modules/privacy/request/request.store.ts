@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, lockRow, namesFrom, noun, type Reader, translator} from '#core'
+import {type Ability, entity, lockRow, namesFrom, type Reader, translator} from '#core'
 import {requestAddress, requestSubject} from './request.ts'
 
 declare module '#core' {
@@ -12,7 +12,7 @@ declare module '#core' {
  * The officer answers; the Chief of the Provincial Office can too, for nobody answers himself. Neither reads the copy:
  * the official takes it, or the head of HR for one who wrote a letter. She also puts right what such a letter asks for.
  */
-export const requests = noun('dataRequest', {
+export const requests = entity('dataRequest', {
   subject: requestSubject,
   event: 'privacy.dataRequest',
   seenBy: 'know',

@@ -1,4 +1,4 @@
-import {type Abilities, type Ability, namesFrom, noun, type Reader, translator, withEvents} from '#core'
+import {type Abilities, type Ability, entity, namesFrom, type Reader, translator, withEvents} from '#core'
 import {
   directKinds,
   disposalAddress,
@@ -51,7 +51,7 @@ function abilities({allow, provinces, units, actor}: Abilities): void {
 
 const kindInWords = (kind: string) => translator('th')(`retention.kind.${kind}`)
 
-export const periods = noun('retentionPeriod', {
+export const periods = entity('retentionPeriod', {
   subject: periodSubject,
   event: 'privacy.retention',
   name: namesFrom('retentionPeriod', ({kind}) => kindInWords(kind)),
@@ -61,7 +61,7 @@ export const periods = noun('retentionPeriod', {
 
 const told = {subject: disposalSubject, event: 'privacy.disposal'} as const
 
-export const disposals = noun('disposal', {
+export const disposals = entity('disposal', {
   ...told,
   name: namesFrom('disposal', listNumber),
   say: {kind: kindInWords},
@@ -82,7 +82,7 @@ export const lines = withEvents('disposalLine', {
   untold: ['recordId'],
 })
 
-export const holds = noun('legalHold', {
+export const holds = entity('legalHold', {
   subject: holdSubject,
   event: 'privacy.hold',
   name: namesFrom('legalHold', (row) => holdName(row, translator('th'))),

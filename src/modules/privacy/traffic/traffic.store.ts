@@ -1,4 +1,4 @@
-import {hasRole, insertMany, noun, type Reader, type Writer} from '#core'
+import {entity, hasRole, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {type Line, logSubject, startOf} from './traffic.ts'
@@ -10,7 +10,7 @@ declare module '#core' {
 }
 
 /** The administrator takes lines out; others read that he did, and why. */
-export const logs = noun('trafficLog', {
+export const logs = entity('trafficLog', {
   subject: logSubject,
   event: 'privacy.traffic',
   own: [],

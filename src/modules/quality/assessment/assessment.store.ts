@@ -1,11 +1,11 @@
-import {type Ability, noun, type Reader} from '#core'
+import {type Ability, entity, type Reader} from '#core'
 import {assessmentAddress, assessmentSubject, selfKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** What the trail tells of an assessment, and of the rows that belong to it. */
 export const toldOf = {subject: assessmentSubject, event: 'quality.assessment'} as const
 
-export const assessments = noun('qualityAssessment', {
+export const assessments = entity('qualityAssessment', {
   ...toldOf,
   // external assessors find only their own notes in the trail
   toldTo: 'inspect',

@@ -1,8 +1,8 @@
-import {type Ability, noun, type Reader} from '#core'
+import {type Ability, entity, type Reader} from '#core'
 import {assessorAddress, assessorSubject} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'
 
-export const assessors = noun('assessor', {
+export const assessors = entity('assessor', {
   subject: assessorSubject,
   event: 'quality.assessor',
   name: 'name',

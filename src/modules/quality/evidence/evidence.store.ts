@@ -1,9 +1,9 @@
-import {noun, type Reader} from '#core'
+import {entity, type Reader} from '#core'
 import {evidenceSubject} from './evidence.ts'
 import type {StandardEvidenceTable} from './tables.ts'
 
 /** With its files and history, for the unit and for its assessors. */
-export const evidence = noun('standardEvidence', {
+export const evidence = entity('standardEvidence', {
   subject: evidenceSubject,
   event: 'quality.evidence',
   toldTo: 'inspect',

@@ -1,11 +1,11 @@
-import {type Ability, noun, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, entity, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
 import {improvementAddress, improvementSubject} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 const told = {subject: improvementSubject, event: 'quality.improvement'} as const
 
-export const improvements = noun('improvementAction', {
+export const improvements = entity('improvementAction', {
   ...told,
   name: 'practice',
   page: {label: 'improvement.one', words: 'improvement', href: improvementAddress, confidential: true},

@@ -1,8 +1,8 @@
-import {type Ability, noun, type Reader} from '#core'
+import {type Ability, entity, type Reader} from '#core'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
 import {noteSubject} from './assessor-note.ts'
 
-export const notes = noun('assessorNote', {
+export const notes = entity('assessorNote', {
   subject: noteSubject,
   event: 'quality.note',
   name: 'about',

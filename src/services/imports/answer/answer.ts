@@ -1,6 +1,6 @@
 // What an office said once about a word or a heading, and is not asked again.
 import {createHash} from 'node:crypto'
-import {isDuplicate, noun, type Reader, type Translate, type Tx, translator} from '#core'
+import {entity, isDuplicate, type Reader, type Translate, type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import type {Answers, Choice, Question} from '#lib/tables'
 
@@ -37,7 +37,7 @@ export const meaningOf = ({answer, choices}: AnswerTable, t: Translate): string 
   optionsOf(JSON.parse(choices), t).find(({value}) => value === answer)?.label ?? answer
 
 /** Each slice allows `read` and `keep` for its own area. */
-export const tableAnswers = noun('tableAnswer', {
+export const tableAnswers = entity('tableAnswer', {
   subject: 'TableAnswer',
   event: 'table.answer',
   name: 'written',

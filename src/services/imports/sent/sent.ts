@@ -1,5 +1,5 @@
 // A table that somebody sent. Its file is kept for some days, so that it can be read again with his answers.
-import {noun, type Reader} from '#core'
+import {entity, type Reader} from '#core'
 import {type Keys, seal, unseal} from '#lib'
 import type {Answers, Reading} from '#lib/tables'
 import type {Office} from '../answer/answer.ts'
@@ -36,7 +36,7 @@ export const sentTablesAddress = '/tables'
 export const sentAddress = (id: string): string => `${sentTablesAddress}/${id}`
 
 /** Each slice lets senders `read` their own in its area, for as long as they may send such tables. */
-export const sentTables = noun('sentTable', {
+export const sentTables = entity('sentTable', {
   subject: 'SentTable',
   event: 'table.sent',
   own: ['version'],

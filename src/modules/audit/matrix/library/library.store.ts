@@ -1,7 +1,7 @@
-import {type Ability, namesFrom, noun, type Reader} from '#core'
+import {type Ability, entity, namesFrom, type Reader} from '#core'
 import {libraryFrom, templateAddress} from './library.ts'
 
-export const templates = noun('matrixTemplate', {
+export const templates = entity('matrixTemplate', {
   subject: 'MatrixTemplate',
   event: 'audit.matrix-template',
   name: namesFrom('matrixTemplate', ({subject}) => subject),

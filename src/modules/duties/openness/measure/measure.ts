@@ -1,5 +1,5 @@
 // The measures of a year against corruption, and those that answer the ITA result of the year before.
-import {type Caller, canSome, type Deps, namesFrom, noun, type Reader, translator} from '#core'
+import {type Caller, canSome, type Deps, entity, namesFrom, type Reader, translator} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, type Day, formatBaht} from '#thai'
 import {insiders} from '../../duty.store.ts'
@@ -58,7 +58,7 @@ export const resultAddress = (year: number): string => `${measuresAddress}/resul
 
 export const points = (hundredths: number): string => (hundredths / 100).toFixed(2)
 
-export const measures = noun('integrityMeasure', {
+export const measures = entity('integrityMeasure', {
   subject: measureSubject,
   event: 'duties.measure',
   name: 'title',
@@ -76,7 +76,7 @@ export const measures = noun('integrityMeasure', {
   },
 })
 
-export const results = noun('itaResult', {
+export const results = entity('itaResult', {
   subject: resultSubject,
   event: 'duties.result',
   name: namesFrom('itaResult', ({fiscalYear: year}) => translator('th')('measure.resultOf', {year})),
