@@ -54,16 +54,16 @@ export async function onEmbedded<T>(fill: Fill, use: (on: Filled) => Promise<T>)
 
 /** Uses a new database on a server. `tables` are analysed, as the server would do by itself after a while. */
 export async function onServer<T>(
-  address: string,
+  path: string,
   tables: string[],
   fill: Fill,
   use: (on: Filled) => Promise<T>,
 ): Promise<T> {
   const name = `bench_${process.pid}`
-  const admin = openDatabase(`${address}/mysql`)
+  const admin = openDatabase(`${path}/mysql`)
   try {
     await sql.raw(`create database ${name} character set utf8mb4 collate utf8mb4_bin`).execute(admin)
-    return await use(await filled(`${address}/${name}`, fill, tables))
+    return await use(await filled(`${path}/${name}`, fill, tables))
   } finally {
     await sql.raw(`drop database if exists ${name}`).execute(admin)
     await admin.destroy()

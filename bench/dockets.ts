@@ -73,18 +73,18 @@ for (const [name, who] of Object.entries({head, officer, governor, investigator}
   const ability = await deps.abilityOf((await actorOfAccount(db, who.accountId, today)) as never)
   for (const [list, query] of asked) {
     const wanted = readAsked(list, query)
-    const address = `/integrity/${list}?${new URLSearchParams(query)}`
+    const path = `/integrity/${list}?${new URLSearchParams(query)}`
     const {sql, parameters} = listQuery(db, ability, wanted, valuesOf(wanted)).compile()
-    const acts = [() => listed(db, ability, wanted), () => askPlainly(db, sql, parameters), () => who.get(address)]
+    const acts = [() => listed(db, ability, wanted), () => askPlainly(db, sql, parameters), () => who.get(path)]
     const taken = acts.map((): number[] => [])
     // each twice in a row, because the first run after another act pays for that one
     for (let round = 0; round < rounds; round++)
       for (const [at, act] of acts.entries()) taken[at]?.push(Math.min(await timeOf(act), await timeOf(act)))
     const [own = 0, bare = 0, page = 0] = taken.map(median)
     queries.reset()
-    await who.get(address)
+    await who.get(path)
     const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page ${page.toFixed(1)} ms in ${queries.count()} queries`
-    report({name: `${decodeURI(address)} as ${name} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
+    report({name: `${decodeURI(path)} as ${name} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
   }
 }
 const renamed = [{type: 'identity.account.renamed', subject: 'Account', subjectId: governor.accountId}]

@@ -118,16 +118,16 @@ async function embedded(folder: string): Promise<Place> {
   }
 }
 
-function onServer(folder: string, address: string): Place {
+function onServer(folder: string, path: string): Place {
   let count = 0
   return {
     name: 'MariaDB',
     async fresh() {
       count += 1
-      const admin = openDatabase(`${address}/mysql`)
+      const admin = openDatabase(`${path}/mysql`)
       await sql.raw(`create database import_${count} character set utf8mb4 collate utf8mb4_bin`).execute(admin)
       await admin.destroy()
-      const settings = {DATA_DIR: folder, DATABASE_URL: `${address}/import_${count}`}
+      const settings = {DATA_DIR: folder, DATABASE_URL: `${path}/import_${count}`}
       await seeded(settings)
       return settings
     },

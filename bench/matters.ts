@@ -4,13 +4,13 @@ import {askPlainly, insertMany} from '#core'
 import {newId} from '#lib'
 import {awaiting, countsQuery, firstQuery, waiting} from '#modules/damrongtham/desk/desk.store.ts'
 import {listed, listQuery, valuesOf} from '#modules/damrongtham/list/list.store.ts'
-import {type Asked, listAddress} from '#modules/damrongtham/list/list.ts'
+import {type Asked, listPath} from '#modules/damrongtham/list/list.ts'
 import {listsOn} from '#modules/damrongtham/lists.ts'
 import {searchTextOf} from '#modules/damrongtham/matter/matter.actions.ts'
 import {openStates} from '#modules/damrongtham/matter/matter.ts'
 import {indexesOf} from '#modules/damrongtham/matter/petitioner.ts'
 import {countMatters, tableQuery} from '#modules/damrongtham/report/report.store.ts'
-import {periodOf, reportAddress, tableOf} from '#modules/damrongtham/report/report.ts'
+import {periodOf, reportPath, tableOf} from '#modules/damrongtham/report/report.ts'
 import {addDays, endOfTime, fiscalYearOf} from '#thai'
 import {centreOffice} from '../test/support/centre.ts'
 import {person} from '../test/support/people.ts'
@@ -72,14 +72,14 @@ const officer = nobody.as(cookie)
 const {ability} = caller
 const queries = countQueries(deps)
 
-async function compare(address: string, read: () => Promise<unknown>, statements: Compilable[]): Promise<void> {
+async function compare(path: string, read: () => Promise<unknown>, statements: Compilable[]): Promise<void> {
   const compiled = statements.map((each) => each.compile())
   const plainly = () => Promise.all(compiled.map(({sql, parameters}) => askPlainly(db, sql, parameters)))
-  const [own = 0, bare = 0, page = 0] = await mediansOf(read, plainly, () => officer.get(address))
+  const [own = 0, bare = 0, page = 0] = await mediansOf(read, plainly, () => officer.get(path))
   queries.reset()
-  await officer.get(address)
+  await officer.get(path)
   const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page ${page.toFixed(1)} ms in ${queries.count()} queries`
-  report({name: `${decodeURIComponent(address)} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
+  report({name: `${decodeURIComponent(path)} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
 }
 
 const ofDesk = [countsQuery(db, ability), ...awaiting.map((state) => firstQuery(db, ability, state))]
@@ -93,11 +93,11 @@ const searches: Asked[] = [
   {state: 'closed', year: '2563'},
 ]
 for (const asked of searches)
-  await compare(listAddress(asked), () => listed(db, ability, asked), [listQuery(db, ability, valuesOf(asked))])
+  await compare(listPath(asked), () => listed(db, ability, asked), [listQuery(db, ability, valuesOf(asked))])
 
 for (const period of [{}, {month: '2024-03'}, {year: '2569'}].map((asked) => periodOf(asked, today))) {
   const table = async () => tableOf(await countMatters(db, ability, period), topics)
-  await compare(reportAddress(period), table, [tableQuery(db, ability, period)])
+  await compare(reportPath(period), table, [tableQuery(db, ability, period)])
 }
 
 for (const typed of [{name: 'สมชาย ใจดี123'}, {what: 'ฟาร์มหมูส่งกลิ่น', place: 'ดอนตาล ป่าไร่'}]) {

@@ -54,9 +54,9 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
   })
   try {
     const [{port}] = (await once(program, 'message')) as [{port: number}]
-    const address = `http://127.0.0.1:${port}/report`
+    const url = `http://127.0.0.1:${port}/report`
     const headers = {accept: 'application/json', 'sec-fetch-site': 'same-origin', 'x-forwarded-for': '198.18.0.1'}
-    const ticket = async () => ((await (await fetch(address, {headers})).json()) as {ticket: string}).ticket
+    const ticket = async () => ((await (await fetch(url, {headers})).json()) as {ticket: string}).ticket
     const [own, flood] = [await ticket(), flooding(port, await ticket())]
     const pageMs = async (ms = roundMs) => 1000 / (await load(port, inside, cookies.slice(0, 1), ms)).perSecond
     await pageMs(3000)
@@ -75,7 +75,7 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
     const used = await usedMs()
     await flood.during(() => pause(3000))
     const share = ((await usedMs()) - used) / 3000
-    const honest = await flood.during(() => fetch(address, {method: 'POST', headers, body: letterOf(0, own)}))
+    const honest = await flood.during(() => fetch(url, {method: 'POST', headers, body: letterOf(0, own)}))
     flood.end()
     const answers = [...flood.statuses].map(([status, count]) => `${count} × ${status}`).join(', ')
     report({

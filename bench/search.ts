@@ -18,7 +18,7 @@ import {statementsOf} from './statements.ts'
 const count = Number(process.argv[2] ?? 1_000_000)
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close), is() {}} as unknown as Parameters<typeof audited>[0]
-const {deps, id, add, rowOf, auditor, governor, agency, address} = await audited(t)
+const {deps, id, add, rowOf, auditor, governor, agency, address: path} = await audited(t)
 const {db, clock} = deps
 const model = await rowOf(await add())
 const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
@@ -66,7 +66,7 @@ const writers = [auditor.client, without.as(auditor.cookie)].map((client) => ({c
 for (let round = 0; round < 300; round++)
   for (const {client, taken} of round % 2 ? writers : writers.toReversed()) {
     const start = performance.now()
-    const {status} = await client.post(`${address}/findings`, finding(agency))
+    const {status} = await client.post(`${path}/findings`, finding(agency))
     if (status !== 303) throw new Error(`a finding was answered with ${status}`)
     taken.push(performance.now() - start)
   }

@@ -19,8 +19,8 @@ async function start(): Promise<{listening: number; page: number}> {
   })
   const [said] = await once(child.stdout, 'data')
   const listening = performance.now() - from
-  const [address = ''] = /http:\S+/.exec(String(said)) ?? []
-  await (await fetch(`${address}/setup`)).text()
+  const [path = ''] = /http:\S+/.exec(String(said)) ?? []
+  await (await fetch(`${path}/setup`)).text()
   const page = performance.now() - from
   child.kill()
   await once(child, 'exit')

@@ -90,13 +90,13 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
   const sent = {sentOn: '15/1/2570', sentLetter: 'มห 0017/9', version: String(reported.version)}
   t.is((await chief.post(`/audit/quality/assessments/${reported.id}/sending`, sent)).status, 303)
   const found = []
-  for (const [kind, [reader, addressOf]] of Object.entries(places)) {
+  for (const [kind, [reader, pathOf]] of Object.entries(places)) {
     const row = await deps.db
       .selectFrom('issuedPaper')
       .select('subjectId')
       .where('kind', '=', kind)
       .executeTakeFirstOrThrow()
-    found.push({kind, address: addressOf(row.subjectId), client: await signedIn(deps, nobody, reader)})
+    found.push({kind, address: pathOf(row.subjectId), client: await signedIn(deps, nobody, reader)})
   }
   const decision = await deps.db
     .selectFrom('decision')
@@ -119,7 +119,7 @@ test('every paper stays as it went out, whatever happens to those it names', asy
   const read = async () =>
     Object.fromEntries(
       await Promise.all(
-        papers.map(async ({kind, address, client}) => [kind, sheetOf((await client.get(address)).text)]),
+        papers.map(async ({kind, address: path, client}) => [kind, sheetOf((await client.get(path)).text)]),
       ),
     )
   const before: Record<string, string> = await read()

@@ -26,8 +26,8 @@ const server = spawn('npx', ['mukda', 'start'], {
   detached: true,
 })
 const [line] = await once(createInterface(server.stdout), 'line')
-const [address = ''] = /http\S+/.exec(String(line)) ?? []
-equal((await fetch(address)).status, 200)
+const [url = ''] = /http\S+/.exec(String(line)) ?? []
+equal((await fetch(url)).status, 200)
 process.kill(-(server.pid ?? 0), 'SIGTERM')
 await once(server, 'exit')
 deepEqual(

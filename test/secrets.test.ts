@@ -89,13 +89,13 @@ function asked(secrets: readonly Secret[]): string[] {
 const ofRecord = /\/[0-9A-HJKMNP-TV-Z]{26}/
 
 /** A record's own addresses in all their forms; of lists the model, which holds all that the page shows. */
-async function textsAt(client: Client, address: string): Promise<string[]> {
-  if (!ofRecord.test(address)) return [(await client.getJson(address)).text]
-  const page = await client.get(address)
-  if (page.status !== 200 || /\.(xlsx|csv)$/.test(address)) return [page.text]
-  const texts = [page.text, (await client.getJson(address)).text]
+async function textsAt(client: Client, path: string): Promise<string[]> {
+  if (!ofRecord.test(path)) return [(await client.getJson(path)).text]
+  const page = await client.get(path)
+  if (page.status !== 200 || /\.(xlsx|csv)$/.test(path)) return [page.text]
+  const texts = [page.text, (await client.getJson(path)).text]
   if (!page.text.includes('class="sheet-page"')) return texts
-  const word = await fetch(`${client.url}${address}?as=word`, {headers: {cookie: client.cookie ?? ''}})
+  const word = await fetch(`${client.url}${path}?as=word`, {headers: {cookie: client.cookie ?? ''}})
   return [...texts, await documentOf(new Uint8Array(await word.arrayBuffer()))]
 }
 

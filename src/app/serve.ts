@@ -38,14 +38,14 @@ export async function serve(config: Config, furnish?: (deps: Deps) => Promise<vo
   useLittleMemory()
   const jobs = startJobs(deps)
   closeOnSignal(server, deps, jobs.stop)
-  const address =
+  const path =
     config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${hostOf(config)}:${(server.address() as AddressInfo).port}`
-  process.stdout.write(`Mukda: ${address}\n`)
+  process.stdout.write(`Mukda: ${path}\n`)
   const code = config.demo ? null : await firstRunCode(deps)
-  if (code) process.stdout.write(`First run: open ${address}/setup and type this code: ${code}\n`)
+  if (code) process.stdout.write(`First run: open ${path}/setup and type this code: ${code}\n`)
   await pause(firstPageMs)
   await loadRules(deps)
-  return address
+  return path
 }
 
 /** On a slow phone line a recording of 25 MB takes longer than the usual five minutes. */

@@ -1,5 +1,5 @@
 export {called} from './config/command-name.ts'
-export {type Config, ConfigError, readConfig, shownAddress} from './config/config.ts'
+export {type Config, ConfigError, readConfig, shownUrl} from './config/config.ts'
 export {adoptKeys, confirmKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
 export {offered, type Provider} from './config/provider-config.ts'

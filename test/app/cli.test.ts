@@ -4,7 +4,7 @@ import {tmpdir} from 'node:os'
 import {join, resolve} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
-import {freshAddress, onceOf} from '../support/database.ts'
+import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {fileOf, person} from '../support/personnel-file.ts'
 
 /** As `npm run mukda` starts it: half as long as without. */
@@ -16,7 +16,7 @@ type Outcome = {code: number | null; out: string; err: string; json: () => Recor
 async function commandLine(t: ExecutionContext) {
   const folder = mkdtempSync(join(tmpdir(), 'mukda-cli-'))
   t.teardown(() => rmSync(folder, {recursive: true, force: true}))
-  const own = {DATA_DIR: folder, DATABASE_URL: await freshAddress()}
+  const own = {DATA_DIR: folder, DATABASE_URL: await freshDatabaseUrl()}
   const env = {...process.env, NODE_ENV: 'production', ...own}
   const runIn = (cwd: string, ...args: string[]): Promise<Outcome> =>
     new Promise((settle) => {

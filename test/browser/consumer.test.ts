@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
-import {matterAddress} from '#modules/damrongtham/matter/matter.ts'
+import {matterPath} from '#modules/damrongtham/matter/matter.ts'
 import {unitNamed} from '#modules/personnel'
 import {villager} from '../support/centre.ts'
 import {consoleCaller} from '../support/console.ts'
@@ -52,7 +52,7 @@ test.serial('a consumer’s case goes from the sheet to the sub-committee, on a 
     await goOnBy(page.getByRole('button', {name}))
     await page.locator('#consumer').waitFor()
   }
-  await page.goto(matterAddress(id))
+  await page.goto(matterPath(id))
   await next('กรอกแบบร้องทุกข์')
   await fill({
     ชื่อผู้ประกอบธุรกิจ: 'ร้านโขงการไฟฟ้า',

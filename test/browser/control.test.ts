@@ -30,8 +30,8 @@ test.serial('the report goes from three agencies through the auditors to the sig
   const secretary = await as('control-secretary', 'นางเลขา นุการ')
   const chief = await as('chief-auditor', 'นายตรวจ สอบ')
   const governor = await as('governor', 'นายปกครอง ดี')
-  const statusOf = async (page: Page, address: string) =>
-    (await page.request.post(address, {headers: {origin: url}})).status()
+  const statusOf = async (page: Page, path: string) =>
+    (await page.request.post(path, {headers: {origin: url}})).status()
 
   await secretary.goto('/duties/control')
   await go(secretary, 'แจ้งให้หน่วยงานประเมิน')

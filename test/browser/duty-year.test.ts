@@ -28,12 +28,12 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
     return page.url()
   }
   /** What the year has left over is given up beside the page. */
-  async function close(address: string) {
+  async function close(path: string) {
     await transact(deps, await consoleCaller(deps), async (tx) => {
-      const left = (await itemsOf(tx.db, address.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')
+      const left = (await itemsOf(tx.db, path.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')
       for (const {id} of left) await waiveItem(tx, id, null, 'ไม่มีในปีนี้')
     })
-    await page.goto(address)
+    await page.goto(path)
     await page.locator('#next').getByRole('link', {name: 'ปิดปี'}).click()
     await send('ปิดปี')
     t.true(await page.getByText('ปิดปีเมื่อ 28 ก.ย. 2570').isVisible())

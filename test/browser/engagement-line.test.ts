@@ -9,8 +9,8 @@ const today = '15/1/2570'
 const state = (page: Page) => page.locator('.way-current .way-name').innerText()
 
 /** What still stands before the next step, each a way to where it is put right; the step itself is not offered. */
-async function blocked(t: ExecutionContext, page: Page, address: string, reasons: RegExp, go: string): Promise<void> {
-  await page.goto(address)
+async function blocked(t: ExecutionContext, page: Page, path: string, reasons: RegExp, go: string): Promise<void> {
+  await page.goto(path)
   const gate = page.locator('#gate')
   t.regex((await gate.locator('a').allInnerTexts()).join(' '), reasons)
   t.is(await page.locator('main .btn-primary', {hasText: go}).count(), 0, go)
@@ -22,8 +22,8 @@ async function blocked(t: ExecutionContext, page: Page, address: string, reasons
 }
 
 /** The step the engagement's page offers once nothing stands before it. */
-async function take(page: Page, address: string, go: string, typed: Record<string, string>): Promise<void> {
-  await page.goto(address)
+async function take(page: Page, path: string, go: string, typed: Record<string, string>): Promise<void> {
+  await page.goto(path)
   await page.locator('a.btn-primary', {hasText: go}).click()
   await fillIn(page, typed)
 }

@@ -35,7 +35,7 @@ export function everyPage(lang: 'th' | 'en'): void {
       const looked = lang === 'th' ? narrow : await as(account, desk)
       const problems: string[] = []
       const patterns: string[] = []
-      for await (const {address, pattern, status, html} of walk(narrow.request, deps, lang)) {
+      for await (const {address: path, pattern, status, html} of walk(narrow.request, deps, lang)) {
         patterns.push(pattern)
         const isFirst = patterns.length === 1
         const {kinds, marked} = newIn(html, seen)
@@ -47,18 +47,18 @@ export function everyPage(lang: 'th' | 'en'): void {
         const forAxe = hasNew ? (isFirst ? 'all' : 'content') : 'nothing'
 
         const found = status === 200 ? [] : [`answers ${status}`]
-        if (isWhole) await narrow.goto(address)
+        if (isWhole) await narrow.goto(path)
         found.push(
           ...(await layOut(narrow, {html: brought, on: 'phone', leave: looked === narrow ? forAxe : 'nothing'})),
         )
         // the markup is the same in both languages
         if (lang === 'th') found.push(...(await htmlProblems(html)))
         if (looked !== narrow && (isFirst || hasNew)) {
-          if (isWhole) await looked.goto(address)
+          if (isWhole) await looked.goto(path)
           await layOut(looked, {html: brought, on: 'desk', leave: forAxe})
         }
         if (hasNew) found.push(...(await axe(looked, isWhole ? undefined : '[data-new]')))
-        problems.push(...found.map((problem) => `${address} (${pattern}): ${problem}`))
+        problems.push(...found.map((problem) => `${path} (${pattern}): ${problem}`))
       }
       t.log(`${patterns.length} pages: ${patterns.join(', ')}`)
       t.deepEqual(problems, [])

@@ -58,8 +58,8 @@ async function sentOn(t: ExecutionContext, what: string) {
 }
 
 test.serial('a villager’s matter is solved after one reminder and one wrong agency', async (t) => {
-  const {centre, address, propose, night, contact, head, as, land} = await sentOn(t, 'ทางเข้านาถูกกั้นรั้ว')
-  await centre.page.goto(address)
+  const {centre, address: path, propose, night, contact, head, as, land} = await sentOn(t, 'ทางเข้านาถูกกั้นรั้ว')
+  await centre.page.goto(path)
   await centre.follow('แจ้งผู้ร้อง')
   await centre.send()
   await night('2027-02-22')
@@ -70,7 +70,7 @@ test.serial('a villager’s matter is solved after one reminder and one wrong ag
   await district.follow('ส่งคืน ไม่อยู่ในอำนาจหน้าที่')
   await district.page.selectOption('select[name=agencyId]', land, {force: true})
   await district.send({words: 'ต้องรังวัดสอบเขต'})
-  await centre.page.goto(address)
+  await centre.page.goto(path)
   await centre.follow('ส่งต่อหน่วยงานที่ถูกต้อง')
   await propose()
 
@@ -79,7 +79,7 @@ test.serial('a villager’s matter is solved after one reminder and one wrong ag
   await agency.follow('ลงรับเรื่องจากศูนย์ดำรงธรรม')
   await agency.follow('รายงานผล')
   await agency.send({words: 'รังวัดและรื้อรั้วแล้ว'})
-  await centre.page.goto(address)
+  await centre.page.goto(path)
   await centre.follow('รับคำตอบ')
   t.regex(await centre.page.locator('main').innerText(), /รื้อรั้วแล้ว/)
   await centre.send()
@@ -94,25 +94,25 @@ test.serial('a villager’s matter is solved after one reminder and one wrong ag
   await closer.follow('พิจารณายุติเรื่อง')
   await closer.follow('ยุติเรื่อง')
   await closer.send({}, 'แก้ไขแล้ว')
-  t.like((await head.getJson(address)).json(), {state: 'closed', outcome: 'solved', next: []})
+  t.like((await head.getJson(path)).json(), {state: 'closed', outcome: 'solved', next: []})
 })
 
 test.serial(
   'a district’s answer shows misconduct: HR gets all of the matter, and the centre sees nothing',
   async (t) => {
     const office = await sentOn(t, 'รังวัดช้าจนเสียนา')
-    const {deps, centre, address, link, linkAt, contact, officer, head, chief, governor, as} = office
+    const {deps, centre, address: path, link, linkAt, contact, officer, head, chief, governor, as} = office
     const hr = await as('hr-head')
     await linkAt(link).act(contact, 'answer', {words: 'ช่างเรียกค่าน้ำชา'})
     await linkAt(link).act(officer, 'accepted')
     await checkAll(deps, {full: true})
-    await centre.page.goto(address)
+    await centre.page.goto(path)
     await centre.follow('ส่งมอบ')
     await centre.send({against: 'ช่างรังวัดอำเภอ'}, 'ทุจริต')
     const secrets = ['จนเสียนา', 'ค่าน้ำชา', 'ช่างรังวัดอำเภอ', 'บัวลา']
     t.regex(await centre.page.locator('main').innerText(), /1\/2570/)
     t.notRegex(await centre.page.content(), new RegExp([...secrets, 'ป่าไร่', 'ที่ทำกิน'].join('|')))
-    const pages = await pagesOf({head, chief, governor, contact}, [address, link, `${link}/print`])
+    const pages = await pagesOf({head, chief, governor, contact}, [path, link, `${link}/print`])
     const outsideHr = new Map([...pages].filter(([key]) => !/\/integrity.* as (chief|governor)/.test(key)))
     t.deepEqual(pagesWith(outsideHr, secrets), [])
 

@@ -7,12 +7,12 @@ import {mailOf, withNotices} from '../support/notices.ts'
 import {browserOfAll} from './browser.ts'
 
 test.serial('an agency learns by mail of a request, signs in and answers it from the link', async (t) => {
-  const {deps, auditor, contact, address} = await auditedAgency(t)
+  const {deps, auditor, contact, address: path} = await auditedAgency(t)
   const password = 'ม้าสีหมอก ข้ามโขง 2570 x'
   const known = {accountName: 'contact', passwordHash: await hashPassword(password)}
   await deps.db.updateTable('account').set(known).where('id', '=', contact.accountId).execute()
   const {soon} = await withNotices(t, deps, contact.client.url)
-  await send(t, auditor, `${address}/requests`, {what: 'ทะเบียนคุมเงิน', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+  await send(t, auditor, `${path}/requests`, {what: 'ทะเบียนคุมเงิน', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   const mail = (await soon()).find(({rcpt}) => rcpt === mailOf(contact.accountId))
   t.is(mail?.subject, 'มุกดา: ส่งเอกสารที่หน่วยตรวจสอบภายในขอ · วันที่ 29 ม.ค. 2570')
   const [link = '', choices = ''] = mail?.links ?? []
@@ -29,12 +29,12 @@ test.serial('an agency learns by mail of a request, signs in and answers it from
   await page.setInputFiles('input[type=file]', {name: 'ทะเบียน.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
   await submit()
   await page.getByRole('link', {name: 'ทะเบียน.pdf'}).waitFor()
-  t.is((await auditor.client.getJson(`${address}/requests`)).json().items[0].files.length, 1)
+  t.is((await auditor.client.getJson(`${path}/requests`)).json().items[0].files.length, 1)
 
   await page.goto(choices)
   await page.check('[name=asked][value=day]')
   await submit()
   await page.getByText('บันทึกการแจ้งเตือนแล้ว').waitFor()
-  await send(t, auditor, `${address}/requests`, {what: 'ใบสำคัญ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+  await send(t, auditor, `${path}/requests`, {what: 'ใบสำคัญ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   t.false((await soon()).some(({rcpt}) => rcpt === mailOf(contact.accountId)))
 })

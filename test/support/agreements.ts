@@ -73,15 +73,15 @@ export async function agreementOffice(t: ExecutionContext, options: {today?: str
   }
   /** The same with its indicators, signed by both sides. */
   const signed = async () => {
-    const address = await drafted()
-    for (const each of indicators) await sent(t, hr.client, `${address}/indicators`, each)
-    await proposed(address)
-    return address
+    const path = await drafted()
+    for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+    await proposed(path)
+    return path
   }
   /** Proposes an agreement as HR, and signs it as the treasury's head and as the governor. @returns its paper */
-  const proposed = async (address: string) => {
-    const {version} = await pageVersion(address)
-    const paper = await sent(t, hr.client, `${address}/proposal`, {version: String(version)})
+  const proposed = async (path: string) => {
+    const {version} = await pageVersion(path)
+    const paper = await sent(t, hr.client, `${path}/proposal`, {version: String(version)})
     t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
     t.is((await sign(office, office.governor, paper, {outcome: 'sign'})).status, 303)
     return paper

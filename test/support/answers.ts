@@ -16,7 +16,7 @@ export const sentFile = (name: string) => ({field: 'files', name, bytes: Buffer.
 /** An engagement whose report can go up as soon as its findings allow. The agency has until 10 February to answer. */
 export async function hearing(t: ExecutionContext) {
   const office = await auditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})
-  const {deps, engagementId, address, agency, auditor, chief, head, rowOf} = office
+  const {deps, engagementId, address: path, agency, auditor, chief, head, rowOf} = office
   const objective = {engagementId, position: 1, objective: 'เบิกจ่ายถูกต้อง', conclusion: 'ส่วนใหญ่ถูกต้อง', version: 1}
   await past(deps, (db) =>
     db
@@ -24,7 +24,7 @@ export async function hearing(t: ExecutionContext) {
       .values({id: newId(), ...objective})
       .execute(),
   )
-  const report = `${address}/report`
+  const report = `${path}/report`
   await send(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
   const version = async (id: string) => String((await rowOf(id)).version)
   return {

@@ -91,8 +91,8 @@ export async function formOf(deps: Deps, officialId: string) {
     .where('appraisalId', '=', form.id)
     .orderBy('startsOn')
     .execute()
-  const address = `/appraisals/${form.id}`
-  return {form, shares, address, share: (at = 0) => `${address}/shares/${shares[at]?.id}`}
+  const path = `/appraisals/${form.id}`
+  return {form, shares, address: path, share: (at = 0) => `${path}/shares/${shares[at]?.id}`}
 }
 
 const versionOf = async (client: Client, path: string): Promise<string> =>

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {type Role, type Tx, transact} from '#core'
 import {beginMatter, type Entry} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
-import {matterAddress} from '#modules/damrongtham/matter/matter.ts'
+import {matterPath} from '#modules/damrongtham/matter/matter.ts'
 import type {Identity} from '#modules/damrongtham/matter/petitioner.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
 import {type Client, serve, testDeps} from './app.ts'
@@ -48,12 +48,12 @@ export async function centreOffice(t: ExecutionContext) {
     const {matter: row, code} = await bySystem((tx) =>
       beginMatter(tx, deps, {unitId: province, ...usual, ...entry}, {identity}),
     )
-    const address = matterAddress(row.id)
+    const path = matterPath(row.id)
     return {
       id: row.id,
       code,
-      address,
-      page: async (who: Client = officer) => (await who.getJson(address)).json(),
+      address: path,
+      page: async (who: Client = officer) => (await who.getJson(path)).json(),
       /** Changes it without a form. */
       put: (changes: Partial<MatterTable>) =>
         bySystem(async (tx) => matters.change(tx, await matters.locked(tx, row.id, null), changes)),

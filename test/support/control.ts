@@ -28,12 +28,12 @@ export const row = {
 export type Fields = Record<string, string | string[]>
 
 /** Sends a form with the version that it shows now. */
-export async function fill({client}: Staff, address: string, fields: Fields = {}) {
-  const version = /name="version" value="(\d+)"/.exec((await client.get(address)).text)?.[1] ?? '0'
-  return client.post(address, {version, ...fields})
+export async function fill({client}: Staff, path: string, fields: Fields = {}) {
+  const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
+  return client.post(path, {version, ...fields})
 }
 
-export const pageOf = async ({client}: Staff, address: string) => (await client.getJson(address)).json()
+export const pageOf = async ({client}: Staff, path: string) => (await client.getJson(path)).json()
 
 export const sectionOf = async (who: Staff, address: string, id: string) =>
   (await pageOf(who, address)).sections.find((section: Section) => section.id === id)

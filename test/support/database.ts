@@ -12,7 +12,7 @@ import {marked} from './marks.ts'
 const server = process.env.TEST_DATABASE_SERVER
 /** The server's socket, through which a question takes two thirds of the time. */
 const socket = process.env.TEST_DATABASE_SOCKET
-const addressOf = (name: string): string => `${server}/${name}${socket ? `?socketPath=${socket}` : ''}`
+const urlOf = (name: string): string => `${server}/${name}${socket ? `?socketPath=${socket}` : ''}`
 
 /** For tests whose result is the same on every database: they run on the embedded one only. */
 export const onceOf = (test: TestFn): TestFn => marked('embedded-only', server ? () => {} : test.serial)
@@ -35,7 +35,7 @@ process.on('exit', () => rmSync(folder, {recursive: true, force: true}))
 let image: Promise<string> | undefined
 
 /** The address of an empty, migrated database for this test alone; on a server, the test file's schema, emptied. */
-export async function freshAddress(): Promise<string> {
+export async function freshDatabaseUrl(): Promise<string> {
   if (server) return emptiedSchema()
   image ??= migratedImage()
   const file = join(folder, `${newId()}.db`)
@@ -44,18 +44,18 @@ export async function freshAddress(): Promise<string> {
 }
 
 /** The address of a database without any tables. */
-export async function emptyAddress(): Promise<string> {
+export async function emptyDatabaseUrl(): Promise<string> {
   if (!server) return `sqlite:${join(folder, `${newId()}.db`)}`
   const name = `empty_${newId().toLowerCase()}`
-  const admin = openDatabase(addressOf('mysql'))
+  const admin = openDatabase(urlOf('mysql'))
   await sql.raw(`create database ${name} character set utf8mb4 collate utf8mb4_bin`).execute(admin)
   await admin.destroy()
-  return addressOf(name)
+  return urlOf(name)
 }
 
 /** An empty, migrated database, closed when the test ends. */
 export async function freshDatabase(t: ExecutionContext): Promise<Kysely<Database>> {
-  const db = openDatabase(await freshAddress())
+  const db = openDatabase(await freshDatabaseUrl())
   t.teardown(() => db.destroy())
   return db
 }
@@ -79,10 +79,10 @@ let schema: Promise<string> | undefined
 
 async function emptiedSchema(): Promise<string> {
   schema ??= newSchema()
-  const address = await schema
-  const db = openDatabase(address)
+  const url = await schema
+  const db = openDatabase(url)
   await empty(db).finally(() => db.destroy())
-  return address
+  return url
 }
 
 /** The runner keeps so many processes at work; each can use the schema of the one before it in its place. */
@@ -90,12 +90,12 @@ const share = process.env.TEST_PLACE
 
 async function newSchema(): Promise<string> {
   const name = share ? `share_${share}` : `t_${newId().toLowerCase()}`
-  const admin = openDatabase(addressOf('mysql'))
+  const admin = openDatabase(urlOf('mysql'))
   await sql.raw(`create database if not exists ${name} character set utf8mb4 collate utf8mb4_bin`).execute(admin)
   await admin.destroy()
-  const db = openDatabase(addressOf(name))
+  const db = openDatabase(urlOf(name))
   await migrate(db).finally(() => db.destroy())
-  return addressOf(name)
+  return urlOf(name)
 }
 
 type Table = {name: string; guarded: number}

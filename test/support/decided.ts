@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Penalty} from '#modules/committee'
 import type {Details} from '#modules/integrity/docket/details.ts'
-import {officialAddress} from '#modules/personnel'
+import {officialPath} from '#modules/personnel'
 import type {Client} from './app.ts'
 import {type Colleague, docketOffice} from './dockets.ts'
 
@@ -47,9 +47,9 @@ export async function decidingOffice(t: ExecutionContext) {
   }
   const file = ({officialId}: Colleague = accused) =>
     deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
-  const notesAddress = `${officialAddress(accused.officialId)}/entries/penalty`
+  const notesPath = `${officialPath(accused.officialId)}/entries/penalty`
   const notes = async (who: Client = head) =>
-    (await who.getJson(notesAddress)).json().items.map(({what}: {what: string}) => what)
+    (await who.getJson(notesPath)).json().items.map(({what}: {what: string}) => what)
   const orders = () => deps.db.selectFrom('personnelOrder').selectAll().orderBy('id').execute()
-  return {...office, accused, begun, minor, serious, file, notes, notesAddress, orders}
+  return {...office, accused, begun, minor, serious, file, notes, notesAddress: notesPath, orders}
 }

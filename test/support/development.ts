@@ -11,17 +11,17 @@ export async function appraisedOffice(t: ExecutionContext) {
   const office = await appraisalOffice(t)
   const {deps, head, official, governor, hr} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(deps, official.id)
+  const {address: path, share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  await send(t, official.client, `${address}/development`, {
+  await send(t, official.client, `${path}/development`, {
     need: 'การใช้ตารางคำนวณ',
     way: 'เรียนออนไลน์',
     period: 'พฤษภาคม',
   })
   await sendNow(t, head.client, `${share()}/scores`, {...levels('4'), competency4: '3', competency5: '2.99'})
-  await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
+  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
   const tell = () => send(t, hr, `${round}/results`)
-  return {...office, form: address, begin: `${development}/plans?appraisal=${address.split('/').at(-1)}`, tell}
+  return {...office, form: path, begin: `${development}/plans?appraisal=${path.split('/').at(-1)}`, tell}
 }
 
 export const read = async (client: Client, path: string) => (await client.getJson(path)).json()

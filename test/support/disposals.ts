@@ -16,19 +16,19 @@ export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: 
   async function listed(who: Client, kind = 'matter') {
     const sent = await who.post(`${at}/retention/${kind}/list`, {records: await offered(who, kind)})
     t.is(sent.status, 303)
-    const address = sent.location ?? ''
-    const page = async () => (await who.getJson(address)).json()
+    const path = sent.location ?? ''
+    const page = async () => (await who.getJson(path)).json()
     async function sign(signer: Client, fields: object) {
       const papers = deps.db.selectFrom('decision').select(['id', 'version'])
       const {id, version} = await papers.where('subjectId', '=', (await page()).id).executeTakeFirstOrThrow()
       return (await signer.postJson(`/decisions/${id}/signature`, {version, ...fields})).status
     }
     const step = async (name: string, fields: object) =>
-      (await who.postJson(`${address}/${name}`, {version: (await page()).version, ...fields})).status
+      (await who.postJson(`${path}/${name}`, {version: (await page()).version, ...fields})).status
     const order = () => step('destroy', {archives: 'เห็นชอบตามหนังสือ ที่ วธ 1/2580'})
     const fates = async () => (await page()).lines.map(({fate}: {fate: string}) => fate)
     return {
-      address,
+      address: path,
       page,
       sign,
       step,
@@ -49,10 +49,10 @@ export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: 
   async function hold(who: Client, scope: string, fields: Record<string, string>) {
     const {status, location} = await who.post(`${at}/holds/new/${scope}`, {reason: 'มีคดีในศาล', ...fields})
     t.is(status, 303)
-    const address = location ?? ''
+    const path = location ?? ''
     const release = async (by = who) =>
-      (await by.postJson(`${address}/release`, {version: 1, releaseReason: 'คดีถึงที่สุด'})).status
-    return {address, release}
+      (await by.postJson(`${path}/release`, {version: 1, releaseReason: 'คดีถึงที่สุด'})).status
+    return {address: path, release}
   }
   return {offered, listed, hold}
 }

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {type Role, type Tx, transact} from '#core'
 import type {Details, StepName} from '#modules/integrity/docket/details.ts'
 import {beginDocket, type Entry} from '#modules/integrity/docket/docket.actions.ts'
-import {docketAddress, newStepAddress} from '#modules/integrity/docket/docket.ts'
+import {docketPath, newStepPath} from '#modules/integrity/docket/docket.ts'
 import {giveDuty} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/held.ts'
 import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
@@ -56,11 +56,8 @@ export async function docketOffice(t: ExecutionContext) {
       return begun
     })
     const {id, reference} = docket
-    const [address, accusedIds] = [
-      docketAddress(id),
-      ids.map((of) => rows.find((row) => row.officialId === of)?.id ?? ''),
-    ]
-    const page = async (who: Client = head) => (await who.getJson(address)).json()
+    const [path, accusedIds] = [docketPath(id), ids.map((of) => rows.find((row) => row.officialId === of)?.id ?? '')]
+    const page = async (who: Client = head) => (await who.getJson(path)).json()
 
     /** Writes a step as done, without its form and without what follows from it. */
     const write = <K extends StepName>(step: NewStep<K>, accusedId: string | null = null) =>
@@ -70,7 +67,7 @@ export async function docketOffice(t: ExecutionContext) {
 
     /** Sends the form of a step as JSON; the day is today unless it is given. */
     const send = (kind: StepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
-      who.postJson(newStepAddress(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
+      who.postJson(newStepPath(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
 
     /** Signs the paper that waits in the docket. @returns the answer to the last signature */
     async function sign(by: Client[] = [chief, governor], fields: Fields = {}): Promise<Answer> {
@@ -106,7 +103,7 @@ export async function docketOffice(t: ExecutionContext) {
       const signed = await sign()
       t.true(signed.status < 300, `${sent[0]}: ${signed.text}`)
     }
-    return {id, reference, address, accusedIds, page, write, put, send, sign, take}
+    return {id, reference, address: path, accusedIds, page, write, put, send, sign, take}
   }
   return {
     deps,

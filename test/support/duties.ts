@@ -3,8 +3,8 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import type {ExecutionContext} from 'ava'
 import {type Role, type Tx, transact} from '#core'
-import {type DutyKind, dutyAddress, itemsOf} from '#modules/duties'
-import {itemAddress} from '#modules/duties/duty.ts'
+import {type DutyKind, dutyPath, itemsOf} from '#modules/duties'
+import {itemPath} from '#modules/duties/duty.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
 import {serve, testDeps} from './app.ts'
 import {consoleCaller} from './console.ts'
@@ -38,9 +38,9 @@ export async function dutyOffice(t: ExecutionContext) {
     async function item(code: string) {
       const row = (await itemsOf(deps.db, id)).find((each) => each.code === code)
       if (!row) throw new Error(`no item ${code}`)
-      return {...row, address: itemAddress(row.id)}
+      return {...row, address: itemPath(row.id)}
     }
-    return {id, address: dutyAddress(id), item}
+    return {id, address: dutyPath(id), item}
   }
   const [hr, head] = [await as('hr-officer'), await as('unit-head', agency)]
   return {deps, named, province, agency, nobody, bySystem, as, hr, head, list, year}

@@ -9,8 +9,8 @@ export const readsDuties: Who[] = [
   ...(['centre-head', 'centre-officer', 'district-contact'] as const),
 ]
 
-export const formsAt = (address: string, names: string[], may: May): Record<string, May> =>
-  Object.fromEntries(names.flatMap((name) => ['GET', 'POST'].map((method) => [`${method} ${address}/${name}`, may])))
+export const formsAt = (path: string, names: string[], may: May): Record<string, May> =>
+  Object.fromEntries(names.flatMap((name) => ['GET', 'POST'].map((method) => [`${method} ${path}/${name}`, may])))
 
 export const dutyAddresses: Record<string, May> = {
   'GET /duties': readsDuties,

@@ -6,7 +6,7 @@ import {type Deps, openDatabase} from '#core'
 import {writeExample} from '#example'
 import {seedProvince} from '#example/province.ts'
 import {depsOn} from './app.ts'
-import {freshAddress} from './database.ts'
+import {freshDatabaseUrl} from './database.ts'
 import {imageOf} from './example-image.ts'
 import type {Found} from './written.ts'
 
@@ -27,14 +27,14 @@ export async function seeded(
   seed: Seed,
   options: {demo?: boolean} = {},
 ): Promise<Deps> {
-  const address = await freshAddress()
+  const url = await freshDatabaseUrl()
   const isKept = seed === exampleProvince || seed === seedProvince
   if (isKept) {
     const {file: image} = await imageOf(seed === seedProvince ? 'province' : 'example')
-    if (address.startsWith('sqlite:')) copyFileSync(image, address.slice('sqlite:'.length))
-    else await copyInto(address, image)
+    if (url.startsWith('sqlite:')) copyFileSync(image, url.slice('sqlite:'.length))
+    else await copyInto(url, image)
   }
-  const db = openDatabase(address)
+  const db = openDatabase(url)
   t.teardown(() => db.destroy())
   const deps = depsOn(db, {...options, keys})
   if (!isKept) await seed(deps)
@@ -45,8 +45,8 @@ export async function seeded(
 export const foundInExample = async (): Promise<Found> => (await imageOf('example')).found
 
 /** Fills the empty tables of a server with what stands in a file. */
-export async function copyInto(address: string, image: string): Promise<void> {
-  const [from, to] = [openDatabase(`sqlite:${image}`), openDatabase(address)]
+export async function copyInto(url: string, image: string): Promise<void> {
+  const [from, to] = [openDatabase(`sqlite:${image}`), openDatabase(url)]
   const {rows: tables} = await sql<{name: string}>`select name from sqlite_schema where type = 'table'
     and name not like 'sqlite%' and name not like 'kysely%' and name <> 'migration_lease'`.execute(from)
   await to.connection().execute(async (held) => {

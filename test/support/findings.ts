@@ -70,21 +70,21 @@ export async function audited(
         .values({...base, ...recorded, id: newId(), officialId: who.caller.actor.officialId ?? '', role})
         .execute()
   })
-  const address = `/audit/engagements/${engagementId}`
+  const path = `/audit/engagements/${engagementId}`
   /** Adds a finding as the auditor. @returns its address */
   const add = (more: Record<string, string | string[]> = {}) =>
-    send(t, auditor, `${address}/findings`, finding(agency, more))
-  const rowOf = (findingAddress: string): Promise<FindingTable> =>
+    send(t, auditor, `${path}/findings`, finding(agency, more))
+  const rowOf = (findingPath: string): Promise<FindingTable> =>
     deps.db
       .selectFrom('finding')
       .selectAll()
-      .where('id', '=', findingAddress.split('/').at(-1) ?? '')
+      .where('id', '=', findingPath.split('/').at(-1) ?? '')
       .executeTakeFirstOrThrow()
   const engagement = () =>
     deps.db.selectFrom('engagement').selectAll().where('id', '=', engagementId).executeTakeFirstOrThrow()
   const bring = (more: Partial<EngagementTable>) =>
     past(deps, async (_, tx) => engagements.update(tx, await engagement(), more))
-  return {...office, agency, engagementId, address, add, rowOf, engagement, bring}
+  return {...office, agency, engagementId, address: path, add, rowOf, engagement, bring}
 }
 
 /** A working paper of an engagement. @returns its id */

@@ -14,8 +14,8 @@ export async function linkOffice(t: ExecutionContext) {
   const {deps, officer, chief, district} = office
   const on = (day: string) => Object.assign(deps.clock, {today: () => day})
 
-  function linkAt(address: string) {
-    const id = address.split('/').at(-1) ?? ''
+  function linkAt(path: string) {
+    const id = path.split('/').at(-1) ?? ''
     const row = () => deps.db.selectFrom('link').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
     const paper = () =>
       deps.db
@@ -25,7 +25,7 @@ export async function linkOffice(t: ExecutionContext) {
         .orderBy('id', 'desc')
         .executeTakeFirstOrThrow()
     const send = async (who: Client, name: string, fields: Fields = {}) =>
-      who.post(`${address}/${name}`, {version: String((await row()).version), ...fields})
+      who.post(`${path}/${name}`, {version: String((await row()).version), ...fields})
     const act = async (who: Client, name: string, fields: Fields = {}) => {
       const answer = await send(who, name, fields)
       t.is(answer.status, 303, name)
@@ -37,13 +37,13 @@ export async function linkOffice(t: ExecutionContext) {
     }
     return {
       id,
-      address,
+      address: path,
       row,
       paper,
       send,
       act,
       sign,
-      page: async (who = officer) => (await who.getJson(address)).json(),
+      page: async (who = officer) => (await who.getJson(path)).json(),
     }
   }
 

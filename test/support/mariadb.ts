@@ -54,7 +54,7 @@ export async function privateServer(more: readonly string[] = []): Promise<Priva
     '--skip-test-db',
   ])
   const port = await freePort()
-  const address = `mysql://root@127.0.0.1:${port}`
+  const url = `mysql://root@127.0.0.1:${port}`
   const socket = join(folder, 's')
   let child: ChildProcess
   const resume = () => {
@@ -72,7 +72,7 @@ export async function privateServer(more: readonly string[] = []): Promise<Priva
       ...more,
     ])
     child.on('error', () => {})
-    return untilReady(`${address}/mysql`)
+    return untilReady(`${url}/mysql`)
   }
   const halt = async () => {
     const ended = new Promise((resolve) => child.once('close', resolve))
@@ -81,7 +81,7 @@ export async function privateServer(more: readonly string[] = []): Promise<Priva
   }
   await resume()
   return {
-    address,
+    address: url,
     port,
     socket,
     halt,
@@ -111,9 +111,9 @@ async function freePort(): Promise<number> {
   }
 }
 
-async function untilReady(address: string) {
+async function untilReady(url: string) {
   for (let attempt = 1; ; attempt++) {
-    const db = openDatabase(address)
+    const db = openDatabase(url)
     const problem = await sql`select 1`.execute(db).then(
       () => null,
       (error: unknown) => error,

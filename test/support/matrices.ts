@@ -44,8 +44,8 @@ export const rowsOf = async (who: Who, matrix: string): Promise<Row[]> =>
 /** An engagement of two auditors with an empty matrix. The aide writes, and the head approves. */
 export async function withMatrix(t: ExecutionContext, options: Parameters<typeof programmed>[1] = {}) {
   const office = await programmed(t, options)
-  const {deps, head, aide, aideId, address, base, engagement} = office
-  const matrix = `${address}/matrix`
+  const {deps, head, aide, aideId, address: path, base, engagement} = office
+  const matrix = `${path}/matrix`
   const rows = () => rowsOf(head, matrix)
   return {
     ...office,

@@ -5,24 +5,24 @@ import {samples} from './files.ts'
 export const readyAtOnce = ['O1', 'O16', 'O17', 'O18']
 
 /** Publishes these items of a year from their live pages, or all that are ready, and so finishes them. */
-export async function publishReady(hr: Client, yearAddress: string, codes?: string[]): Promise<string[]> {
-  const {ready} = (await hr.getJson(`${yearAddress}/publication`)).json() as {ready: {code: string}[]}
+export async function publishReady(hr: Client, yearPath: string, codes?: string[]): Promise<string[]> {
+  const {ready} = (await hr.getJson(`${yearPath}/publication`)).json() as {ready: {code: string}[]}
   const items = codes ?? ready.map(({code}) => code)
-  const answer = await hr.postJson(`${yearAddress}/publication`, {items, checked: 'yes'})
+  const answer = await hr.postJson(`${yearPath}/publication`, {items, checked: 'yes'})
   if (answer.status !== 200) throw new Error(answer.text)
   return items
 }
 
 /** Publishes a link with its picture and all demands ticked. @returns the status */
-export async function publishLinkOf(hr: Client, itemAddress: string, url = 'https://www.example.org/about') {
-  const {version, demands} = (await hr.getJson(itemAddress)).json() as {version: number; demands: unknown[]}
+export async function publishLinkOf(hr: Client, itemPath: string, url = 'https://www.example.org/about') {
+  const {version, demands} = (await hr.getJson(itemPath)).json() as {version: number; demands: unknown[]}
   const body = new FormData()
   body.set('url', url)
   body.set('version', String(version))
   body.set('files', new Blob([new Uint8Array(samples.png)]), 'page.png')
   for (const at of demands.keys()) body.append('met', String(at))
   const headers = {cookie: hr.cookie ?? '', 'sec-fetch-site': 'same-origin', accept: 'application/json'}
-  return (await fetch(`${hr.url}${itemAddress}/disclosure/link`, {method: 'POST', body, headers})).status
+  return (await fetch(`${hr.url}${itemPath}/disclosure/link`, {method: 'POST', body, headers})).status
 }
 
 /** A measure of the fiscal year 2570, which makes its plan ready; with a `result` its report too. */

@@ -30,14 +30,14 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
 
   /** Answers an item, with one link as the evidence of the check points at these places. */
   async function answer(code: string, met: number[], more: Fields = {}) {
-    const {id, address} = await year.item(code)
+    const {id, address: path} = await year.item(code)
     const link = {form: 'link', title: `หลักฐาน ${code}`, url: 'https://example.org/a'} as const
     const evidenceId = await bySystem((tx) => addEvidence(tx, deps, id, link))
-    const {fields, version} = await formOf(hr, `${address}/pmqa/answer`)
+    const {fields, version} = await formOf(hr, `${path}/pmqa/answer`)
     const points = Object.keys(fields).filter((name) => name.startsWith('point-'))
     const claims = Object.fromEntries(met.map((at) => [points[at], evidenceId]))
-    await sent(t, hr, `${address}/pmqa/answer`, {...texts, ...claims, done: 'yes', version: String(version), ...more})
-    return {address, evidenceId, points}
+    await sent(t, hr, `${path}/pmqa/answer`, {...texts, ...claims, done: 'yes', version: String(version), ...more})
+    return {address: path, evidenceId, points}
   }
 
   /** The governor's answer to the latest paper. */

@@ -5,7 +5,7 @@ import {person} from './people.ts'
 
 export const [requestsAt, breachesAt] = ['/duties/privacy/requests', '/duties/privacy/breaches']
 
-export const addressOf = (answer: Answer): string => answer.headers.get('location') ?? ''
+export const pathOf = (answer: Answer): string => answer.headers.get('location') ?? ''
 export const sheetOf = ({text}: Answer): string => /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? ''
 
 /** An office that keeps dockets, with its data protection officer. */
@@ -13,6 +13,6 @@ export async function privacyOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const guardian = await office.colleague('พิทักษ์ ข้อมูล', ['privacy-officer'])
   const admin = office.nobody.as((await person(office.deps, {roles: ['administrator']})).cookie)
-  const grant = (address: string) => guardian.postJson(`${address}/answer`, {state: 'granted', answeredOn: '15/1/2570'})
+  const grant = (path: string) => guardian.postJson(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'})
   return {...office, guardian, admin, grant}
 }

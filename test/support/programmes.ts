@@ -148,7 +148,7 @@ export async function programmed(t: ExecutionContext, {today, alone = false}: Op
   const engagement = await opened(deps, head.caller, unit, agency)
   await join(deps, engagement, headId, 'lead')
   if (!alone) await join(deps, engagement, aideId, 'member')
-  const address = `/audit/engagements/${engagement}`
+  const path = `/audit/engagements/${engagement}`
   /** Sends the notice. */
   const notify = () =>
     transact(deps, head.caller, async (tx) => {
@@ -169,8 +169,8 @@ export async function programmed(t: ExecutionContext, {today, alone = false}: Op
     aideId,
     agency,
     engagement,
-    address,
-    base: `${address}/programme`,
+    address: path,
+    base: `${path}/programme`,
     notify,
     state,
   }

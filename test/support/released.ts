@@ -7,7 +7,7 @@ import type {ExecutionContext} from 'ava'
 import {type Deps, migrate, openDatabase, seenMigrations} from '#core'
 import {runJobs} from '#services/jobs'
 import {depsOn} from './app.ts'
-import {emptyAddress} from './database.ts'
+import {emptyDatabaseUrl} from './database.ts'
 import {copyInto, keys} from './example.ts'
 
 export const formats = [1, 2] as const
@@ -21,12 +21,12 @@ export async function releasedDatabase(t: ExecutionContext, format: (typeof form
   writeFileSync(file, brotliDecompressSync(readFileSync(`test/data/format-${format}.db.br`)))
   const embedded = openDatabase(`sqlite:${file}`)
   t.teardown(() => embedded.destroy())
-  const address = await emptyAddress()
-  if (address.startsWith('sqlite:')) return embedded
-  const db = openDatabase(address)
+  const url = await emptyDatabaseUrl()
+  if (url.startsWith('sqlite:')) return embedded
+  const db = openDatabase(url)
   t.teardown(() => db.destroy())
   await migrate(db, await seenMigrations(embedded))
-  await copyInto(address, file)
+  await copyInto(url, file)
   return db
 }
 

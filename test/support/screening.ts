@@ -39,9 +39,9 @@ export async function scored(
   officialId: string,
   level: string,
 ) {
-  const {address, share} = await formOf(deps, officialId)
+  const {address: path, share} = await formOf(deps, officialId)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, head.client, `${share()}/scores`, levels(level))
-  await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
-  return address
+  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
+  return path
 }

@@ -8,8 +8,8 @@ export const searchFor = (q: string, more: Record<string, string> = {}) =>
 /** The addresses of all that a search finds, through all its pages. */
 export async function found(who: Client, q: string, more: Record<string, string> = {}): Promise<string[]> {
   const hrefs: string[] = []
-  const follow = async (address: string): Promise<void> => {
-    const {groups, pager} = (await who.getJson(address)).json()
+  const follow = async (path: string): Promise<void> => {
+    const {groups, pager} = (await who.getJson(path)).json()
     for (const {items, more} of groups)
       if (more) await follow(more)
       else hrefs.push(...items.map(({href}: {href: string}) => href))

@@ -44,9 +44,9 @@ export async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options:
     onConnect: (_session, done) => (smtp.mode === 'hang' ? undefined : done()),
     onAuth: ({username, password}, _session, done) =>
       username === 'mukda' && password === 'p@ss word' ? done(null, {user: username}) : done(answer(535, 'No')),
-    onRcptTo({address}, _session, done) {
-      const code = smtp.refuse.get(address)
-      done(code ? answer(code, `<${address}> is not taken`) : null)
+    onRcptTo({address: path}, _session, done) {
+      const code = smtp.refuse.get(path)
+      done(code ? answer(code, `<${path}> is not taken`) : null)
     },
     async onData(stream, {envelope, secure}, done) {
       const mail = await simpleParser(stream, {skipTextToHtml: true}).catch(() => null)

@@ -50,18 +50,18 @@ export async function subcommitteeOffice(t: ExecutionContext) {
 
   /** A meeting of today, with the steps of its secretary. */
   async function meeting() {
-    const address = await send(t, secretary, '/meetings', {
+    const path = await send(t, secretary, '/meetings', {
       committeeId,
       heldOn: '15/1/2570',
       startsAt: '09:30',
       place: 'ห้อง 1',
     })
-    const id = address.split('/').at(-1) ?? ''
+    const id = path.split('/').at(-1) ?? ''
     const version = async (table: 'meeting' | 'agendaOffer', id: string) =>
       String((await deps.db.selectFrom(table).select('version').where('id', '=', id).executeTakeFirst())?.version)
     return {
       id,
-      address,
+      address: path,
       /** Puts the oldest offer on the agenda. @returns the address of its item */
       async place() {
         const [offer] = (await secretary.getJson('/meetings/offers')).json().items
@@ -75,23 +75,23 @@ export async function subcommitteeOffice(t: ExecutionContext) {
           .select('itemId')
           .where('id', '=', offer.id)
           .executeTakeFirstOrThrow()
-        return `${address}/items/${itemId}`
+        return `${path}/items/${itemId}`
       },
       invite: async () =>
-        send(t, secretary, `${address}/notice`, {
+        send(t, secretary, `${path}/notice`, {
           letter: 'มห 0017/ว 12',
           sentOn: '5/1/2570',
           version: await version('meeting', id),
         }),
       async open() {
-        for (const {memberId} of members) await send(t, secretary, `${address}/arrivals`, {memberId})
-        await send(t, secretary, `${address}/opening`)
+        for (const {memberId} of members) await send(t, secretary, `${path}/arrivals`, {memberId})
+        await send(t, secretary, `${path}/opening`)
       },
       async resolve(item: string, vote: Record<string, string> = {}, by: Colleague = secretary) {
         await send(t, by, `${item}/opening`)
         await send(t, by, `${item}/resolution`, {way: 'assent', text: 'ให้ลงโทษไล่ออกจากราชการ', ...vote})
       },
-      end: () => send(t, secretary, `${address}/ending`),
+      end: () => send(t, secretary, `${path}/ending`),
     }
   }
   return {...office, committeeId, secretary, members, seat, reported, meeting}

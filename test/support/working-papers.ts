@@ -15,7 +15,7 @@ export async function fieldwork(t: ExecutionContext, options: {today?: string} =
   const engagementId = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   for (const {caller} of [chief, auditor]) await join(deps, engagementId, caller.actor.officialId ?? '')
   const papers = `/audit/engagements/${engagementId}/papers`
-  const read = async (who: Staff, address: string) => (await who.client.getJson(address)).json()
+  const read = async (who: Staff, path: string) => (await who.client.getJson(path)).json()
   /** Begins a working paper with all its parts filled in, numbered A-1, A-2, and so on. @returns its address */
   const paper = async (who: Staff = auditor, more: Record<string, string> = {}): Promise<string> => {
     const page = (await who.client.getJson(`${papers}/new`)).json()
@@ -23,13 +23,13 @@ export async function fieldwork(t: ExecutionContext, options: {today?: string} =
     t.is(sent.status, 303, sent.text)
     return sent.location ?? ''
   }
-  const sign = async (who: Staff, address: string) => {
-    const {version} = await read(who, address)
-    return who.client.post(`${address}/signature`, {version: String(version)})
+  const sign = async (who: Staff, path: string) => {
+    const {version} = await read(who, path)
+    return who.client.post(`${path}/signature`, {version: String(version)})
   }
-  const review = async (who: Staff, address: string, more: Record<string, string | string[]> = {}) => {
-    const {version} = await read(who, address)
-    return who.client.post(`${address}/review`, {version: String(version), note: '', ...more})
+  const review = async (who: Staff, path: string, more: Record<string, string | string[]> = {}) => {
+    const {version} = await read(who, path)
+    return who.client.post(`${path}/review`, {version: String(version), note: '', ...more})
   }
   return {...office, engagementId, papers, read, paper, sign, review}
 }

@@ -1,5 +1,5 @@
 import {existsSync} from 'node:fs'
-import {openDatabase, readConfig, shownAddress} from '#core'
+import {openDatabase, readConfig, shownUrl} from '#core'
 import {recordedBackup, restoreBackup, whyNot} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
@@ -42,9 +42,7 @@ export const restore: Command = {
     } catch (error) {
       const why = whyNot(error)
       if (!why) throw error
-      tell(
-        words(`backup.problem.${why}`, {file, secret: config.secretFile, database: shownAddress(config.databaseUrl)}),
-      )
+      tell(words(`backup.problem.${why}`, {file, secret: config.secretFile, database: shownUrl(config.databaseUrl)}))
       return 1
     } finally {
       await deps.db.destroy()

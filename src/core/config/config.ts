@@ -121,7 +121,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
 }
 
 /** The address of a database as it may be shown: without user and password. */
-export const shownAddress = (url: string): string => url.replace(/^mysql:\/\/.*@/, 'mysql://')
+export const shownUrl = (url: string): string => url.replace(/^mysql:\/\/.*@/, 'mysql://')
 
 const loopback = /^(127\.\d+\.\d+\.\d+|localhost|::1)$/
 

@@ -43,9 +43,9 @@ export function changesOf(ended: Ended): {
 export const decided = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
 
 /** The menu entry that discards a draft. */
-export const discardLink = (address: string, t: Translate) => ({
+export const discardLink = (path: string, t: Translate) => ({
   label: t('audit.discard.title'),
-  href: `${address}/removal`,
+  href: `${path}/removal`,
   icon: 'trash',
 })
 

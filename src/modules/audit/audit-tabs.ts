@@ -1,10 +1,10 @@
 // The tabs of the audit unit's pages.
 import {type Ability, canSome, type Translate} from '#core'
 
-export const auditAddress = '/audit'
+export const auditPath = '/audit'
 
 const places = [
-  {tab: 'overview', href: auditAddress, needs: 'RiskAssessment'},
+  {tab: 'overview', href: auditPath, needs: 'RiskAssessment'},
   {tab: 'plans', href: '/audit/plans', needs: 'AnnualAuditPlan'},
   {tab: 'universe', href: '/audit/universe', needs: 'Auditable'},
   {tab: 'risk', href: '/audit/risk', needs: 'RiskAssessment'},
@@ -18,7 +18,7 @@ export type AuditTab = (typeof places)[number]['tab']
 /** The tabs this reader may open, and which of them is current. */
 export const auditTabs = (current: AuditTab, ability: Ability, t: Translate) => ({
   crumbs: [
-    {label: t('audit.nav'), href: auditAddress},
+    {label: t('audit.nav'), href: auditPath},
     {label: t(`audit.tab.${current}`), href: null},
   ],
   tabsLabel: t('audit.nav'),

@@ -2,8 +2,8 @@
 import {type Caller, canSome, type Deps} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {openFindingsOf} from './auditee/notice.store.ts'
-import {agencyFindingAddress, agencyRequestAddress} from './auditee/notice.ts'
-import {engagementAddress} from './engagement/engagement.ts'
+import {agencyFindingPath, agencyRequestPath} from './auditee/notice.ts'
+import {engagementPath} from './engagement/engagement.ts'
 import {owedRequests} from './request/document-request.store.ts'
 import {ownSlots} from './schedule/slot.store.ts'
 import {scheduleOf} from './schedule/slot.ts'
@@ -21,7 +21,7 @@ async function slots({db}: Deps, {ability, actor}: Caller, days: Days): Promise<
       ? {label: {key: 'calendar.audit.nameless'}, href: scheduleOf(slot.fiscalYear)}
       : {
           label: {key: 'calendar.audit.label', values: {kind: slot.kind, agency: slot.agencyName}},
-          href: engagementAddress(slot.engagementId),
+          href: engagementPath(slot.engagementId),
         }),
     day: slot.fromDay,
     lastDay: slot.toDay,
@@ -37,9 +37,9 @@ async function owed({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'deliver', 'DocumentRequest')) return []
   const [requests, findings] = await Promise.all([owedRequests(db, ability, most), openFindingsOf(db, ability, most)])
   return [
-    ...requests.flatMap(({id, dueOn}) => due('request', id, agencyRequestAddress(id), dueOn)),
+    ...requests.flatMap(({id, dueOn}) => due('request', id, agencyRequestPath(id), dueOn)),
     ...findings.flatMap(({id, state, nextDueOn, doneReportedOn}) =>
-      doneReportedOn ? [] : due(state === 'issued' ? 'answer' : 'action', id, agencyFindingAddress(id), nextDueOn),
+      doneReportedOn ? [] : due(state === 'issued' ? 'answer' : 'action', id, agencyFindingPath(id), nextDueOn),
     ),
   ]
 }

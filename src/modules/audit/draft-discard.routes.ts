@@ -3,15 +3,15 @@ import {conflict, forbidden, notFound} from '#lib'
 import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {charterOf} from './charter/audit-charter.routes.ts'
-import {charterAddress, chartersAddress} from './charter/audit-charter.ts'
+import {charterPath, chartersPath} from './charter/audit-charter.ts'
 import {discardCharterDraft, discardLongTermDraft, discardPlanDraft} from './draft-discard.actions.ts'
 import {type DraftDiscard, draftDiscard} from './draft-discard.ts'
 import {longTermName} from './long-term-plan/long-term-audit-plan.page.ts'
-import {longTermPlanAddress, longTermPlansAddress} from './long-term-plan/long-term-audit-plan.ts'
+import {longTermPlanPath, longTermPlansPath} from './long-term-plan/long-term-audit-plan.ts'
 import {longTermDraftOf} from './long-term-plan/long-term-plan-of.routes.ts'
 import {nameOf} from './plan/annual-audit-plan.page.ts'
 import {editionsOfPlans} from './plan/annual-audit-plan.store.ts'
-import {planAddress, plansAddress} from './plan/annual-audit-plan.ts'
+import {planPath, plansPath} from './plan/annual-audit-plan.ts'
 import {draftedPlan} from './plan/read-plan.ts'
 
 /** What the form needs to know about a draft. */
@@ -29,7 +29,7 @@ type Kind = {
 }
 
 const annualPlan: Kind = {
-  list: plansAddress,
+  list: plansPath,
   async find(ctx, deps, given, t) {
     const plan = await draftedPlan(ctx, deps, given)
     const [edition] = await editionsOfPlans(deps.db, [plan.id])
@@ -37,47 +37,47 @@ const annualPlan: Kind = {
     const year = nameOf(plan.fiscalYear, t)
     return {
       name: edition.number > 1 ? `${year} ${t('audit.plan.editionNumber', {number: edition.number})}` : year,
-      list: {label: t('audit.plan.many'), href: plansAddress},
-      back: planAddress(plan.id),
+      list: {label: t('audit.plan.many'), href: plansPath},
+      back: planPath(plan.id),
       version: edition.version,
     }
   },
-  discard: async (tx, id, given) => ((await discardPlanDraft(tx, id, given)) ? plansAddress : planAddress(id)),
+  discard: async (tx, id, given) => ((await discardPlanDraft(tx, id, given)) ? plansPath : planPath(id)),
 }
 
 const longTermPlan: Kind = {
-  list: longTermPlansAddress,
+  list: longTermPlansPath,
   async find(ctx, deps, given, t) {
     const row = await longTermDraftOf(ctx, deps, 'draft', given)
     return {
       name: `${longTermName(row, t)} ${t('audit.longTerm.edition', {edition: row.edition})}`,
-      list: {label: t('audit.longTerm.one'), href: longTermPlansAddress},
-      back: longTermPlanAddress(row.id),
+      list: {label: t('audit.longTerm.one'), href: longTermPlansPath},
+      back: longTermPlanPath(row.id),
       version: row.version,
     }
   },
   async discard(tx, id, given) {
     await discardLongTermDraft(tx, id, given)
-    return longTermPlansAddress
+    return longTermPlansPath
   },
 }
 
 const charter: Kind = {
-  list: chartersAddress,
+  list: chartersPath,
   async find(ctx, deps, given, t) {
     const row = await charterOf(ctx, deps)
     if (!can(ctx.state.caller.ability, 'draft', 'AuditCharter', row)) throw forbidden()
     if (row.state !== 'draft' && given.values === null) throw conflict('audit.problem.notADraft')
     return {
       name: t('audit.charter.edition', {edition: row.edition}),
-      list: {label: t('audit.charter.one'), href: chartersAddress},
-      back: charterAddress(row.id),
+      list: {label: t('audit.charter.one'), href: chartersPath},
+      back: charterPath(row.id),
       version: row.version,
     }
   },
   async discard(tx, id, given) {
     await discardCharterDraft(tx, id, given)
-    return chartersAddress
+    return chartersPath
   },
 }
 

@@ -3,7 +3,7 @@ import type {JudgedSubject} from '#core/rules'
 import {fullName} from '#thai'
 import {auditUnit} from './audit-unit-facts.ts'
 import {auditorsToJudge, auditorsToJudgeOn, auditUnits, recordsOf} from './auditor/auditor.store.ts'
-import {auditorAddress, auditorsAddress} from './auditor/auditor.ts'
+import {auditorPath, auditorsPath} from './auditor/auditor.ts'
 import {auditor} from './auditor/auditor-facts.ts'
 import {standings} from './standing.ts'
 
@@ -37,7 +37,7 @@ export const judgedAuditor: JudgedSubject = {
       }
     })
   },
-  mend: (id, fact) => `${auditorAddress(id)}${places[fact] ?? ''}`,
+  mend: (id, fact) => `${auditorPath(id)}${places[fact] ?? ''}`,
   // an official counts as an auditor from the day he joins the unit
   touchedBy: {
     hears: ['Official'],
@@ -66,7 +66,7 @@ export const judgedAuditUnit: JudgedSubject = {
       },
     }))
   },
-  mend: (id, fact) => (fact === 'reportsTo' ? `/personnel/units/${id}` : auditorsAddress),
+  mend: (id, fact) => (fact === 'reportsTo' ? `/personnel/units/${id}` : auditorsPath),
   touchedBy: {
     hears: ['Unit'],
     async ids(db, events) {

@@ -5,13 +5,13 @@ import {counting} from '#services/live-pages'
 import {abilities} from './abilities.ts'
 import {exportHitsJob, testLedgerJob} from './analysis/analysis.ts'
 import {annualReportMatter} from './annual-report/annual-report.ts'
-import {auditAddress} from './audit-tabs.ts'
+import {auditPath} from './audit-tabs.ts'
 import {stampOnAudits} from './audit-year.store.ts'
-import {noticesAddress} from './auditee/notice.ts'
+import {noticesPath} from './auditee/notice.ts'
 import {charterMatter} from './charter/audit-charter.ts'
 import {judgedCharter} from './charter/charter-judged.ts'
 import {engagementAbilities} from './engagement/abilities.ts'
-import {engagementsAddress} from './engagement/engagement.ts'
+import {engagementsPath} from './engagement/engagement.ts'
 import {judgedEngagement} from './engagement/engagement-judged.ts'
 import {judgedAuditor, judgedAuditUnit} from './facts.ts'
 import {forgetFindingCounts} from './finding/board/board.counts.store.ts'
@@ -39,7 +39,7 @@ export {type Conduct, type ConductRows, conductOn} from './conduct/conduct.ts'
 export {type ConductRecords, type RecordLink, recordLinks} from './conduct/record-link.ts'
 export {sayingGap} from './disposal/gap.store.ts'
 export {completedEngagements, engagementsById, type ToldEngagement} from './engagement/completed.store.ts'
-export {engagementAddress, engagementsAddress} from './engagement/engagement.ts'
+export {engagementPath, engagementsPath} from './engagement/engagement.ts'
 export {levelOf, levelsFrom} from './matrix/matrix.ts'
 export {memorandum} from './memorandum.ts'
 export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
@@ -120,14 +120,14 @@ export const audit: Module = {
   nav: [
     {
       label: 'audit.nav',
-      href: auditAddress,
+      href: auditPath,
       icon: 'shield',
       seldom: (ability) => !canSome(ability, 'read', 'Engagement'),
       shows: (ability) => canSome(ability, 'read', 'AnnualAuditPlan'),
     },
     {
       label: 'engagement.nav',
-      href: engagementsAddress,
+      href: engagementsPath,
       icon: 'briefcase',
       under: [
         '/audit/schedule',
@@ -141,7 +141,7 @@ export const audit: Module = {
     },
     {
       label: 'auditee.nav',
-      href: noticesAddress,
+      href: noticesPath,
       icon: 'inbox',
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'AuditNotice'),
     },

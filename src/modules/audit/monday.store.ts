@@ -5,8 +5,8 @@ import {asText, lateByAgency, mostLines} from '#services/briefing'
 import {agenciesById} from './agencies.ts'
 import {findingCounts} from './finding/board/board.counts.store.ts'
 import {unitsInspected} from './finding/board/board.store.ts'
-import {boardAddress, boardFields} from './finding/board/board.ts'
-import {findingAddress} from './finding/finding.ts'
+import {boardFields, boardPath} from './finding/board/board.ts'
+import {findingPath} from './finding/finding.ts'
 import {openStates} from './finding/follow-up/follow-up.ts'
 import {severitiesOn} from './finding/severity.ts'
 
@@ -29,22 +29,22 @@ export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability},
   return [
     lateByAgency(
       'monday.list.findings',
-      boardAddress(boardFields(overdue)),
+      boardPath(boardFields(overdue)),
       overdueOf.map(({agencyId: agency, count}) => ({
         agency: agencies.get(agency)?.name ?? '',
         count,
-        href: boardAddress(boardFields({...overdue, agency})),
+        href: boardPath(boardFields({...overdue, agency})),
       })),
     ),
     {
       part: 'risks',
       count: Number(count),
       list: 'monday.list.serious',
-      href: boardAddress(boardFields({severity, order: 'age'})),
+      href: boardPath(boardFields({severity, order: 'age'})),
       lines: rows.map(({id, title}) => ({
         text: asText(title),
         note: {key: 'monday.list.findings'},
-        href: findingAddress(id),
+        href: findingPath(id),
       })),
     },
   ]

@@ -1,12 +1,12 @@
 import type {Translate} from '#core'
 import {addDays, daysBetween, fiscalYearStart, formatDay} from '#thai'
-import {auditAddress, auditTabs} from './audit-tabs.ts'
-import {charterAddress, chartersAddress} from './charter/audit-charter.ts'
-import {planAddress, plansAddress} from './plan/annual-audit-plan.ts'
+import {auditPath, auditTabs} from './audit-tabs.ts'
+import {charterPath, chartersPath} from './charter/audit-charter.ts'
+import {planPath, plansPath} from './plan/annual-audit-plan.ts'
 import type {PageReader} from './reader.ts'
-import {notWhole, riskAddress} from './risk/risk-assessment.ts'
+import {notWhole, riskPath} from './risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, AuditCharterTable, PlanEditionTable, RiskAssessmentTable} from './tables.ts'
-import {universeAddress} from './universe/auditable.ts'
+import {universePath} from './universe/auditable.ts'
 import {yearLinks} from './universe/universe.page.ts'
 
 export type OverviewRead = {
@@ -38,7 +38,7 @@ export function overviewPage(read: OverviewRead, {ability, lang, today, t}: Page
       ? t('audit.overview.approved', {day: approved})
       : t(left >= 0 ? 'audit.overview.due' : 'audit.overview.late', {day: due, count: Math.abs(left)}),
     ...auditTabs('overview', ability, t),
-    years: yearLinks(auditAddress, year, read.years),
+    years: yearLinks(auditPath, year, read.years),
     progress: {
       id: 'planned',
       label: t('audit.overview.progress', {count: done, of: steps.length}),
@@ -62,20 +62,20 @@ function stepsOf(read: OverviewRead, lang: PageReader['lang'], t: Translate): St
     href,
     note,
   })
-  const planHref = plan ? planAddress(plan.id) : plansAddress
+  const planHref = plan ? planPath(plan.id) : plansPath
   const concluded = assessment?.completedOn ?? null
   return [
     step(
       'charter',
       charter?.state === 'approved',
-      charter ? charterAddress(charter.id) : chartersAddress,
+      charter ? charterPath(charter.id) : chartersPath,
       charterNote(charter, t),
     ),
-    step('universe', things > 0, `${universeAddress}?year=${year}`, t('audit.overview.things', {count: things})),
+    step('universe', things > 0, `${universePath}?year=${year}`, t('audit.overview.things', {count: things})),
     step(
       'risk',
       concluded !== null && assessed === things,
-      `${riskAddress}?year=${year}`,
+      `${riskPath}?year=${year}`,
       concluded
         ? [t('audit.overview.concluded', {day: concluded}), notWhole(assessment, t)].filter(Boolean).join(' · ')
         : t('audit.risk.progress', {count: assessed, of: things}),

@@ -2,20 +2,20 @@ import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearOf, monthOf} from '#thai'
 import {type Ctx, type Routes, show} from '#web'
-import {auditAddress} from './audit-tabs.ts'
+import {auditPath} from './audit-tabs.ts'
 import {auditYearOf, auditYears} from './audit-year.store.ts'
 import {chartersOf} from './charter/audit-charter.store.ts'
 import {longTermPlansFor} from './long-term-plan/long-term-audit-plan.store.ts'
 import {overviewPage} from './overview.page.ts'
 import {ownAuditUnit} from './own-unit.ts'
 import {editionsOfPlans, planOfYear} from './plan/annual-audit-plan.store.ts'
-import {plansAddress} from './plan/annual-audit-plan.ts'
+import {plansPath} from './plan/annual-audit-plan.ts'
 import {itemsOf} from './plan/plan-item.store.ts'
 import {readerOf} from './reader.ts'
 import {readUniverseFilter} from './universe/auditable.ts'
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get(auditAddress, (ctx) => showOverview(ctx as Ctx, deps))
+  router.get(auditPath, (ctx) => showOverview(ctx as Ctx, deps))
 }
 
 /** From July on, the unit plans the coming fiscal year. */
@@ -29,7 +29,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     // people in audited agencies find here what was published to them
     if (!canSome(ability, 'read', 'AnnualAuditPlan')) throw notFound()
     ctx.status = 303
-    return ctx.redirect(plansAddress)
+    return ctx.redirect(plansPath)
   }
   const unit = await ownAuditUnit(db, ability, 'read', 'RiskAssessment')
   const {year} = readUniverseFilter(ctx.query as Record<string, string>, yearPlanned(deps.clock.today()))

@@ -1,7 +1,7 @@
 // The decisions on one record, for its page, and the form that sends it up.
 
 import type {Reader, Translate} from '#core'
-import {type DecisionTable, decisionAddress, decisionsOf, type RouteTemplate} from '#services/approvals'
+import {type DecisionTable, decisionPath, decisionsOf, type RouteTemplate} from '#services/approvals'
 import {type Crumb, formPage, type Given} from '#web'
 
 export type PaperRef = {
@@ -15,7 +15,7 @@ export type PaperRef = {
 export async function paperRefs(db: Reader, subject: string, id: string): Promise<PaperRef[]> {
   const rows = await decisionsOf(db, subject, id)
   return rows.map((row) => ({
-    href: decisionAddress(row.id),
+    href: decisionPath(row.id),
     title: row.title,
     state: row.state,
     proposedOn: row.proposedOn,

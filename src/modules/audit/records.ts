@@ -3,7 +3,7 @@
 import {canSome, type RecordKind} from '#core'
 import {annualReports} from './annual-report/annual-report.store.ts'
 import {auditorNames, auditUnitNames, visibleAuditorIds, visibleAuditUnitIds} from './auditor/auditor.store.ts'
-import {auditorAddress, auditorsAddress} from './auditor/auditor.ts'
+import {auditorPath, auditorsPath} from './auditor/auditor.ts'
 import {charters} from './charter/audit-charter.store.ts'
 import {engagements} from './engagement/engagement.store.ts'
 import {findings} from './finding/finding.store.ts'
@@ -38,13 +38,13 @@ export const records: Record<string, RecordKind> = {
   Auditor: {
     label: 'audit.record.auditor',
     readable: (db, ability) => (canSome(ability, 'read', 'Auditor') ? visibleAuditorIds(db, ability) : null),
-    href: auditorAddress,
+    href: auditorPath,
     names: auditorNames,
   },
   AuditUnit: {
     label: 'audit.record.unit',
     readable: (db, ability) => (canSome(ability, 'read', 'AuditUnit') ? visibleAuditUnitIds(db, ability) : null),
-    href: () => auditorsAddress,
+    href: () => auditorsPath,
     names: auditUnitNames,
   },
   ...library.record,

@@ -4,12 +4,12 @@ import {can, canSome, type Reader, translator, visible} from '#core'
 import {indexed} from '#services/search'
 import {bangkokDay} from '#thai'
 import {agencyColumns, withAgency} from './agency.store.ts'
-import {agencyFindingAddress, agencyRequestAddress, noticeAddress} from './auditee/notice.ts'
-import {engagementAddress} from './engagement/engagement.ts'
-import {findingAddress, longParts} from './finding/finding.ts'
-import {distributionAddress} from './report/distribution.ts'
-import {requestsAddress} from './request/document-request.ts'
-import {tortAddress} from './tort/tort.ts'
+import {agencyFindingPath, agencyRequestPath, noticePath} from './auditee/notice.ts'
+import {engagementPath} from './engagement/engagement.ts'
+import {findingPath, longParts} from './finding/finding.ts'
+import {distributionPath} from './report/distribution.ts'
+import {requestsPath} from './request/document-request.ts'
+import {tortPath} from './tort/tort.ts'
 
 const findings = indexed({
   kind: 'findings',
@@ -29,7 +29,7 @@ const findings = indexed({
   may: (ability) => canSome(ability, 'read', 'Finding'),
   readable: (ability) => visible(ability, 'read', 'Finding', 'finding'),
   show: (row, ability) => ({
-    href: (can(ability, 'inspect', 'Finding', row) ? findingAddress : agencyFindingAddress)(row.id),
+    href: (can(ability, 'inspect', 'Finding', row) ? findingPath : agencyFindingPath)(row.id),
     title: row.title,
     under: withAgency(row).agencyName,
   }),
@@ -55,7 +55,7 @@ const engagements = indexed({
   readable: (ability) =>
     sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or ${visible(ability, 'read', 'AuditNotice', 'engagement')})`,
   show: (row, ability) => ({
-    href: (can(ability, 'read', 'Engagement', row) ? engagementAddress : noticeAddress)(row.id),
+    href: (can(ability, 'read', 'Engagement', row) ? engagementPath : noticePath)(row.id),
     title: row.title,
     under: `${withAgency(row).agencyName} · ${row.fiscalYear}`,
   }),
@@ -81,7 +81,7 @@ const tortLetters = indexed({
   readable: (ability) =>
     sql<SqlBool>`(${visible(ability, 'read', 'TortCase', 'tortCase')} and ${visible(ability, 'inspect', 'Finding', 'finding')})`,
   show: ({findingId, letter, title}, _, lang) => ({
-    href: `${tortAddress(findingId)}#steps`,
+    href: `${tortPath(findingId)}#steps`,
     title: letter ?? '',
     under: `${translator(lang)('tort.one')} · ${title}`,
   }),
@@ -103,7 +103,7 @@ const requestLetters = indexed({
   may: (ability) => canSome(ability, 'read', 'DocumentRequest'),
   readable: (ability) => visible(ability, 'read', 'DocumentRequest', 'documentRequest'),
   show: ({id, letter, engagementId, unitId, what}, ability, lang) => ({
-    href: can(ability, 'read', 'DocumentRequest', {unitId}) ? requestsAddress(engagementId) : agencyRequestAddress(id),
+    href: can(ability, 'read', 'DocumentRequest', {unitId}) ? requestsPath(engagementId) : agencyRequestPath(id),
     title: letter ?? '',
     under: `${translator(lang)('auditee.request.one')} · ${what.slice(0, 120)}`,
   }),
@@ -131,7 +131,7 @@ const sentPapers = indexed({
   may: (ability) => canSome(ability, 'inspect', 'Finding'),
   readable: (ability) => visible(ability, 'inspect', 'Finding', 'audit'),
   show: ({letter, engagementId, paper, recipient}, _, lang) => ({
-    href: distributionAddress(engagementId),
+    href: distributionPath(engagementId),
     title: letter,
     under: `${translator(lang)(`distribution.paper.${paper}`)} · ${recipient}`,
   }),
@@ -151,7 +151,7 @@ const repliesToOthers = indexed({
   day: ({sentOn}) => sentOn,
   may: (ability) => canSome(ability, 'inspect', 'Finding'),
   readable: (ability) => visible(ability, 'inspect', 'Finding', 'finding'),
-  show: ({letter, findingId, title}) => ({href: findingAddress(findingId), title: letter, under: title}),
+  show: ({letter, findingId, title}) => ({href: findingPath(findingId), title: letter, under: title}),
 })
 
 export const sources = [findings, engagements, tortLetters, requestLetters, sentPapers, repliesToOthers]

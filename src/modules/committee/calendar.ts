@@ -2,7 +2,7 @@ import {type Caller, can, canSome, type Deps} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {meetingEntries} from './meeting/meeting.calendar.ts'
 import {openTasks} from './register/register.store.ts'
-import {tasksAddress} from './register/register.ts'
+import {tasksPath} from './register/register.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
 
 /** As many as the page of the tasks shows. */
@@ -14,7 +14,7 @@ async function taskEntries({db}: Deps, {ability}: Caller): Promise<CalendarEntry
   const label = {key: 'calendar.resolution'}
   return (await openTasks(db, ability, most)).flatMap((task): CalendarEntry[] =>
     task.dueOn && can(ability, 'keep', resolutionSubject, task)
-      ? [{key: `resolution-${task.id}`, kind: 'deadline', label, href: tasksAddress, day: task.dueOn}]
+      ? [{key: `resolution-${task.id}`, kind: 'deadline', label, href: tasksPath, day: task.dueOn}]
       : [],
   )
 }

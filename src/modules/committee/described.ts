@@ -1,9 +1,9 @@
 // The list of meetings, as programs are told of it.
 import {badge, type DescribedList, day, href, id, text, year} from '#services/api'
-import {meetingsAddress} from './meeting/meeting.ts'
+import {meetingsPath} from './meeting/meeting.ts'
 
 export const lists: Record<string, DescribedList> = {
-  [meetingsAddress]: {
+  [meetingsPath]: {
     summary: 'Meetings, the latest first',
     place: 'before',
     query: {committee: id, year},

@@ -5,15 +5,15 @@ import {items} from './agenda/agenda-item.store.ts'
 import {itemSubject} from './agenda/agenda-item.ts'
 import {noteRecord} from './agenda/item-note.store.ts'
 import {committees} from './committee/committee.store.ts'
-import {committeesAddress, followSeatsJob} from './committee/committee.ts'
+import {committeesPath, followSeatsJob} from './committee/committee.ts'
 import {judgedCommittee} from './committee/committee-judged.ts'
 import {meetings} from './meeting/meeting.store.ts'
-import {meetingSubject, meetingsAddress} from './meeting/meeting.ts'
+import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
 import {judgedMeeting} from './meeting/meeting-judged.ts'
 import {allMinutes} from './minutes/minutes.store.ts'
 import {oversightRecords} from './oversight/oversight.store.ts'
-import {oversightAddress} from './oversight/oversight.ts'
-import {resolutionsAddress} from './register/register.ts'
+import {oversightPath} from './oversight/oversight.ts'
+import {resolutionsPath} from './register/register.ts'
 import {resolutions} from './resolution/resolution.store.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
 import {judgedResolution} from './resolution/resolution-judged.ts'
@@ -102,17 +102,17 @@ export const committee: Module = {
   nav: [
     {
       label: 'committee.many',
-      href: committeesAddress,
+      href: committeesPath,
       icon: 'gavel',
-      under: [oversightAddress],
+      under: [oversightPath],
       seldom: (ability) => !canSome(ability, 'read', meetingSubject),
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Committee'),
     },
     {
       label: 'meeting.nav',
-      href: meetingsAddress,
+      href: meetingsPath,
       icon: 'calendar',
-      under: [resolutionsAddress],
+      under: [resolutionsPath],
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', meetingSubject),
     },
   ],

@@ -1,11 +1,11 @@
 // What the search finds of committees: meetings, resolutions from their own shelves, and the numbers of their letters.
 import {canSome, type Reader, visible} from '#core'
 import {indexed, type Source, startOf} from '#services/search'
-import {meetingAddress, meetingSubject} from './meeting/meeting.ts'
-import {projectAddress, projectSubject} from './oversight/oversight.ts'
+import {meetingPath, meetingSubject} from './meeting/meeting.ts'
+import {projectPath, projectSubject} from './oversight/oversight.ts'
 import {resolutionsWith} from './register/register.store.ts'
-import {resolutionAddress, resolutionSubject} from './resolution/resolution.ts'
-import {letterAddress} from './resolution/resolution-letter.ts'
+import {resolutionPath, resolutionSubject} from './resolution/resolution.ts'
+import {letterPath} from './resolution/resolution-letter.ts'
 
 const nameOf = ({committeeName, number, year}: {committeeName: string; number: number; year: number}) =>
   `${committeeName} ${number}/${year}`
@@ -24,7 +24,7 @@ const meetings = indexed({
   day: ({heldOn}) => heldOn,
   may: (ability) => canSome(ability, 'read', meetingSubject),
   readable: (ability) => visible(ability, 'read', meetingSubject, 'meeting'),
-  show: (row) => ({href: meetingAddress(row.id), title: nameOf(row), under: row.place}),
+  show: (row) => ({href: meetingPath(row.id), title: nameOf(row), under: row.place}),
 })
 
 const resolutions: Source = {
@@ -34,7 +34,7 @@ const resolutions: Source = {
     const {words, from, limit} = question
     const found = await resolutionsWith(db, ability, words, {...startOf(question), ...(from && {from}), limit})
     return found.map((row) => ({
-      href: resolutionAddress(row.id),
+      href: resolutionPath(row.id),
       title: row.title,
       under: nameOf(row),
       day: row.resolvedOn,
@@ -59,7 +59,7 @@ const letters = indexed({
   day: ({sentOn}) => sentOn,
   may: (ability) => canSome(ability, 'keep', resolutionSubject),
   readable: (ability) => visible(ability, 'keep', resolutionSubject, 'resolution'),
-  show: (row) => ({href: `${letterAddress(row)}/print`, title: row.letter ?? '', under: row.addressee}),
+  show: (row) => ({href: `${letterPath(row)}/print`, title: row.letter ?? '', under: row.addressee}),
 })
 
 const oversightLetters = indexed({
@@ -77,7 +77,7 @@ const oversightLetters = indexed({
   may: (ability) => canSome(ability, 'read', projectSubject),
   readable: (ability) => visible(ability, 'read', projectSubject, 'oversightProject'),
   show: ({id, projectId, letter, name}) => ({
-    href: `${projectAddress(projectId)}#letter-${id}`,
+    href: `${projectPath(projectId)}#letter-${id}`,
     title: letter,
     under: name,
   }),

@@ -1,4 +1,4 @@
-export const addresses = {
+export const paths = {
   overview: '/compliance',
   results: '/compliance/results',
   rules: '/compliance/rules',

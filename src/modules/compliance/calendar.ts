@@ -1,11 +1,11 @@
 // Days of the law for whoever keeps the records: one entry for a rule and a day, without the records or their number.
 import {type Caller, type Deps, hasRole} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {judgedOf} from './judged.ts'
 import {comingDays} from './result-list.store.ts'
-import {addressOf} from './result-list.ts'
+import {pathOf} from './result-list.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export async function lawEntries(deps: Deps, {actor, ability}: Caller, days: Days): Promise<CalendarEntry[]> {
@@ -17,7 +17,7 @@ export async function lawEntries(deps: Deps, {actor, ability}: Caller, days: Day
   return found.flatMap(({ruleId, day}): CalendarEntry[] => {
     const rule = rules.get(ruleId)
     if (!rule || day === null) return []
-    const href = addressOf(addresses.results, [['rule', ruleId]])
+    const href = pathOf(paths.results, [['rule', ruleId]])
     const key = `law-${ruleId.replaceAll('/', '-')}-${day}`
     const titled = (title: string) => ({key: 'calendar.law', values: {title}})
     return [{key, kind: 'deadline', label: titled(rule.title.th), english: titled(rule.title.en), href, day}]

@@ -2,13 +2,13 @@
 import {z} from 'zod'
 import {authorities, outcomes, severities} from '#core/rules'
 import {type DescribedList, day, href, id, maybeText, text} from '#services/api'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {missedAnswers} from './result-list.ts'
 
 const [outcome, severity] = [z.enum(outcomes), z.enum(severities)]
 
 export const lists: Record<string, DescribedList> = {
-  [addresses.results]: {
+  [paths.results]: {
     summary: 'Results of the checks, the most urgent first',
     query: {
       ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(authorities), unit: id},

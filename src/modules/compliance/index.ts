@@ -3,7 +3,7 @@ import {later} from '#lib'
 import {exportJob} from '#services/exports'
 import {planJob} from '#services/jobs'
 import {abilities, exportResultsJob} from './abilities.ts'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {mayKnowResults} from './judged.ts'
 import {checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
 import {records} from './records.ts'
@@ -33,7 +33,7 @@ export const compliance: Module = {
   nav: [
     {
       label: 'compliance.title',
-      href: addresses.overview,
+      href: paths.overview,
       icon: 'scale',
       shows: (ability, actor, modules) => worksHere(actor) && mayKnowResults(modules, ability),
     },

@@ -2,7 +2,7 @@ import type {Deps, Module, Reader} from '#core'
 import type {LawNumbers} from '#core/rules'
 import {type Period, periodsOf, ruleOf} from '#core/rules/engine'
 import type {Day} from '#thai'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {officeParameters} from './office-parameter.store.ts'
 import {settingOf} from './office-parameter.ts'
@@ -48,7 +48,7 @@ export async function numberSources(deps: {modules: readonly Module[]}) {
     return {
       certainty: rule.citation.certainty,
       isSetting,
-      href: isSetting ? addresses.parameter(id, name) : addresses.rule(id),
+      href: isSetting ? paths.parameter(id, name) : paths.rule(id),
     }
   }
 }
@@ -76,6 +76,6 @@ export async function lawNumbers(deps: Pick<Deps, 'modules'> & {db: Reader}, id:
     periods: periodsOf(rule, await officeParameters(deps.db, id)),
     instrument,
     certainty,
-    href: addresses.rule(id),
+    href: paths.rule(id),
   }
 }

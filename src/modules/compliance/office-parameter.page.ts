@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {refusedCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
 import {formModel, type Given} from '#web'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {numberOn, numbersInForce, type Setting} from './office-parameter.ts'
 import type {Reading} from './reading.ts'
 import {citationOf} from './result.page.ts'
@@ -21,16 +21,16 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, g
   const numbers = numbersInForce(rows)
   const now = numberOn(numbers, setting, today)
   const label = parameterLabel(name, t)
-  const href = addresses.parameter(rule.id, name)
+  const href = paths.parameter(rule.id, name)
   const saying = numbers.find(({from, to}) => from <= today && (to === null || to >= today))
   return {
     title: label,
     crumbs: [
-      {label: t('compliance.title'), href: addresses.overview},
-      {label: rule.title[lang], href: addresses.rule(rule.id)},
+      {label: t('compliance.title'), href: paths.overview},
+      {label: rule.title[lang], href: paths.rule(rule.id)},
       {label, href: null},
     ],
-    rule: {id: rule.id, title: rule.title[lang], href: addresses.rule(rule.id)},
+    rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
     name,
     href,
     value: inWords(now, lang),

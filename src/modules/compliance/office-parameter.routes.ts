@@ -3,7 +3,7 @@ import type {JudgedSubject} from '#core/rules'
 import {notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {judgedOf} from './judged.ts'
 import {setParameter} from './office-parameter.actions.ts'
@@ -48,7 +48,7 @@ async function showParameter(ctx: Ctx, deps: Deps, given: Given): Promise<void> 
 async function submitParameter(ctx: Ctx, deps: Deps): Promise<Done> {
   const {setting, judged} = addressed(ctx, deps)
   const change = readForm(parameterForm, ctx.state.body)
-  const location = addresses.parameter(setting.rule.id, setting.name)
+  const location = paths.parameter(setting.rule.id, setting.name)
   await transact(deps, callerOf(ctx), async (tx) => {
     await setParameter(tx, judged, setting, change)
     return location

@@ -1,11 +1,11 @@
 import {type Outcome, type Rule, severities} from '#core/rules'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
 import {doubtOf, lineOf, type Reading} from './reading.ts'
 import {byUrgency, pressing} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {addressOf, authorityOf, filterOf} from './result-list.ts'
+import {authorityOf, filterOf, pathOf} from './result-list.ts'
 import {outcomeCounts, outcomeHeads} from './rule.page.ts'
 
 /** How far ahead the page looks. */
@@ -61,7 +61,7 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
         : {tone: 'good', title: t('compliance.overview.calm'), text: t('compliance.overview.calmWhy'), items: []},
     units: unitsOf(reading, counts, units),
     breaches: breaches.map((row) => lineOf(reading, row)),
-    breachesHref: addressOf(addresses.results, filterOf('breached')),
+    breachesHref: pathOf(paths.results, filterOf('breached')),
     coming: coming
       .map((row) => lineOf(reading, row))
       .flatMap((line) => {
@@ -71,9 +71,9 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
       .slice(0, shortList),
     comingTitle: t('compliance.overview.coming', {count: daysAhead}),
     menu: [
-      {label: t('compliance.year.menu'), href: addresses.year(year), icon: 'calendar'},
-      {label: t('compliance.result.list.title'), href: addresses.results, icon: 'clipboard'},
-      {label: t('compliance.rule.list.title'), href: addresses.rules, icon: 'scale'},
+      {label: t('compliance.year.menu'), href: paths.year(year), icon: 'calendar'},
+      {label: t('compliance.result.list.title'), href: paths.results, icon: 'clipboard'},
+      {label: t('compliance.rule.list.title'), href: paths.rules, icon: 'scale'},
     ],
     empty:
       counts.length > 0
@@ -131,7 +131,7 @@ function grouped<Key>({catalogue}: Reading, counts: readonly ResultCount[], keyO
 
 const tally = (reading: Reading, title: string, of: readonly ResultCount[], field: [string, string]) => ({
   id: field[1],
-  href: addressOf(addresses.results, [field]),
+  href: pathOf(paths.results, [field]),
   title,
   under: null,
   doubt: null,
@@ -145,7 +145,7 @@ function rulesOf(reading: Reading, counts: readonly ResultCount[]) {
     .filter(({id}) => counted.has(id))
     .map((rule) => ({
       id: rule.id,
-      href: addresses.rule(rule.id),
+      href: paths.rule(rule.id),
       title: rule.title[lang],
       severity: rule.severity,
       under: t('compliance.rule.severityOf', {severity: t(`rules.severity.${rule.severity}`)}),

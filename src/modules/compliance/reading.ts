@@ -2,7 +2,7 @@ import {type Ability, type Deps, type RecordKind, type Translate, translator} fr
 import {isUnsure, type JudgedSubject, type Rule, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
 import type {Lang} from '#thai'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {readGrounds} from './grounds.ts'
 import {judgedOf} from './judged.ts'
@@ -62,10 +62,10 @@ export function lineOf(reading: Reading, row: ResultRow) {
   const kind = records[judged.get(row.subject)?.record ?? '']
   return {
     id: row.id,
-    href: addresses.result(row.id),
+    href: paths.result(row.id),
     ...outcomeOf(row),
     severity: rule.severity,
-    rule: {id: rule.id, title: rule.title[lang], href: addresses.rule(rule.id)},
+    rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
     record: {
       subject: row.subject,
       id: row.subjectId,

@@ -1,5 +1,5 @@
 import {canSome, type RecordKind, translator} from '#core'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {parameterLabel} from './words.ts'
 
 /** The records of this slice in the trail: runs of the check, exported lists, and the office's own numbers. */
@@ -7,7 +7,7 @@ export const records: Record<string, RecordKind> = {
   Check: {
     label: 'compliance.check.record',
     readable: (db, ability) => (canSome(ability, 'read', 'Check') ? db.selectFrom('checkState').select('name') : null),
-    href: () => addresses.overview,
+    href: () => paths.overview,
     names: async (_, ids, lang) => new Map(ids.map((id) => [id, translator(lang)('compliance.check.everything')])),
   },
   OfficeParameter: {

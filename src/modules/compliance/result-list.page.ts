@@ -1,11 +1,10 @@
 import {outcomes, severities} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {type FormModel, formModel} from '#web'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {lineOf, type Reading} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {
-  addressOf,
   authorityOf,
   cursorOf,
   type Filter,
@@ -13,6 +12,7 @@ import {
   missedAnswers,
   mostCounted,
   pageSize,
+  pathOf,
 } from './result-list.ts'
 
 type Read = {
@@ -31,18 +31,17 @@ export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, u
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
   const fields = fieldsOf(filter)
-  const next =
-    rows.length > pageSize && last ? addressOf(addresses.results, [...fields, ['after', cursorOf(last)]]) : null
+  const next = rows.length > pageSize && last ? pathOf(paths.results, [...fields, ['after', cursorOf(last)]]) : null
   const total = filter.text && counted > mostCounted ? null : counted
   return {
     title,
     crumbs: [
-      {label: t('compliance.title'), href: addresses.overview},
+      {label: t('compliance.title'), href: paths.overview},
       {label: title, href: null},
     ],
     sentence: sentenceOf(reading, filter, total, unitName),
     search: {
-      action: addresses.results,
+      action: paths.results,
       q: filter.text ?? '',
       label: t('compliance.result.list.search'),
       placeholder: t('compliance.result.list.search'),
@@ -50,12 +49,12 @@ export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, u
     },
     filters: filtersOf(reading, filter),
     chips: chipsOf(reading, filter, unitName),
-    clear: addressOf(addresses.results, filter.text ? [['q', filter.text]] : []),
+    clear: pathOf(paths.results, filter.text ? [['q', filter.text]] : []),
     items: shown.map((row) => lineOf(reading, row)),
     next,
     total,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : addressOf(addresses.results, fields), next},
-    export: shown.length > 0 ? {href: addressOf(`${addresses.results}/export.xlsx`, fields), count: total} : null,
+    pager: {more: next !== null || !onFirst, first: onFirst ? null : pathOf(paths.results, fields), next},
+    export: shown.length > 0 ? {href: pathOf(`${paths.results}/export.xlsx`, fields), count: total} : null,
     empty: shown.length > 0 ? null : emptyOf(reading, fields.length > 0),
   }
 }
@@ -102,7 +101,7 @@ function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
   }
   return Object.entries(words).map(([key, label]) => ({
     label,
-    href: addressOf(addresses.results, fieldsOf(filter, key as keyof Filter)),
+    href: pathOf(paths.results, fieldsOf(filter, key as keyof Filter)),
   }))
 }
 
@@ -147,7 +146,7 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
   )
   const kept = [...(filter.text ? [['q', filter.text]] : []), ...(filter.unit ? [['unit', filter.unit]] : [])]
   return {
-    action: addresses.results,
+    action: paths.results,
     count: fieldsOf(filter, 'text').length,
     keep: kept.map(([name, value]) => ({name, value})),
     fields: form.list,
@@ -157,5 +156,5 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
 const emptyOf = ({t}: Reading, narrowed: boolean) => ({
   why: t(narrowed ? 'compliance.result.list.noneFound' : 'compliance.result.list.noneYet'),
   todo: t(narrowed ? 'compliance.result.list.searchOtherwise' : 'compliance.result.list.whenChecked'),
-  action: narrowed ? {label: t('list.clear'), href: addresses.results} : null,
+  action: narrowed ? {label: t('list.clear'), href: paths.results} : null,
 })

@@ -53,7 +53,7 @@ export function askedBy({rule, authority, severity, ...asked}: Filter, {rules}: 
   return {...asked, rules: among.map(({id}) => id)}
 }
 
-const namesInAddress: Record<keyof Filter, string> = {
+const namesInPath: Record<keyof Filter, string> = {
   text: 'q',
   outcome: 'outcome',
   missed: 'missed',
@@ -66,9 +66,9 @@ const namesInAddress: Record<keyof Filter, string> = {
 
 /** The filter as fields of an address, without one of them. */
 export const fieldsOf = (filter: Filter, without?: keyof Filter): [string, string][] =>
-  (Object.keys(namesInAddress) as (keyof Filter)[]).flatMap((key): [string, string][] => {
+  (Object.keys(namesInPath) as (keyof Filter)[]).flatMap((key): [string, string][] => {
     const value = filter[key]
-    return value === undefined || key === without ? [] : [[namesInAddress[key], value]]
+    return value === undefined || key === without ? [] : [[namesInPath[key], value]]
   })
 
 /** The fields of an address that lists the results shown under this name. */
@@ -80,7 +80,7 @@ export function filterOf(name: Outcome | 'missed'): [string, string][] {
   ]
 }
 
-export const addressOf = (path: string, fields: [string, string][]): string =>
+export const pathOf = (path: string, fields: [string, string][]): string =>
   fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`
 
 /** A place in the list, as written in an address. */

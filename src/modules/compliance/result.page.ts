@@ -10,7 +10,7 @@ import {
   type Rule,
   type Version,
 } from '#core/rules'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {evaluationOf, lineOf, outcomeOf, type Reading, seesValues} from './reading.ts'
 import {pressing} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
@@ -28,8 +28,8 @@ export function resultPage(reading: Reading, row: ResultRow, past: readonly Rule
     ...line,
     title: line.rule.title,
     crumbs: [
-      {label: t('compliance.title'), href: addresses.overview},
-      {label: t('compliance.result.list.title'), href: addresses.results},
+      {label: t('compliance.title'), href: paths.overview},
+      {label: t('compliance.result.list.title'), href: paths.results},
       {label: row.label, href: null},
     ],
     said: line.sentence ?? t('compliance.result.withheld'),
@@ -130,7 +130,7 @@ export function numberOf(
     own,
     shipped: inWords(shipped, lang),
     setting: version.settings.includes(name),
-    href: addresses.parameter(rule.id, name),
+    href: paths.parameter(rule.id, name),
   }
 }
 

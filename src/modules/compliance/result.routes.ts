@@ -3,7 +3,7 @@ import {idPattern, notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {type Ctx, type Routes, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {readingOf} from './reading.ts'
 import {resultPage} from './result.page.ts'
@@ -17,7 +17,7 @@ import {visibleResults} from './visible-results.store.ts'
 export function resultRoutes(router: Routes, deps: Deps): void {
   router.get('/compliance/results', (ctx) => listAll(ctx as Ctx, deps))
   exportRoutes(router, deps, {
-    list: addresses.results,
+    list: paths.results,
     title: 'compliance.title',
     forms: ['xlsx'],
     job: exportResultsJob,

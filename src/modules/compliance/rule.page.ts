@@ -8,13 +8,13 @@ import {
   periodsOf,
 } from '#core/rules/engine'
 import {type Day, shippedCalendar} from '#thai'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {standingOf} from './again-on.ts'
 import {doubtOf, type Reading} from './reading.ts'
 import {citationOf, numberOf} from './result.page.ts'
 import {byUrgency} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
-import {addressOf, authorityOf, filterOf} from './result-list.ts'
+import {authorityOf, filterOf, pathOf} from './result-list.ts'
 import {conditionInWords, referenceInWords} from './words.ts'
 
 /**
@@ -36,13 +36,13 @@ export function outcomeCounts(
       name,
       label,
       count: sums.get(name) ?? 0,
-      href: fields && addressOf(addresses.results, [...filterOf(name), ...fields]),
+      href: fields && pathOf(paths.results, [...filterOf(name), ...fields]),
     }))
     return {
       outcome,
       label: t(`outcome.${outcome}`),
       count: columns.reduce((sum, {count}) => sum + count, 0),
-      href: fields && addressOf(addresses.results, [['outcome', outcome], ...fields]),
+      href: fields && pathOf(paths.results, [['outcome', outcome], ...fields]),
       columns,
     }
   })
@@ -65,7 +65,7 @@ export function rulesPage(reading: Reading, counts: readonly ResultCount[]) {
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   const items = [...catalogue.rules.values()].map((rule) => ({
     id: rule.id,
-    href: addresses.rule(rule.id),
+    href: paths.rule(rule.id),
     title: rule.title[lang],
     authority: t(`compliance.authority.${authorityOf(rule)}`),
     subject: rule.subject.label[lang],
@@ -81,7 +81,7 @@ export function rulesPage(reading: Reading, counts: readonly ResultCount[]) {
   return {
     title,
     crumbs: [
-      {label: t('compliance.title'), href: addresses.overview},
+      {label: t('compliance.title'), href: paths.overview},
       {label: title, href: null},
     ],
     sentence: t('compliance.rule.list.sentence', {count: items.length}),
@@ -107,8 +107,8 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
   return {
     title: rule.title[lang],
     crumbs: [
-      {label: t('compliance.title'), href: addresses.overview},
-      {label: t('compliance.rule.list.title'), href: addresses.rules},
+      {label: t('compliance.title'), href: paths.overview},
+      {label: t('compliance.rule.list.title'), href: paths.rules},
       {label: rule.title[lang], href: null},
     ],
     id: rule.id,

@@ -3,7 +3,7 @@
 import type {Module} from '#core'
 import type {Source} from '#services/search'
 import {searchText} from '#thai'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 
 export function sources(modules: readonly Module[]): Source[] {
@@ -17,6 +17,6 @@ export function sources(modules: readonly Module[]): Source[] {
     rules
       .filter(({id, key}) => id > (after ?? '') && words.every((word) => key.includes(word)))
       .slice(0, limit)
-      .map(({id, title, cited}) => ({href: addresses.rule(id), title: title[lang], under: cited, day: null, place: id}))
+      .map(({id, title, cited}) => ({href: paths.rule(id), title: title[lang], under: cited, day: null, place: id}))
   return [{kind: 'rules', may: () => true, find}]
 }

@@ -2,7 +2,7 @@ import type {Module} from '#core'
 import type {Tile} from '#services/tasks'
 import {mayKnowResults} from './judged.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
-import {addressOf, filterOf} from './result-list.ts'
+import {filterOf, pathOf} from './result-list.ts'
 import {worksHere} from './works-here.ts'
 
 const told = ['breached', 'undecided'] as const
@@ -19,7 +19,7 @@ export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}
   return shown.flatMap(([name, count, tone]): Tile[] => {
     // it is worth saying that nothing is breached, but not that nothing is missed or undecided
     if (name !== 'breached' && count === 0) return []
-    const href = addressOf('/compliance/results', filterOf(name))
+    const href = pathOf('/compliance/results', filterOf(name))
     return [{label: {key: `compliance.tile.${name}`}, count, href, tone: count > 0 ? tone : 'neutral'}]
   })
 }

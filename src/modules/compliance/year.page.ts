@@ -2,7 +2,7 @@ import {called} from '#core'
 import type {Rule} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {addresses} from './addresses.ts'
+import {paths} from './addresses.ts'
 import {tilesOf} from './overview.page.ts'
 import {doubtOf, type Reading} from './reading.ts'
 import {byUrgency} from './result.ts'
@@ -33,7 +33,7 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
   return {
     title,
     crumbs: [
-      {label: t('compliance.title'), href: addresses.overview},
+      {label: t('compliance.title'), href: paths.overview},
       {label: title, href: null},
     ],
     year,
@@ -53,12 +53,12 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     breaches: told && !current ? breachesOf(reading, asOf, counts, breaches) : null,
     years: yearsKnown(reach).map((each) => ({
       label: t('compliance.year.short', {year: each}),
-      href: addresses.year(each),
+      href: paths.year(each),
       current: each === year,
     })),
     previous:
-      previous === null ? null : {label: t('compliance.year.one', {year: previous}), href: addresses.year(previous)},
-    next: next === null ? null : {label: t('compliance.year.one', {year: next}), href: addresses.year(next)},
+      previous === null ? null : {label: t('compliance.year.one', {year: previous}), href: paths.year(previous)},
+    next: next === null ? null : {label: t('compliance.year.one', {year: next}), href: paths.year(next)},
     empty:
       rules.length > 0 || !told
         ? null
@@ -97,7 +97,7 @@ function rulesOf(
     if (stood.length === 0 && came === 0 && went === 0) return []
     return {
       id: rule.id,
-      href: addresses.rule(rule.id),
+      href: paths.rule(rule.id),
       title: rule.title[lang],
       under: came + went === 0 ? null : t('compliance.year.changed', {begun: came, mended: went}),
       doubt: doubtOf(rule, t),
@@ -145,7 +145,7 @@ function linesOf(reading: Reading, id: 'begun' | 'mended' | 'breaches', {counts,
     if (!rule) return []
     const {label, on, became, resultId} = row
     const note = [rule.title[lang], words.when(row), doubtOf(rule, t)].filter((part) => part !== null).join(' · ')
-    const href = resultId === null ? null : addresses.result(resultId)
+    const href = resultId === null ? null : paths.result(resultId)
     return {label, href, rule: {id: rule.id, title: rule.title[lang]}, on, became, note}
   })
   const count = sum(counts)

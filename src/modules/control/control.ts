@@ -2,10 +2,10 @@
 import type {RouteTemplate} from '#services/approvals'
 import type {Components} from './tables.ts'
 
-export const controlAddress = '/duties/control'
-export const reportAddress = (id: string): string => `${controlAddress}/reports/${id}`
-export const assessmentAddress = (id: string): string => `${controlAddress}/assessments/${id}`
-export const planAddress = (id: string): string => `${controlAddress}/plans/${id}`
+export const controlPath = '/duties/control'
+export const reportPath = (id: string): string => `${controlPath}/reports/${id}`
+export const assessmentPath = (id: string): string => `${controlPath}/assessments/${id}`
+export const planPath = (id: string): string => `${controlPath}/plans/${id}`
 
 export const reportSubject = 'ControlReport'
 export const assessmentSubject = 'ControlAssessment'

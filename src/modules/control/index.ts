@@ -6,7 +6,7 @@ import {plainDeadline} from '#services/calendar'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {completions} from './completions.ts'
-import {assessmentSubject, controlAddress, matters, reportSubject} from './control.ts'
+import {assessmentSubject, controlPath, matters, reportSubject} from './control.ts'
 import {judgedPlan, judgedReport} from './judged.ts'
 import {plans} from './plan/plan.store.ts'
 import {reports, reviews} from './report/report.store.ts'
@@ -24,7 +24,7 @@ export const control: Module = {
   nav: [
     {
       label: 'control.nav',
-      href: controlAddress,
+      href: controlPath,
       icon: 'clipboard',
       seldom: (ability) => !canSome(ability, 'keep', reportSubject),
       shows: (ability) => canSome(ability, 'read', assessmentSubject),

@@ -1,7 +1,7 @@
 // The report and the plan as facts for the rules.
 import type {JudgedSubject} from '#core/rules'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
-import {planAddress, planSubject, reportAddress, reportSubject} from './control.ts'
+import {planPath, planSubject, reportPath, reportSubject} from './control.ts'
 import {firstReportDays, toJudge} from './year.store.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
@@ -34,7 +34,7 @@ export const judgedReport: JudgedSubject = {
         formsFiled: sentOn ? forms : [],
       },
     })),
-  mend: reportAddress,
+  mend: reportPath,
 }
 
 export const judgedPlan: JudgedSubject = {
@@ -68,5 +68,5 @@ export const judgedPlan: JudgedSubject = {
       },
     }))
   },
-  mend: planAddress,
+  mend: planPath,
 }

@@ -6,11 +6,11 @@ import type {Task} from '#services/tasks'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {owedAssessments} from './assessment/assessment.store.ts'
 import {
-  assessmentAddress,
+  assessmentPath,
   assessmentSubject,
-  planAddress,
+  planPath,
   planSubject,
-  reportAddress,
+  reportPath,
   reportSubject,
   reviewSubject,
 } from './control.ts'
@@ -42,7 +42,7 @@ const task = (
 async function ofAgencies({db}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'write', assessmentSubject)) return []
   return (await owedAssessments(db, ability)).map(({id, state, agency, fiscalYear, dueOn}) =>
-    task(state, 'assessment', {agency, fiscalYear}, assessmentAddress(id), dueOn),
+    task(state, 'assessment', {agency, fiscalYear}, assessmentPath(id), dueOn),
   )
 }
 
@@ -55,7 +55,7 @@ async function ofReports(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const [found, lastDay] = await Promise.all([waiting.execute(), lastDays(deps)])
   return found
     .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'keep', reportSubject, it)))
-    .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportAddress(id), lastDay(fiscalYear)))
+    .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportPath(id), lastDay(fiscalYear)))
 }
 
 async function ofPlans(deps: Deps, {ability}: Caller): Promise<Task[]> {
@@ -68,7 +68,7 @@ async function ofPlans(deps: Deps, {ability}: Caller): Promise<Task[]> {
   })
   return found.flatMap((plan) => {
     const {id, state, fiscalYear, approvedOn, reportedOn} = plan
-    const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planAddress(id), dueOn)]
+    const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planPath(id), dueOn)]
     const start = fiscalYearStart(fiscalYear)
     if (state === 'draft') return about('plan', approvedOn ? null : addDays(start, law('planDays', start)))
     return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', fiscalYearEnd(fiscalYear))

@@ -4,14 +4,7 @@ import {type Caller, canSome, type Deps, type Translate, translator} from '#core
 import {dutyById} from '#modules/duties'
 import type {PanelsFor} from '#web'
 import {ownAssessments} from './assessment/assessment.store.ts'
-import {
-  assessmentAddress,
-  assessmentSubject,
-  planAddress,
-  planSubject,
-  reportAddress,
-  reportSubject,
-} from './control.ts'
+import {assessmentPath, assessmentSubject, planPath, planSubject, reportPath, reportSubject} from './control.ts'
 import {badgeOf, type Section, sectionModel, stepLink} from './page.ts'
 import {plans} from './plan/plan.store.ts'
 import {reports} from './report/report.store.ts'
@@ -23,9 +16,9 @@ async function sectionsOf({db}: Deps, {ability}: Caller, t: Translate, year?: nu
     plans.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
   ])
   const kinds = [
-    {id: 'assessment', rows: own, address: assessmentAddress, shows: canSome(ability, 'write', assessmentSubject)},
-    {id: 'report', rows: reported, address: reportAddress, shows: canSome(ability, 'read', reportSubject), add: 'call'},
-    {id: 'plan', rows: planned, address: planAddress, shows: canSome(ability, 'read', planSubject), add: 'begin'},
+    {id: 'assessment', rows: own, address: assessmentPath, shows: canSome(ability, 'write', assessmentSubject)},
+    {id: 'report', rows: reported, address: reportPath, shows: canSome(ability, 'read', reportSubject), add: 'call'},
+    {id: 'plan', rows: planned, address: planPath, shows: canSome(ability, 'read', planSubject), add: 'begin'},
   ]
   return kinds
     .filter(({shows}) => shows)

@@ -1,7 +1,7 @@
 // The one view of these pages (`control/page`): what comes next, sections, and the history beside them.
 
 import type {Deps, Translate} from '#core'
-import {decisionAddress, decisionsOf, lastWords, stateBadge} from '#services/approvals'
+import {decisionPath, decisionsOf, lastWords, stateBadge} from '#services/approvals'
 import {timelineFor} from '#services/history'
 import {type Ctx, panelsOf, show, wordsFor} from '#web'
 import {firstCrumb} from './step.ts'
@@ -79,7 +79,7 @@ async function papersOf({db}: Deps, subject: string, id: string, t: Translate) {
     cameBack: back && {tone: 'attention', title: t('control.cameBack'), text: await lastWords(db, last.id)},
     papers: all.map(({id, title, state, proposedOn, closedOn}) => ({
       ...{title, proposedOn, closedOn},
-      href: decisionAddress(id),
+      href: decisionPath(id),
       badge: stateBadge(state, t),
     })),
   }

@@ -2,14 +2,14 @@ import {canSome} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, type DefinePages, show, wordsFor} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
-import {assessmentSubject, controlAddress} from './control.ts'
+import {assessmentSubject, controlPath} from './control.ts'
 import {overviewPage} from './overview.page.ts'
 import {planRoutes} from './plan/plan.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {reviewRoutes} from './report/review.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
-  router.get(controlAddress, async (given) => {
+  router.get(controlPath, async (given) => {
     const ctx = given as Ctx
     if (!canSome(ctx.state.caller.ability, 'read', assessmentSubject)) throw notFound()
     show(ctx, deps, 'control/overview', await overviewPage(deps, ctx.state.caller, wordsFor(ctx)))

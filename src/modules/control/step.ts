@@ -28,7 +28,7 @@ import {
   show,
   wordsFor,
 } from '#web'
-import {controlAddress, routesTo} from './control.ts'
+import {controlPath, routesTo} from './control.ts'
 
 /** `record`: where the form came from, if not from the first page. `words`: values for its lead. */
 type Form = {
@@ -51,7 +51,7 @@ type Step<It> = {
   created?: true
 }
 
-export const firstCrumb = (t: Translate): Crumb => ({label: t('control.nav'), href: controlAddress})
+export const firstCrumb = (t: Translate): Crumb => ({label: t('control.nav'), href: controlPath})
 
 const versionIn = z.coerce.number().int().catch(0)
 
@@ -68,7 +68,7 @@ export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, for
         lead: t(key('lead'), words),
         verb: t(key('verb')),
         action: ctx.path,
-        back: record?.href ?? controlAddress,
+        back: record?.href ?? controlPath,
         ...(version === undefined ? {} : {version}),
       }
       show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)

@@ -1,10 +1,10 @@
 // The list of matters, as programs are told of it.
 import {z} from 'zod'
 import {badge, type DescribedList, day, href, id, maybeText, text, year} from '#services/api'
-import {matterStates, mattersAddress, natures} from './matter/matter.ts'
+import {matterStates, mattersPath, natures} from './matter/matter.ts'
 
 export const lists: Record<string, DescribedList> = {
-  [mattersAddress]: {
+  [mattersPath]: {
     summary: 'Matters of the Damrongtham centre, the newest first, without their petitioners',
     place: 'before',
     query: {

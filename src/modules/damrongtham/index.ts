@@ -11,7 +11,7 @@ import {visitRecords} from './field/visit.store.ts'
 import {docketListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
 import {matterRecords} from './matter/matter.store.ts'
-import {deskAddress, matterSubject} from './matter/matter.ts'
+import {deskPath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
 import {centreRecords} from './records-begin.store.ts'
@@ -32,7 +32,7 @@ export const damrongtham: Module = {
   nav: [
     {
       label: 'desk.title',
-      href: deskAddress,
+      href: deskPath,
       icon: 'inbox',
       shows: (ability) => canSome(ability, 'know', matterSubject),
     },

@@ -1,8 +1,8 @@
 // What the search finds of the centre: matters by number and text, and the numbers of their letters. Never a petitioner.
 import {canSome, type Reader, visible} from '#core'
 import {indexed} from '#services/search'
-import {linkAddress, linkSubject} from './link/index.ts'
-import {matterAddress, matterNumber, matterSubject} from './matter/matter.ts'
+import {linkPath, linkSubject} from './link/index.ts'
+import {matterNumber, matterPath, matterSubject} from './matter/matter.ts'
 
 const matters = indexed({
   kind: 'matters',
@@ -21,7 +21,7 @@ const matters = indexed({
   day: ({receivedOn}) => receivedOn,
   may: (ability) => canSome(ability, 'read', matterSubject),
   readable: (ability) => visible(ability, 'read', matterSubject, 'matter'),
-  show: (row) => ({href: matterAddress(row.id), title: row.title, under: matterNumber(row)}),
+  show: (row) => ({href: matterPath(row.id), title: row.title, under: matterNumber(row)}),
 })
 
 const letters = indexed({
@@ -40,7 +40,7 @@ const letters = indexed({
   day: ({sentOn}) => sentOn,
   may: (ability) => canSome(ability, 'open', linkSubject),
   readable: (ability) => visible(ability, 'open', linkSubject, 'link'),
-  show: ({id, letter, agencyName}) => ({href: linkAddress(id), title: letter ?? '', under: agencyName}),
+  show: ({id, letter, agencyName}) => ({href: linkPath(id), title: letter ?? '', under: agencyName}),
 })
 
 export const sources = [matters, letters]

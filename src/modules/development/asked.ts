@@ -6,7 +6,7 @@ import {provinceUnit} from '#modules/compliance'
 import {type Day, fiscalYearOf, formatDay, type Lang} from '#thai'
 import {type Ctx, queryOf} from '#web'
 import {problemAt} from '#web/fields'
-import {yearAddress, yearSubject} from './year/year.ts'
+import {yearPath, yearSubject} from './year/year.ts'
 
 export type Body = Ctx['state']['body']
 type Period = {startsOn: Day; endsOn: Day}
@@ -26,13 +26,13 @@ export async function yearAsked(ctx: Ctx, {db, clock}: Deps, action: Action<'Dev
 }
 
 export const yearCrumbs = (year: number, t: Translate) => [
-  {label: t('development.title', {year}), href: yearAddress(year)},
+  {label: t('development.title', {year}), href: yearPath(year)},
 ]
 
 export const yearTabs = (shown: number, page: string) =>
   [shown - 1, shown, shown + 1].map((year) => ({
     label: String(year),
-    href: yearAddress(year, page),
+    href: yearPath(year, page),
     current: year === shown,
   }))
 

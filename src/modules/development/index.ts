@@ -8,7 +8,7 @@ import {courses, participants} from './course/course.ts'
 import {decorationsNav, proposals} from './decoration/decoration.ts'
 import {followJob, plans} from './plan/plan.ts'
 import {courseRecords} from './records-begin.store.ts'
-import {developmentAddress, yearSubject, years} from './year/year.ts'
+import {developmentPath, yearSubject, years} from './year/year.ts'
 
 const panels = later(async () => (await import('./panels.ts')).panels)
 
@@ -19,7 +19,7 @@ export const development: Module = {
   nav: [
     {
       label: 'development.nav',
-      href: developmentAddress,
+      href: developmentPath,
       icon: 'chart',
       seldom: () => true,
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', yearSubject),

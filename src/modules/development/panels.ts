@@ -6,13 +6,13 @@ import {fiscalYearOf} from '#thai'
 import {confirmButton, type PanelsFor} from '#web'
 import {officialsOf} from './names.store.ts'
 import {activitiesOf, appraisalWithGaps, planOfYear} from './plan/plan.store.ts'
-import {mayListPlans, planAddress, planSubject, plansAddress} from './plan/plan.ts'
+import {mayListPlans, planPath, planSubject, plansPath} from './plan/plan.ts'
 import {placesOf} from './plan/superior.actions.ts'
-import {yearAddress} from './year/year.ts'
+import {yearPath} from './year/year.ts'
 
 const ofDuty: PanelsFor = async ({db}, {ability}, {id}) => {
   const {kind, fiscalYear} = await dutyById(db, id)
-  const model = {year: yearAddress(fiscalYear), plans: mayListPlans(ability) ? yearAddress(fiscalYear, '/plans') : null}
+  const model = {year: yearPath(fiscalYear), plans: mayListPlans(ability) ? yearPath(fiscalYear, '/plans') : null}
   return kind === 'development' ? [{view: 'development/year/_panel', model}] : []
 }
 
@@ -31,14 +31,14 @@ const ofAppraisal: PanelsFor = async ({db, clock}, {ability}, {id}, lang) => {
   const planned = there ? await activitiesOf(db, there.id) : []
   const lacks = needs.some(({need}) => !planned.some((it) => it.need === need))
   const begin = {
-    action: `${plansAddress}?appraisal=${id}`,
+    action: `${plansPath}?appraisal=${id}`,
     label: t(there ? 'individualPlan.take' : 'individualPlan.begin'),
     what: t('individualPlan.beginWhat', {year}),
     follows: there ? [t('individualPlan.anew')] : [],
   }
   const model = {
     needs: needs.map(({need}) => need),
-    href: there ? planAddress(there.id) : null,
+    href: there ? planPath(there.id) : null,
     begin: (!there || lacks) && can(ability, 'write', planSubject, plan) ? confirmButton(begin, t) : null,
   }
   return [{view: 'development/plan/_panel', model}]

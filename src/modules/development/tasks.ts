@@ -3,9 +3,9 @@ import {type Caller, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {fullName} from '#thai'
 import {coursesToJudge} from './course/course.store.ts'
-import {courseAddress, courseSubject} from './course/course.ts'
+import {coursePath, courseSubject} from './course/course.ts'
 import {plansWaiting} from './plan/plan.store.ts'
-import {planAddress, planSubject} from './plan/plan.ts'
+import {planPath, planSubject} from './plan/plan.ts'
 
 export async function developmentTasks({db, clock}: Deps, {ability, actor}: Caller): Promise<Task[]> {
   if (actor.kind !== 'account') return []
@@ -17,14 +17,14 @@ export async function developmentTasks({db, clock}: Deps, {ability, actor}: Call
     ...plans.map((plan) => ({
       label: {key: `individualPlan.task.${plan.state}`},
       about: {key: 'individualPlan.about', values: {name: fullName(plan), year: plan.fiscalYear}},
-      href: planAddress(plan.id),
+      href: planPath(plan.id),
       dueOn: plan.state === 'agreed' ? (plan.dueOn as string | null) : null,
       ...(plan.state !== 'agreed' && {notice: 'decide' as const}),
     })),
     ...courses.map(({id, title, endsOn}) => ({
       label: {key: 'course.way.results'},
       about: {key: 'course.about', values: {title}},
-      href: `${courseAddress(id)}/results`,
+      href: `${coursePath(id)}/results`,
       dueOn: null,
       cameOn: endsOn,
     })),

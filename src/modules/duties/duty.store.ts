@@ -17,11 +17,11 @@ import {notFound} from '#lib'
 import {
   type DutyKind,
   type DutyTable,
-  dutyAddress,
   dutyKinds,
+  dutyPath,
   dutySubject,
   evidenceSubject,
-  itemAddress,
+  itemPath,
   itemSubject,
   keepersOf,
 } from './duty.ts'
@@ -49,7 +49,7 @@ export const duties = entity('duty', {
   page: {
     label: 'duty.one',
     words: 'duty',
-    href: dutyAddress,
+    href: dutyPath,
     abilities({allow, provinces, actor}) {
       for (const subject of [dutySubject, itemSubject] as const) {
         allow('read', subject, {unitId: {$in: provinces(...insiders)}})
@@ -67,7 +67,7 @@ export const items = entity('dutyItem', {
   name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),
   lists: ['demands', 'met'],
   untold: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId', 'doneBy', 'recordOn'],
-  page: {label: 'dutyItem.one', words: 'dutyItem', href: itemAddress},
+  page: {label: 'dutyItem.one', words: 'dutyItem', href: itemPath},
 })
 
 export const evidence = withEvents('dutyEvidence', {

@@ -98,7 +98,7 @@ export const dutySubject = 'Duty'
 export const itemSubject = 'DutyItem'
 export const evidenceSubject = 'DutyEvidence'
 
-export const dutiesAddress = '/duties'
-export const dutyAddress = (id: string): string => `/duties/years/${id}`
-export const itemAddress = (id: string): string => `/duties/items/${id}`
-export const evidenceAddress = (id: string): string => `/duties/evidence/${id}`
+export const dutiesPath = '/duties'
+export const dutyPath = (id: string): string => `/duties/years/${id}`
+export const itemPath = (id: string): string => `/duties/items/${id}`
+export const evidencePath = (id: string): string => `/duties/evidence/${id}`

@@ -4,10 +4,10 @@ import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {dutyRecords} from './duty.store.ts'
-import {dutiesAddress, dutySubject} from './duty.ts'
+import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
-import {ethicsAddress} from './ethics/ethics.ts'
+import {ethicsPath} from './ethics/ethics.ts'
 import {completionsOf} from './item/completion.ts'
 import {judgedYear} from './office-year.ts'
 import {openness} from './openness/index.ts'
@@ -15,7 +15,7 @@ import {judgedPmqa} from './pmqa/judged.ts'
 import {pmqaMatter} from './pmqa/pmqa.ts'
 
 export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
-export {type DutyKind, dutiesAddress, dutyAddress, dutySubject} from './duty.ts'
+export {type DutyKind, dutiesPath, dutyPath, dutySubject} from './duty.ts'
 export type {Completion} from './item/completion.ts'
 
 export const openDuty = later(async () => (await import('./year/year.actions.ts')).openDuty)
@@ -30,14 +30,14 @@ export const duties: Module = {
   nav: [
     {
       label: 'duty.many',
-      href: dutiesAddress,
+      href: dutiesPath,
       icon: 'calendar',
       seldom: () => true,
       shows: (ability) => canSome(ability, 'read', dutySubject),
     },
     {
       label: 'ethics.way.advice',
-      href: ethicsAddress,
+      href: ethicsPath,
       icon: 'scale',
       seldom: () => true,
       shows: (_, actor) => actor.officialId !== null,

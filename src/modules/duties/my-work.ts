@@ -2,16 +2,16 @@
 import {type Caller, canSome, type Deps} from '#core'
 import {asText, type MondayNews} from '#services/briefing'
 import type {Task, Tile} from '#services/tasks'
-import {itemAddress, itemSubject} from './duty.ts'
+import {itemPath, itemSubject} from './duty.ts'
 import {lagging, openItemsOf} from './item/standing.store.ts'
-import {lateAddress} from './tabs.ts'
+import {latePath} from './tabs.ts'
 
 export async function itemTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
   return (actor.accountId ? await openItemsOf(db, actor.accountId) : []).map(
     ({id, code, title, kind, fiscalYear, dueOn}) => ({
       label: {key: 'dutyItem.task', values: {code, title}},
       about: {key: 'dutyItem.taskOf', values: {kind, year: fiscalYear}},
-      href: itemAddress(id),
+      href: itemPath(id),
       dueOn,
     }),
   )
@@ -20,7 +20,7 @@ export async function itemTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
 export async function laggingTiles({db, clock}: Deps, {ability}: Caller): Promise<Tile[]> {
   if (!canSome(ability, 'keep', itemSubject)) return []
   const {length: count} = await lagging(db, ability, 'keep', clock.today())
-  return count > 0 ? [{label: {key: 'duty.tile'}, count, href: lateAddress, tone: 'due'}] : []
+  return count > 0 ? [{label: {key: 'duty.tile'}, count, href: latePath, tone: 'due'}] : []
 }
 
 export async function mondayNews({db, clock}: Deps, {ability}: Caller): Promise<MondayNews[]> {
@@ -31,7 +31,7 @@ export async function mondayNews({db, clock}: Deps, {ability}: Caller): Promise<
     .map(({id, code, title, dueOn}) => ({
       text: asText(`${code} ${title}`),
       note: {key: 'monday.day', values: {day: dueOn ?? ''}},
-      href: itemAddress(id),
+      href: itemPath(id),
     }))
-  return [{part: 'late', count: lines.length, list: 'monday.list.duties', href: lateAddress, lines}]
+  return [{part: 'late', count: lines.length, list: 'monday.list.duties', href: latePath, lines}]
 }

@@ -2,7 +2,7 @@
 
 import type {JudgedSubject, Subject} from '#core/rules'
 import {later} from '#lib'
-import {dutyAddress, dutySubject, itemSubject} from './duty.ts'
+import {dutyPath, dutySubject, itemSubject} from './duty.ts'
 
 const subject: Subject = {
   name: 'office-year',
@@ -36,7 +36,7 @@ export const judgedYear: JudgedSubject = {
   subject,
   record: dutySubject,
   keeper: 'hr-head',
-  mend: dutyAddress,
+  mend: dutyPath,
   facts: later(async () => (await import('./office-year.store.ts')).yearFacts),
   touchedBy: {
     hears: [dutySubject, itemSubject, 'GiftPolicy'],

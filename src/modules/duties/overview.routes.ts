@@ -4,14 +4,14 @@ import {notFound} from '#lib'
 import {formatDay} from '#thai'
 import {type Ctx, listPage, type Routes, show, wordsFor} from '#web'
 import {duties, dutyName, provinceFor} from './duty.store.ts'
-import {dutiesAddress, dutyAddress, dutyKinds, dutySubject, itemAddress} from './duty.ts'
+import {dutiesPath, dutyKinds, dutyPath, dutySubject, itemPath} from './duty.ts'
 import {lagging, standingOfYear} from './item/standing.store.ts'
 import {isLate, itemRows, tally} from './item/standing.ts'
-import {askedYear, dutyTabs, lateAddress, yearsBeside} from './tabs.ts'
+import {askedYear, dutyTabs, latePath, yearsBeside} from './tabs.ts'
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get(dutiesAddress, (ctx) => showOverview(ctx as Ctx, deps))
-  router.get(lateAddress, (ctx) => showLate(ctx as Ctx, deps))
+  router.get(dutiesPath, (ctx) => showOverview(ctx as Ctx, deps))
+  router.get(latePath, (ctx) => showLate(ctx as Ctx, deps))
 }
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
@@ -28,8 +28,8 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     return {
       kind,
       name: t(`duty.kind.${kind}`),
-      href: duty ? dutyAddress(duty.id) : null,
-      open: opens ? `${dutyAddress('new')}?kind=${kind}&year=${year}` : null,
+      href: duty ? dutyPath(duty.id) : null,
+      open: opens ? `${dutyPath('new')}?kind=${kind}&year=${year}` : null,
       badge: duty?.destroyedOn
         ? {tone: 'neutral', label: t('disposal.fate.destroyed')}
         : {tone, label: t(`duty.${state}`)},
@@ -41,10 +41,10 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     title: t('duty.ofYear', {year}),
     crumbs: [{label: t('duty.many'), href: null}],
     year,
-    tabs: dutyTabs(ability, dutiesAddress, t),
-    years: yearsBeside(dutiesAddress, year),
+    tabs: dutyTabs(ability, dutiesPath, t),
+    years: yearsBeside(dutiesPath, year),
     kinds: await Promise.all(kinds),
-    earlier: earlier.map((duty) => ({label: dutyName(duty, t), note: null, href: dutyAddress(duty.id), tone: 'info'})),
+    earlier: earlier.map((duty) => ({label: dutyName(duty, t), note: null, href: dutyPath(duty.id), tone: 'info'})),
   })
 }
 
@@ -55,7 +55,7 @@ async function showLate(ctx: Ctx, deps: Deps): Promise<void> {
   const all = [...found.filter((item) => isLate(item, today)), ...found.filter((item) => !isLate(item, today))]
   const shown = itemRows(all, today, t)
   const rows = all.map((item, at) => ({
-    href: itemAddress(item.id),
+    href: itemPath(item.id),
     name: `${item.code} ${item.title}`,
     under: dutyName(item, t),
     owner: [item.owner, shown[at]?.lacks].filter(Boolean).join(' · '),
@@ -65,11 +65,11 @@ async function showLate(ctx: Ctx, deps: Deps): Promise<void> {
   const place = {
     title: t('duty.late'),
     crumbs: [
-      {label: t('duty.many'), href: dutiesAddress},
+      {label: t('duty.many'), href: dutiesPath},
       {label: t('duty.late'), href: null},
     ],
     lead: t('duty.lead.late'),
-    tabs: dutyTabs(caller.ability, lateAddress, t),
+    tabs: dutyTabs(caller.ability, latePath, t),
     tabsLabel: t('duty.many'),
     empty: {why: t('duty.noneLate'), todo: null, action: null},
   }

@@ -2,12 +2,12 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, queryOf} from '#web'
-import {dutiesAddress, dutySubject} from './duty.ts'
+import {dutiesPath, dutySubject} from './duty.ts'
 
-export const lateAddress = `${dutiesAddress}/late`
-export const calendarAddress = `${dutiesAddress}/calendar`
+export const latePath = `${dutiesPath}/late`
+export const calendarPath = `${dutiesPath}/calendar`
 
-const places = {[dutiesAddress]: 'duty.many', [lateAddress]: 'duty.late', [calendarAddress]: 'duty.calendar'}
+const places = {[dutiesPath]: 'duty.many', [latePath]: 'duty.late', [calendarPath]: 'duty.calendar'}
 
 export const dutyTabs = (ability: Ability, current: string, t: Translate) =>
   canSome(ability, 'read', dutySubject)
@@ -19,5 +19,5 @@ export function askedYear(ctx: Ctx, today: Day): number {
   return /^2[56]\d\d$/.test(year) ? Number(year) : fiscalYearOf(today)
 }
 
-export const yearsBeside = (address: string, year: number) =>
-  [year - 1, year + 1].map((each) => ({year: each, href: `${address}?year=${each}`}))
+export const yearsBeside = (path: string, year: number) =>
+  [year - 1, year + 1].map((each) => ({year: each, href: `${path}?year=${each}`}))

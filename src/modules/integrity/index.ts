@@ -7,7 +7,7 @@ import {tilesOf} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {unsealingTiles} from './complainant/complainant.store.ts'
 import {docketRecords} from './docket/docket.store.ts'
-import {complaintsAddress, disciplineMatter} from './docket/docket.ts'
+import {complaintsPath, disciplineMatter} from './docket/docket.ts'
 import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
 import {gifts} from './gift/gift.store.ts'
@@ -24,7 +24,7 @@ import {complaintRecords, giftRecords} from './records-begin.store.ts'
 import {reportDoor} from './report/report.door.ts'
 import {matterListener} from './resolution/listener.ts'
 import {matterTies} from './resolution/withheld.ts'
-import {mayCount, statisticsAddress} from './statistics/statistics.ts'
+import {mayCount, statisticsPath} from './statistics/statistics.ts'
 import {integrityTies} from './ties.ts'
 
 export type {Handed} from './centre/centre.ts'
@@ -59,7 +59,7 @@ export const integrity: Module = {
   nav: [
     {
       label: 'dockets.nav',
-      href: complaintsAddress,
+      href: complaintsPath,
       icon: 'lock',
       under: ['cases', 'grievances', 'clocks', 'statistics', 'dockets', 'items', 'own'].map(
         (page) => `/integrity/${page}`,
@@ -68,7 +68,7 @@ export const integrity: Module = {
     },
     {
       label: 'tally.many',
-      href: statisticsAddress,
+      href: statisticsPath,
       icon: 'lock',
       seldom: () => true,
       shows: (ability, actor) => actor.kind === 'account' && mayCount(ability) && !hasLists(ability),

@@ -3,21 +3,21 @@ import {later} from '#lib'
 import {exportJob} from '#services/exports'
 import {abilities} from './abilities.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
-import {agreementMatter, agreementSubject, agreementsAddress} from './agreement/agreement.ts'
+import {agreementMatter, agreementSubject, agreementsPath} from './agreement/agreement.ts'
 import {judgedAgreement} from './agreement/agreement-judged.ts'
 import {offeredAgreements} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
-import {followJob, formsAddress, makeFormsJob} from './appraisal/appraisal.ts'
+import {followJob, formsPath, makeFormsJob} from './appraisal/appraisal.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
 import {exportScoresJob, exportSpreadJob, exportWaitingJob, forgetCounts} from './calibration/calibration.ts'
 import {judgedAppraisal} from './calibration/judged/index.ts'
-import {indicatorsAddress} from './indicator/result.ts'
-import {appraisalsAddress, roundMatter, roundSubject} from './round/round.ts'
+import {indicatorsPath} from './indicator/result.ts'
+import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
 
 export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
 export {optionalDecimal} from './decimal-field.ts'
-export {indicatorAddress} from './indicator/result.ts'
+export {indicatorPath} from './indicator/result.ts'
 
 export const yearlyIndicators = later(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
 export const reportYearlyResult = later(async () => (await import('./indicator/yearly.actions.ts')).reportYearlyResult)
@@ -73,18 +73,18 @@ export const performance: Module = {
   nav: [
     {
       label: 'agreement.nav',
-      href: agreementsAddress,
+      href: agreementsPath,
       icon: 'flag',
-      under: [indicatorsAddress],
+      under: [indicatorsPath],
       // the HR group needs its room for complaints
       seldom: (ability) => canSome(ability, 'draft', 'Order'),
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Agreement'),
     },
     {
       label: 'appraisalRound.nav',
-      href: appraisalsAddress,
+      href: appraisalsPath,
       icon: 'chart',
-      under: [formsAddress],
+      under: [formsPath],
       seldom: (ability) => !canSome(ability, 'remind', roundSubject),
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', roundSubject),
     },

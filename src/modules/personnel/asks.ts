@@ -5,7 +5,7 @@ import type {FormPlace} from '#web'
 export type Asks = {requestId: string; values: Record<string, string>; said: string}
 
 /** The address of a form, with the request that it answers when it is saved. */
-export const answering = (address: string, requestId: string): string => `${address}?request=${requestId}`
+export const answering = (path: string, requestId: string): string => `${path}?request=${requestId}`
 
 export const asFor = (asks: Asks | null, place: FormPlace): FormPlace =>
   asks === null

@@ -1,11 +1,11 @@
 // The lists of officials, posts and orders, as programs are told of them.
 import {z} from 'zod'
 import {badge, type DescribedList, day, href, id, maybeText, text, year} from '#services/api'
-import {officialsAddress, personnelTypes} from './official/official.ts'
+import {officialsPath, personnelTypes} from './official/official.ts'
 import {officialStatuses} from './official/official-status.ts'
 import {choices as ofOrders, orderings} from './order/list/list.ts'
-import {ordersAddress} from './order/order.ts'
-import {occupancies, positionsAddress} from './position/position.ts'
+import {ordersPath} from './order/order.ts'
+import {occupancies, positionsPath} from './position/position.ts'
 import {choices as ofPosts, orders} from './position/position-list.ts'
 
 const q = text.describe('Words to look for.')
@@ -13,7 +13,7 @@ const unit = id.describe('A unit, with all that belongs to it.')
 const ranks = {kind: z.enum(ofPosts.kind), type: z.enum(ofPosts.type), level: z.enum(ofPosts.level)}
 
 export const lists: Record<string, DescribedList> = {
-  [officialsAddress]: {
+  [officialsPath]: {
     summary: 'Officials, by name',
     query: {
       ...{q, unit, ...ranks},
@@ -30,7 +30,7 @@ export const lists: Record<string, DescribedList> = {
       absence: text.describe('The status, or nothing for those at work.'),
     },
   },
-  [positionsAddress]: {
+  [positionsPath]: {
     summary: 'Positions with their holders',
     query: {q, unit, ministry: text, ...ranks, state: z.enum(occupancies), order: z.enum(orders)},
     item: {
@@ -42,7 +42,7 @@ export const lists: Record<string, DescribedList> = {
       vacant: maybeText,
     },
   },
-  [ordersAddress]: {
+  [ordersPath]: {
     summary: 'Personnel orders, the newest first',
     query: {
       q,

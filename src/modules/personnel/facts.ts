@@ -5,7 +5,7 @@ import {type Day, fullName} from '#thai'
 import {pastCircumstances} from './official/judged/judged.past.store.ts'
 import {type CircumstancesThen, circumstancesOn, official} from './official/judged/judged.ts'
 import {standingOn} from './official/moment/moment.store.ts'
-import {officialAddress} from './official/official.ts'
+import {officialPath} from './official/official.ts'
 import {readableNationalId} from './official/official-row.ts'
 import {leftService} from './official/official-status.ts'
 
@@ -116,6 +116,6 @@ export const judgedOfficial: JudgedSubject = {
     const rows = on === null ? await rowsOf(db, which, inService) : await rowsOn(db, which, on)
     return rows.map((row) => factsOf(row, keys))
   },
-  mend: (id, fact) => `${officialAddress(id)}/correction#f-${fact}`,
+  mend: (id, fact) => `${officialPath(id)}/correction#f-${fact}`,
   keeper: 'hr-head',
 }

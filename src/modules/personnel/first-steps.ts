@@ -4,7 +4,7 @@ import {canSome, type Module} from '#core'
 import {holdersOf} from '#services/accounts'
 import type {Tile} from '#services/tasks'
 import {isEmpty} from './first-steps.store.ts'
-import {importsAddress} from './import/import.ts'
+import {importsPath} from './import/import.ts'
 
 const step = (name: string, href: string): Tile[] => [
   {label: {key: `personnel.first.${name}`}, count: null, href, tone: 'due'},
@@ -19,6 +19,6 @@ export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock}, {abi
     ]
     if (confirmers.length === 0) return step('confirmer', '/accounts/new')
   }
-  if (canSome(ability, 'apply', 'Import') && (await isEmpty(db, 'official'))) return step('officials', importsAddress)
+  if (canSome(ability, 'apply', 'Import') && (await isEmpty(db, 'official'))) return step('officials', importsPath)
   return []
 }

@@ -4,7 +4,7 @@ import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
 import {unlessCopiesHeld} from '#services/jobs'
 import {counting} from '#services/live-pages'
-import {registersAddress} from '#services/registers'
+import {registersPath} from '#services/registers'
 import {abilities, exportOfficialsJob} from './abilities.ts'
 import {certificateAbilities} from './certificate/certificate.abilities.ts'
 import {certificateRecord} from './certificate/certificate.record.ts'
@@ -13,20 +13,20 @@ import {judgedOfficial} from './facts.ts'
 import {importAbilities} from './import/import.abilities.ts'
 import {imports} from './import/import.store.ts'
 import {importJobs} from './import/import.ts'
-import {comparisons, letters, liaisonAbilities, liaisonAddress, sectionsFor} from './liaison/liaison.ts'
+import {comparisons, letters, liaisonAbilities, liaisonPath, sectionsFor} from './liaison/liaison.ts'
 import {scopeOf} from './official/list/list.ts'
-import {ownAddress} from './official/official.ts'
+import {ownPath} from './official/official.ts'
 import {forgetCounts, writeShelves} from './official/search/index.ts'
 import {offeredOrders} from './order/draft/draft.offer.ts'
 import {judgedAppointment, judgedResignation} from './order/judged/judged.ts'
 import {orderAbilities} from './order/order.abilities.ts'
 import {orderRecords} from './order/order.record.ts'
-import {applyOrdersJob, orderMatter, ordersAddress} from './order/order.ts'
+import {applyOrdersJob, orderMatter, ordersPath} from './order/order.ts'
 import {requestRecord} from './owner/correction-request.record.ts'
-import {establishmentAddress} from './position/establishment.ts'
+import {establishmentPath} from './position/establishment.ts'
 import {positionAbilities} from './position/position.abilities.ts'
 import {positions} from './position/position.store.ts'
-import {positionsAddress} from './position/position.ts'
+import {positionsPath} from './position/position.ts'
 import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
 import {records} from './records.ts'
@@ -42,7 +42,7 @@ export type {ImportReport} from './import/import-report.ts'
 export {personnelTypeFact} from './official/judged/judged.ts'
 export {type PostHeld, postsHeldOn} from './official/moment/moment.post.store.ts'
 export {postedOn} from './official/moment/moment.store.ts'
-export {officialAddress, personnelTypes, postName} from './official/official.ts'
+export {officialPath, personnelTypes, postName} from './official/official.ts'
 export {officialOf} from './official/official-batch.store.ts'
 export {type Called, officialsCalled, type Relative, relativesOf} from './official/official-records.store.ts'
 export {readableNationalId} from './official/official-row.ts'
@@ -192,7 +192,7 @@ export const personnel: Module = {
     },
     {
       label: 'order.nav',
-      href: ordersAddress,
+      href: ordersPath,
       icon: 'file',
       seldom: (ability) => !canSome(ability, 'draft', 'Order'),
       shows: (ability) => canSome(ability, 'read', 'Order'),
@@ -206,15 +206,15 @@ export const personnel: Module = {
     },
     {
       label: 'personnel.nav.positions',
-      href: positionsAddress,
-      under: [establishmentAddress],
+      href: positionsPath,
+      under: [establishmentPath],
       icon: 'sheet',
       seldom: () => true,
       shows: (ability) => canSome(ability, 'read', 'Position'),
     },
     {
       label: 'liaison.title',
-      href: liaisonAddress,
+      href: liaisonPath,
       icon: 'mail',
       seldom: () => true,
       shows: (ability) => sectionsFor(ability).length > 0,
@@ -222,14 +222,14 @@ export const personnel: Module = {
     // these settings are here and not with the registers, because the numbers belong to orders and certificates
     {
       label: 'register.nav',
-      href: registersAddress,
+      href: registersPath,
       icon: 'clipboard',
       seldom: () => true,
       shows: (ability) => canSome(ability, 'read', 'Register'),
     },
     {
       label: 'personnel.nav.own',
-      href: ownAddress,
+      href: ownPath,
       icon: 'user',
       seldom: () => true,
       shows: (_ability, actor) => actor.officialId !== null,

@@ -2,7 +2,7 @@
 import {can, canSome, type RecordKind} from '#core'
 import {documentsField} from './abilities.ts'
 import {officialsNamedSince} from './official/moment/moment.names.ts'
-import {fileSubject, officialAddress} from './official/official.ts'
+import {fileSubject, officialPath} from './official/official.ts'
 import {officialNames, visibleOfficialIds} from './official/official-records.store.ts'
 
 /** Fields of events that stand for a field of the official with another name. */
@@ -16,7 +16,7 @@ const official: RecordKind = {
   label: 'official.record',
   readable: (db, ability, field) =>
     canSome(ability, 'read', 'Official') ? visibleOfficialIds(db, ability, field) : null,
-  href: officialAddress,
+  href: officialPath,
   fields:
     (ability, {subjectId, unitId}) =>
     (field) =>
@@ -33,7 +33,7 @@ const documents: RecordKind = {
   label: 'official.document.record',
   readable: (db, ability) =>
     canSome(ability, 'read', 'Official') ? visibleOfficialIds(db, ability, documentsField) : null,
-  href: officialAddress,
+  href: officialPath,
   names: officialNames,
   confidential: true,
 }
@@ -42,7 +42,7 @@ const documents: RecordKind = {
 const file: RecordKind = {
   label: 'official.file.record',
   readable: documents.readable,
-  href: officialAddress,
+  href: officialPath,
   names: officialNames,
 }
 

@@ -4,10 +4,10 @@ import {writtenNumber} from '#services/registers'
 import {indexed} from '#services/search'
 import {bangkokDay} from '#thai'
 import {certificatePrint} from './certificate/certificate.ts'
-import {letterAddress} from './liaison/liaison.ts'
+import {letterPath} from './liaison/liaison.ts'
 import {people} from './official/people.store.ts'
-import {orderAddress, writtenOrder} from './order/order.ts'
-import {positionAddress} from './position/position.ts'
+import {orderPath, writtenOrder} from './order/order.ts'
+import {positionPath} from './position/position.ts'
 
 const posts = indexed({
   kind: 'posts',
@@ -25,7 +25,7 @@ const posts = indexed({
   day: () => null,
   may: (ability) => canSome(ability, 'read', 'Position'),
   readable: (ability) => visible(ability, 'read', 'Position', 'position'),
-  show: ({id, number, title, unit}) => ({href: positionAddress(id), title: `${number} ${title}`, under: unit}),
+  show: ({id, number, title, unit}) => ({href: positionPath(id), title: `${number} ${title}`, under: unit}),
 })
 
 const orders = indexed({
@@ -39,7 +39,7 @@ const orders = indexed({
   day: ({orderedOn, recordedAt}) => orderedOn ?? bangkokDay(recordedAt),
   may: (ability) => canSome(ability, 'read', 'Order'),
   readable: (ability) => visible(ability, 'read', 'Order', 'personnelOrder'),
-  show: (row) => ({href: orderAddress(row.id), title: row.subject, under: writtenOrder(row)}),
+  show: (row) => ({href: orderPath(row.id), title: row.subject, under: writtenOrder(row)}),
 })
 
 const numberOf = ({number, numberYear}: {number: string | number | null; numberYear: number | null}) =>
@@ -78,7 +78,7 @@ const letters = indexed({
   may: (ability) => canSome(ability, 'read', 'CommissionLetter'),
   readable: (ability) => visible(ability, 'read', 'CommissionLetter', 'commissionLetter'),
   show: ({id, number, title}, _, lang) => ({
-    href: letterAddress(id),
+    href: letterPath(id),
     title: `${number} ${title}`,
     under: translator(lang)('commissionLetter.one'),
   }),

@@ -2,20 +2,20 @@ import {canSome, type Module} from '#core'
 import {type Tile, tilesOf} from '#services/tasks'
 import {fiscalYearOf} from '#thai'
 import {countUnread, countWaiting} from './asked.store.ts'
-import {certificatesAddress} from './certificate/certificate.ts'
+import {certificatesPath} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
-import {contractsAddress, foreseenUntil} from './contract/contract.ts'
+import {contractsPath, foreseenUntil} from './contract/contract.ts'
 import {firstSteps} from './first-steps.ts'
 import {keyingTiles} from './liaison/my-work.ts'
 import {scopeOf} from './official/list/list.ts'
-import {officialAddress} from './official/official.ts'
+import {officialPath} from './official/official.ts'
 import {countOrders} from './order/list/list.store.ts'
 import {readOrderFilter} from './order/list/list.ts'
-import {ordersAddress} from './order/order.ts'
-import {requestsAddress} from './owner/correction-request.ts'
+import {ordersPath} from './order/order.ts'
+import {requestsPath} from './owner/correction-request.ts'
 import {probationCounts} from './probation/probation.store.ts'
-import {evaluationsOf, probationLaw, probationsAddress, standingOf} from './probation/probation.ts'
-import {retirementsAddress, spanOf} from './retirement/retirement-filter.ts'
+import {evaluationsOf, probationLaw, probationsPath, standingOf} from './probation/probation.ts'
+import {retirementsPath, spanOf} from './retirement/retirement-filter.ts'
 import {countRetirements} from './retirement/retirements.store.ts'
 
 type Tiles = NonNullable<Module['tiles']>
@@ -27,19 +27,19 @@ const retiring: Tiles = async ({db, clock}, {ability}) => {
   if (scopeOf(ability, 'read').units?.length === 0) return []
   const year = fiscalYearOf(clock.today())
   const count = await countRetirements(db, ability, {span: spanOf(year), units: null, only: {}, may: 'read'})
-  return counted('personnel.tile.retiring', count, `${retirementsAddress}?to=${year}`, 'info')
+  return counted('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`, 'info')
 }
 
 const ordersToNumber: Tiles = async ({db}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const count = await countOrders(db, ability, readOrderFilter({state: 'approved'}))
-  return counted('personnel.tile.toNumber', count, `${ordersAddress}?state=approved`)
+  return counted('personnel.tile.toNumber', count, `${ordersPath}?state=approved`)
 }
 
 const contractsEnding: Tiles = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const due = await countDue(db, ability, foreseenUntil(clock.today()))
-  return counted('personnel.tile.contracts', due, contractsAddress, 'info')
+  return counted('personnel.tile.contracts', due, contractsPath, 'info')
 }
 
 const probationsOverdue: Tiles = async (deps, {ability}) => {
@@ -48,23 +48,23 @@ const probationsOverdue: Tiles = async (deps, {ability}) => {
   const today = deps.clock.today()
   const overdue = counts.filter((each) => standingOf(evaluationsOf(each, law), today) === 'overdue')
   const sum = overdue.reduce((before, {count}) => before + Number(count), 0)
-  return counted('personnel.tile.probation', sum, `${probationsAddress}?tab=overdue`)
+  return counted('personnel.tile.probation', sum, `${probationsPath}?tab=overdue`)
 }
 
 const requestsWaiting: Tiles = async ({db}, {ability}) =>
   canSome(ability, 'answer', 'CorrectionRequest')
-    ? counted('entry.waiting', await countWaiting(db, ability, 'correctionRequest'), requestsAddress)
+    ? counted('entry.waiting', await countWaiting(db, ability, 'correctionRequest'), requestsPath)
     : []
 
 const certificatesWaiting: Tiles = async ({db}, {ability}) =>
   canSome(ability, 'issue', 'Certificate')
-    ? counted('certificate.tile', await countWaiting(db, ability, 'certificate'), certificatesAddress)
+    ? counted('certificate.tile', await countWaiting(db, ability, 'certificate'), certificatesPath)
     : []
 
 const ownNews: Tiles = async ({db, clock}, {actor: {officialId}}) => {
   if (officialId === null) return []
   const unread = await countUnread(db, officialId, clock.now())
-  return counted('entry.owner.news', unread, `${officialAddress(officialId)}/owner`, 'info')
+  return counted('entry.owner.news', unread, `${officialPath(officialId)}/owner`, 'info')
 }
 
 /** The tiles on the home page, in this order. */

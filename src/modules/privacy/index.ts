@@ -8,7 +8,7 @@ import {activities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
 import {judgedBreach, judgedRequest} from './judged.store.ts'
-import {privacyAddress} from './privacy.ts'
+import {privacyPath} from './privacy.ts'
 import {privacyRecords} from './records-begin.store.ts'
 import {requests} from './request/request.store.ts'
 import {ownWays} from './request/request.ts'
@@ -23,7 +23,7 @@ export const privacy: Module = {
   nav: [
     {
       label: 'privacy.title',
-      href: privacyAddress,
+      href: privacyPath,
       icon: 'lock',
       seldom: (ability) => !canSome(ability, 'keep', 'ProcessingActivity'),
       shows: (ability) => canSome(ability, 'know', breachSubject),

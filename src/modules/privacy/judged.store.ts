@@ -4,8 +4,8 @@ import {anyTable, type Reader, type RowOf} from '#core'
 import type {JudgedSubject, Subject, Term} from '#core/rules'
 import {codeOf} from '#lib'
 import {bangkokDay} from '#thai'
-import {breachAddress, breachSubject, hourMs, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
-import {requestAddress, requestSubject} from './request/request.ts'
+import {breachPath, breachSubject, hourMs, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
+import {requestPath, requestSubject} from './request/request.ts'
 
 function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
   db: Reader,
@@ -45,7 +45,7 @@ export const judgedRequest: JudgedSubject = {
       label: `คำขอของเจ้าของข้อมูล ${codeOf(id)}`,
       facts: {receivedOn, answeredOn},
     })),
-  mend: requestAddress,
+  mend: requestPath,
 }
 
 const instant = {from: 'fact', type: 'instant'} as const
@@ -113,5 +113,5 @@ export const judgedBreach: JudgedSubject = {
         subjectsToldOn: row.toldOn,
       },
     })),
-  mend: breachAddress,
+  mend: breachPath,
 }

@@ -3,9 +3,9 @@ import {type Caller, can, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {breaches} from './breach/breach.store.ts'
-import {breachAddress, breachSubject, owed} from './breach/breach.ts'
+import {breachPath, breachSubject, owed} from './breach/breach.ts'
 import {requestsUnderWay} from './request/request.store.ts'
-import {hasCopy, requestAddress, requestSubject} from './request/request.ts'
+import {hasCopy, requestPath, requestSubject} from './request/request.ts'
 
 export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const [asked, breached] = await Promise.all([
@@ -20,7 +20,7 @@ export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promis
       return {
         label: {key: `dataRequest.task.${action}`},
         about,
-        href: requestAddress(row.id),
+        href: requestPath(row.id),
         dueOn: action === 'answer' ? row.dueOn : null,
         cameOn: row.answeredOn ?? row.receivedOn,
       }
@@ -29,7 +29,7 @@ export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promis
       owed(row).map((what) => ({
         label: {key: `dataBreach.task.${what}`, values: {at: row.dueAt}},
         about: {key: 'privacy.about', values: {name: row.title}},
-        href: breachAddress(row.id),
+        href: breachPath(row.id),
         dueOn: bangkokDay(row.dueAt),
       })),
     ),

@@ -2,14 +2,14 @@ import type {Deps} from '#core'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
 import {activityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
-import {type CardFor, privacyAddress} from './privacy.ts'
+import {type CardFor, privacyPath} from './privacy.ts'
 import {requestCard} from './request/request.page.ts'
 import {retentionCard} from './retention/card.ts'
 
 const cards: CardFor[] = [breachCard, requestCard, activityCard, retentionCard]
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get(privacyAddress, async (asked) => {
+  router.get(privacyPath, async (asked) => {
     const ctx = asked as Ctx
     const title = wordsFor(ctx)('privacy.title')
     const found = await Promise.all(cards.map((card) => card(deps, ctx.state.caller, ctx.state.lang)))

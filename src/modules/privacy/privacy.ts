@@ -4,9 +4,9 @@ import type {Caller, Deps, Translate} from '#core'
 import type {Lang} from '#thai'
 import type {Crumb} from '#web'
 
-export const privacyAddress = '/duties/privacy'
+export const privacyPath = '/duties/privacy'
 
-export const privacyCrumb = (t: Translate): Crumb => ({label: t('privacy.title'), href: privacyAddress})
+export const privacyCrumb = (t: Translate): Crumb => ({label: t('privacy.title'), href: privacyPath})
 
 /** A card of the first page. `items`: what waits there, or further pages. */
 export type Card = {

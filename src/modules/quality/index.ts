@@ -12,7 +12,7 @@ import {evidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {notes} from './note/assessor-note.store.ts'
 import {judgedProgramme, programmeRecord} from './programme/quality-programme-judged.ts'
-import {qualityAddress} from './quality-tabs.ts'
+import {qualityPath} from './quality-tabs.ts'
 
 export const quality: Module = {
   name: 'quality',
@@ -26,7 +26,7 @@ export const quality: Module = {
   nav: [
     {
       label: 'quality.nav',
-      href: qualityAddress,
+      href: qualityPath,
       icon: 'circle-check',
       shows: (ability) => canSome(ability, 'read', 'QualityAssessment'),
     },

@@ -1,20 +1,20 @@
 // The tabs of the pages about quality.
 import {type Ability, canSome, type Translate} from '#core'
-import {assessmentsAddress} from './assessment/assessment.ts'
-import {assessorsAddress} from './assessor/assessor.ts'
-import {improvementsAddress} from './improvement/improvement.ts'
-import {monitoringAddress} from './monitoring/monitoring.ts'
-import {standardsAddress} from './standard/standard.ts'
+import {assessmentsPath} from './assessment/assessment.ts'
+import {assessorsPath} from './assessor/assessor.ts'
+import {improvementsPath} from './improvement/improvement.ts'
+import {monitoringPath} from './monitoring/monitoring.ts'
+import {standardsPath} from './standard/standard.ts'
 
-export const qualityAddress = '/audit/quality'
+export const qualityPath = '/audit/quality'
 
 const places = [
-  {tab: 'readiness', href: qualityAddress, needs: 'StandardEvidence'},
-  {tab: 'monitoring', href: monitoringAddress, needs: 'StandardEvidence'},
-  {tab: 'assessments', href: assessmentsAddress, needs: 'QualityAssessment'},
-  {tab: 'assessors', href: assessorsAddress, needs: 'Assessor'},
-  {tab: 'improvements', href: improvementsAddress, needs: 'ImprovementAction'},
-  {tab: 'standards', href: standardsAddress, needs: 'QualityAssessment'},
+  {tab: 'readiness', href: qualityPath, needs: 'StandardEvidence'},
+  {tab: 'monitoring', href: monitoringPath, needs: 'StandardEvidence'},
+  {tab: 'assessments', href: assessmentsPath, needs: 'QualityAssessment'},
+  {tab: 'assessors', href: assessorsPath, needs: 'Assessor'},
+  {tab: 'improvements', href: improvementsPath, needs: 'ImprovementAction'},
+  {tab: 'standards', href: standardsPath, needs: 'QualityAssessment'},
 ] as const
 
 export type QualityTab = (typeof places)[number]['tab']
@@ -22,7 +22,7 @@ export type QualityTab = (typeof places)[number]['tab']
 /** The tabs that this reader may open, and the breadcrumbs of the present one. */
 export const qualityTabs = (current: QualityTab, ability: Ability, t: Translate) => ({
   crumbs: [
-    {label: t('quality.nav'), href: canSome(ability, 'read', 'StandardEvidence') ? qualityAddress : null},
+    {label: t('quality.nav'), href: canSome(ability, 'read', 'StandardEvidence') ? qualityPath : null},
     {label: t(`quality.tab.${current}`), href: null},
   ],
   tabsLabel: t('quality.nav'),

@@ -5,11 +5,11 @@ import {ownAuditUnits} from '#modules/audit'
 import type {Tile} from '#services/tasks'
 import {addMonths, daysBetween} from '#thai'
 import {awaitingHead, countToAnswer} from './assessment/assessment.store.ts'
-import {assessmentAddress, assessmentsAddress} from './assessment/assessment.ts'
+import {assessmentPath, assessmentsPath} from './assessment/assessment.ts'
 import {stepsDue} from './cycle/cycle-step.store.ts'
 import {unitCycle} from './cycle/unit-cycle.ts'
 import {countLateActions, countUnplannedActions} from './improvement/improvement.store.ts'
-import {improvementsAddress} from './improvement/improvement.ts'
+import {improvementsPath} from './improvement/improvement.ts'
 
 type Tiles = NonNullable<Module['tiles']>
 
@@ -36,16 +36,16 @@ export const qualityTiles: Tiles = async (deps, {ability, actor}) => {
   ])
   return [
     ...warning,
-    ...counted('answers', answers, assessmentsAddress),
+    ...counted('answers', answers, assessmentsPath),
     ...next.map(({id, state}) => ({
       label: {key: `quality.tile.${state === 'concluded' ? 'report' : 'conclude'}`},
       count: null,
-      href: assessmentAddress(id),
+      href: assessmentPath(id),
       tone: 'due' as const,
     })),
-    ...counted('unplanned', unplanned, improvementsAddress),
-    ...counted('steps', steps.length, steps[0] ? assessmentAddress(steps[0].assessmentId) : assessmentsAddress),
-    ...counted('late', late, improvementsAddress),
+    ...counted('unplanned', unplanned, improvementsPath),
+    ...counted('steps', steps.length, steps[0] ? assessmentPath(steps[0].assessmentId) : assessmentsPath),
+    ...counted('late', late, improvementsPath),
   ]
 }
 
@@ -56,5 +56,5 @@ async function warningOf(deps: Parameters<Tiles>[0], unitId: string, today: stri
   const over = dueOn < today
   const values = {day: dueOn, days: Math.abs(daysBetween(today, dueOn))}
   const label = {key: `quality.tile.${over ? 'over' : 'due'}`, values}
-  return [{label, count: null, href: assessmentsAddress, tone: over ? 'breached' : 'due'}]
+  return [{label, count: null, href: assessmentsPath, tone: over ? 'breached' : 'due'}]
 }

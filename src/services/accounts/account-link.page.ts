@@ -23,11 +23,11 @@ export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string
     grant: `/accounts/${id}/grants/new`,
     accountName: account.accountName,
     name: account.name,
-    link: `${publicAddress(ctx, deps)}/links/${token}`,
+    link: `${publicUrl(ctx, deps)}/links/${token}`,
     expiresAt,
     waits,
   }
 }
 
-export const publicAddress = (ctx: Ctx, {config}: Deps): string =>
+export const publicUrl = (ctx: Ctx, {config}: Deps): string =>
   config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`

@@ -5,7 +5,7 @@ import {accountById, accountNames} from './account.store.ts'
 import {linksToConfirm} from './account-link.store.ts'
 import {linkState} from './account-link.ts'
 import {refusedNotice} from './form-page.ts'
-import {resetAddress} from './mfa/factor.ts'
+import {resetPath} from './mfa/factor.ts'
 import {resetsToConfirm} from './mfa/reset.store.ts'
 import {personById} from './person.store.ts'
 import {grantRows, nameOf} from './role-grant.page.ts'
@@ -43,7 +43,7 @@ export async function confirmationsPage(ctx: Ctx, deps: Deps) {
     })),
     ...resets.map((reset) => ({
       kind: 'factor-reset',
-      href: resetAddress(reset.id),
+      href: resetPath(reset.id),
       what: t('factor.reset.sentence', {name: nameOf(names, reset.accountId, t)}),
       where: null,
       by: nameOf(names, reset.createdBy, t),

@@ -19,7 +19,7 @@ export {accountById, accountIdOf, accountNames, anyAccount, bumpAccess, official
 export {newAccount} from './account.ts'
 export {actorNamed, actorOfAccount, actorOn} from './account-actor.ts'
 export {linkFor, type MadeLink} from './account-link.actions.ts'
-export {publicAddress} from './account-link.page.ts'
+export {publicUrl} from './account-link.page.ts'
 export {firstRunCode} from './first-run-code.ts'
 export {forgetOld} from './forget.ts'
 export {inLanguage, refusedNotice} from './form-page.ts'

@@ -16,7 +16,7 @@ import {
 import {readForm} from '#web/fields'
 import {demoPeople} from './demo.routes.ts'
 import {inLanguage, refusedNotice} from './form-page.ts'
-import {addresses, leadingTo} from './mfa/factor.ts'
+import {leadingTo, paths} from './mfa/factor.ts'
 import {signOut} from './session.actions.ts'
 import {browserOf, giveSession, takeSession} from './session-cookie.ts'
 import {signIn} from './sign-in.actions.ts'
@@ -30,7 +30,7 @@ export function signInRoutes(router: Routes, deps: Deps): void {
     show: async (ctx, given) => {
       if (ctx.state.account && given.status === 200) return ctx.redirect(localPath(ctx.query.to))
       if (ctx.state.sessionAtGate && given.status === 200)
-        return ctx.redirect(leadingTo(addresses.proof, localPath(ctx.query.to)))
+        return ctx.redirect(leadingTo(paths.proof, localPath(ctx.query.to)))
       show(ctx, deps, 'accounts/sign-in/form', await signInPage(ctx, deps, given), given.status)
     },
     submit: (ctx) => sayingHowLong(ctx, () => submitSignIn(ctx, deps)),

@@ -3,7 +3,7 @@ import {type Deps, gathered, nameInTrail, soon} from '#core'
 import {forbidden, Refusal} from '#lib'
 import {actorOn, isTouched} from '#services/accounts'
 import {type Ctx, chosenLang} from '#web'
-import {areaOf, descriptionAddress} from './reach.ts'
+import {areaOf, descriptionPath} from './reach.ts'
 import {touchToken, usableToken} from './token.store.ts'
 import {areasIn, type TokenTable} from './token.ts'
 
@@ -35,7 +35,7 @@ export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void>
 
 function hindrance({modules}: Deps, token: TokenTable, method: string, path: string) {
   const reads = method === 'GET' || method === 'HEAD'
-  if (reads && path === descriptionAddress) return null
+  if (reads && path === descriptionPath) return null
   const area = areaOf(modules, method, path)
   if (area === null) return 'closed'
   if (!areasIn(token).includes(area)) return 'area'

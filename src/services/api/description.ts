@@ -5,7 +5,7 @@ import {type Deps, langs} from '#core'
 import {type RefusalKind, statusOf} from '#lib'
 import {doorsOf, formShownAt, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
 import type {DescribedList} from './programs.ts'
-import {areaOf, descriptionAddress} from './reach.ts'
+import {areaOf, descriptionPath} from './reach.ts'
 import * as shapes from './shapes.ts'
 
 const about = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
@@ -122,7 +122,7 @@ function operationOf({modules}: Deps, route: Route, list: DescribedList | undefi
 
 function answersOf({method, path}: Route, list: DescribedList | undefined, typed: object | undefined) {
   if (list) return {200: {description: 'One page of the list.', content: json(schemaOf(shapes.list(list.item)))}}
-  if (path === descriptionAddress) return {200: {description: 'This document.', content: json({type: 'object'})}}
+  if (path === descriptionPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
   if (method === 'POST') return {'2XX': ref('responses', 'done')}
   const page = typed ? {description: 'The page.', content: json(typed)} : ref('responses', 'page')
   return {200: page, '3XX': ref('responses', 'elsewhere')}

@@ -2,9 +2,9 @@
 
 import type {Module} from '#core'
 import {later, once} from '#lib'
-import {descriptionAddress} from './reach.ts'
+import {descriptionPath} from './reach.ts'
 import {unknownTokensOf} from './token.store.ts'
-import {tokens, tokensAddress} from './token.ts'
+import {tokens, tokensPath} from './token.ts'
 
 export {bearer} from './bearer.ts'
 export type {DescribedList} from './programs.ts'
@@ -17,7 +17,7 @@ export const api: Module = {
   name: 'api',
   publicRoutes(router, deps) {
     const description = once(async () => JSON.stringify(await (await import('./description.ts')).describe(deps)))
-    router.get(descriptionAddress, async (ctx) => {
+    router.get(descriptionPath, async (ctx) => {
       ctx.body = await description()
       ctx.type = 'json'
     })
@@ -27,6 +27,6 @@ export const api: Module = {
   listeners: [{hears: ['Account'], listen: later(async () => (await import('./token.actions.ts')).endWithAccount)}],
   async tiles({db}, {actor}) {
     const {length: count} = actor.accountId === null ? [] : await unknownTokensOf(db, actor.accountId)
-    return count === 0 ? [] : [{label: {key: 'token.unknown.tile'}, count, href: tokensAddress, tone: 'due'}]
+    return count === 0 ? [] : [{label: {key: 'token.unknown.tile'}, count, href: tokensPath, tone: 'due'}]
   },
 }

@@ -2,7 +2,7 @@
 import {unescape as decoded} from 'node:querystring'
 import type {Module} from '#core'
 
-export const descriptionAddress = '/api/openapi.json'
+export const descriptionPath = '/api/openapi.json'
 
 export const areasOf = (modules: readonly Module[]): string[] => [
   ...new Set(modules.flatMap(({api: programs}) => programs?.area ?? [])),

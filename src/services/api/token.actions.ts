@@ -3,7 +3,7 @@ import {conflict, hashToken, newToken, notFound} from '#lib'
 import {accountById, changedHands, lacksDemandedFactor} from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
 import {liveTokensOf} from './token.store.ts'
-import {mostTokens, type TokenInput, tokenPrefix, tokens, tokensAddress} from './token.ts'
+import {mostTokens, type TokenInput, tokenPrefix, tokens, tokensPath} from './token.ts'
 
 /** `secret` is shown once and kept nowhere. */
 export type MadeToken = {id: string; secret: string}
@@ -33,7 +33,7 @@ export async function makeToken(tx: Tx, deps: Deps, accountId: string, given: To
     'made',
   )
   const t = translator(owner.lang)
-  const text = t('token.mail.text', {link: mailLink(deps, tokensAddress)})
+  const text = t('token.mail.text', {link: mailLink(deps, tokensPath)})
   await queueMail(tx, deps, {to: {accountId}, subject: t('token.mail.subject'), text})
   return {id, secret}
 }

@@ -17,52 +17,52 @@ import {
 } from '#web'
 import {readForm} from '#web/fields'
 import {curlExample, powerQueryExample} from './examples.ts'
-import {areasOf, descriptionAddress} from './reach.ts'
+import {areasOf, descriptionPath} from './reach.ts'
 import {knowToken, type MadeToken, makeToken, revokeToken} from './token.actions.ts'
 import {listedTokens} from './token.store.ts'
 import {
   accesses,
-  allTokensAddress,
+  allTokensPath,
   areasIn,
   longestName,
   type TokenTable,
   tokenInput,
   tokenState,
-  tokensAddress,
+  tokensPath,
   usualLastDay,
 } from './token.ts'
 
-const formAddress = `${tokensAddress}/new`
+const formPath = `${tokensPath}/new`
 
 export function tokenRoutes(router: Routes, deps: Deps): void {
-  router.get(tokensAddress, (ctx) => showTokens(ctx as Ctx, deps, ownerOf(ctx as Ctx).id))
-  router.get(allTokensAddress, (ctx) => showTokens(ctx as Ctx, deps, null))
+  router.get(tokensPath, (ctx) => showTokens(ctx as Ctx, deps, ownerOf(ctx as Ctx).id))
+  router.get(allTokensPath, (ctx) => showTokens(ctx as Ctx, deps, null))
   formRoute(router, {
-    path: formAddress,
-    action: tokensAddress,
+    path: formPath,
+    action: tokensPath,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) => submit(ctx, deps),
   })
-  actionRoute(router, `${tokensAddress}/:id/revocation`, async (ctx) => {
+  actionRoute(router, `${tokensPath}/:id/revocation`, async (ctx) => {
     const location = await transact(deps, callerOf(ctx), async (tx) =>
-      (await revokeToken(tx, String(ctx.params.id))) === ownerOf(ctx).id ? tokensAddress : allTokensAddress,
+      (await revokeToken(tx, String(ctx.params.id))) === ownerOf(ctx).id ? tokensPath : allTokensPath,
     )
     return {location, said: {key: 'token.revoked'}}
   })
-  actionRoute(router, `${tokensAddress}/:id/acknowledgement`, async (ctx) => {
+  actionRoute(router, `${tokensPath}/:id/acknowledgement`, async (ctx) => {
     await transact(deps, {...callerOf(ctx), submission: null}, (tx) => knowToken(tx, String(ctx.params.id)))
-    return {location: tokensAddress}
+    return {location: tokensPath}
   })
 }
 
 const above = (t: Translate) => [
   {label: t('layout.account'), href: '/account'},
-  {label: t('token.many'), href: tokensAddress},
+  {label: t('token.many'), href: tokensPath},
 ]
 
 function examplesFor(ctx: Ctx, {config}: Deps) {
   const site = config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`
-  return {curl: curlExample(site), powerQuery: powerQueryExample(site), description: descriptionAddress}
+  return {curl: curlExample(site), powerQuery: powerQueryExample(site), description: descriptionPath}
 }
 
 /** The reader's own tokens; with `accountId` null everybody's, for the administrator. */
@@ -79,7 +79,7 @@ async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promi
     title,
     crumbs: [parent, {label: title, href: null}],
     lead: t(own ? 'token.lead' : 'token.leadAll'),
-    add: own ? formAddress : null,
+    add: own ? formPath : null,
     unknown: rows.flatMap((row) => (own && row.knownAt === null ? unknownOf(row, t) : [])),
     items: rows.map((row) => ({...itemOf(row, today, t), owner: owners.get(row.accountId) ?? null})),
     examples: own ? examplesFor(ctx, deps) : null,
@@ -88,13 +88,13 @@ async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promi
 
 const unknownOf = ({id, name, recordedAt: at, recordedByName}: TokenTable, t: Translate) => ({
   text: t('token.unknown.text', {name, at, who: actorWords(recordedByName, null, t)}),
-  action: `${tokensAddress}/${id}/acknowledgement`,
+  action: `${tokensPath}/${id}/acknowledgement`,
 })
 
 function itemOf(row: TokenTable, today: Day, t: Translate) {
   const {id, name, access, lastDay, lastUsedAt} = row
   const [state, areas] = [tokenState(row, today), areasIn(row)]
-  const button = {action: `${tokensAddress}/${id}/revocation`, label: t('token.revoke'), danger: true} as const
+  const button = {action: `${tokensPath}/${id}/revocation`, label: t('token.revoke'), danger: true} as const
   return {
     ...{id, name, areas, access, lastDay, lastUsedAt, state},
     mark: id.slice(-6),
@@ -108,7 +108,7 @@ function itemOf(row: TokenTable, today: Day, t: Translate) {
 /** A token outlives the session and passes no gate, so it needs as fresh a proof as a change of factors. */
 async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const visit = await visitOf(ctx, deps)
-  if (!visit.isFresh) return ctx.redirect(proofFor(visit, formAddress))
+  if (!visit.isFresh) return ctx.redirect(proofFor(visit, formPath))
   const t = wordsFor(ctx)
   const options = (name: string, values: readonly string[]) =>
     values.map((value) => ({value, label: t(`token.${name}.${value}`)}))
@@ -120,22 +120,22 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   ]
   const place = {title: t('token.add'), above: above(t), lead: t('token.limits'), verb: t('token.add')}
   const usual = {access: 'read', lastDay: formatDay(usualLastDay(deps.clock.today()), ctx.state.lang, 'numeric')}
-  const page = formPage({...place, action: tokensAddress, back: tokensAddress}, fields, given, t, usual)
+  const page = formPage({...place, action: tokensPath, back: tokensPath}, fields, given, t, usual)
   show(ctx, deps, 'form', page, given.status)
 }
 
 /** The secret is in this answer alone: a form that is sent again leads to the list. */
 async function submit(ctx: Ctx, deps: Deps): Promise<null> {
-  await freshVisitOf(ctx, deps, formAddress)
+  await freshVisitOf(ctx, deps, formPath)
   const given = readForm(tokenInput(areasOf(deps.modules), deps.clock.today()), ctx.state.body)
   const made: Partial<MadeToken> = {}
   await transact(deps, callerOf(ctx), async (tx) => {
     Object.assign(made, await makeToken(tx, deps, ownerOf(ctx).id, given))
-    return tokensAddress
+    return tokensPath
   })
   const t = wordsFor(ctx)
   const title = t('token.made', {name: given.name})
-  const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensAddress}
+  const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensPath}
   show(
     ctx,
     deps,

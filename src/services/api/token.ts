@@ -35,8 +35,8 @@ declare module '#core' {
   }
 }
 
-export const tokensAddress = '/account/tokens'
-export const allTokensAddress = '/api/tokens'
+export const tokensPath = '/account/tokens'
+export const allTokensPath = '/api/tokens'
 
 /** By it people, and programs that look for leaked secrets, tell what they have before them. */
 export const tokenPrefix = 'mukda_'

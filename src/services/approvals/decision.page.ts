@@ -4,10 +4,10 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {Note} from '#services/documents'
 import type {TimelineEvent} from '#services/history'
-import {lineAddress} from '#services/notifications'
+import {linePath} from '#services/notifications'
 import {type Day, daysBetween} from '#thai'
 import {type FieldDefinition, formModel, type Given, type Panel} from '#web'
-import {contentOf, currentRound, currentStep, decisionAddress, decisionsAddress, outcomesOf} from './decision.ts'
+import {contentOf, currentRound, currentStep, decisionPath, decisionsPath, outcomesOf} from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import {shownDocument} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
@@ -163,13 +163,13 @@ type Read = {
 export function decisionPage(read: Read, today: Day, t: Translate) {
   const {decision, steps, able, mine, may, given} = read
   const step = currentStep(steps)
-  const address = decisionAddress(decision.id)
+  const path = decisionPath(decision.id)
   const items = stepItems({steps, able, readable: decision.readable}, today, t)
   const sign = mine && step ? {...signForm(mine, step, read, t), said: items.filter(({who}) => who)} : null
   return {
     title: decision.title,
     crumbs: [
-      {label: t('decision.nav'), href: decisionsAddress},
+      {label: t('decision.nav'), href: decisionsPath},
       {label: decision.title, href: null},
     ],
     lead: t('decision.lead', {kind: read.kindLabel, name: decision.proposedByName, day: decision.proposedOn}),
@@ -194,10 +194,10 @@ export function decisionPage(read: Read, today: Day, t: Translate) {
     // keeps what was typed in a form that is no longer shown
     typed: given.refused && !sign ? (typedIn(given.values) ?? null) : null,
     // to the list: the address of a paper may be a secret
-    line: may.recall || may.record ? lineAddress('paper', decisionsAddress) : null,
-    recall: may.recall ? `${address}/recall` : null,
-    record: may.record ? `${address}/paper` : null,
-    print: decision.readable ? `${address}/print` : null,
+    line: may.recall || may.record ? linePath('paper', decisionsPath) : null,
+    recall: may.recall ? `${path}/recall` : null,
+    record: may.record ? `${path}/paper` : null,
+    print: decision.readable ? `${path}/print` : null,
     files: read.files,
     panels: read.panels,
     history: read.history.events,
@@ -212,7 +212,7 @@ function signForm(mine: Entitled, step: DecisionStepTable, {decision, steps, giv
   const fields = signatureFields(step, steps, labels, t)
   const definition = {fields, submission: newId(), version: decision.version}
   return {
-    action: `${decisionAddress(decision.id)}/signature`,
+    action: `${decisionPath(decision.id)}/signature`,
     capacity: mine.mandate ? t(`decision.signAs.${mine.mandate.kind}`, {position: mine.mandate.position}) : null,
     title: t(`decision.signTitle.${step.kind}`, {post: t(`decision.office.${step.office}`)}),
     go: t(`decision.go.${step.kind}`),

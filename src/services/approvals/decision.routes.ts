@@ -21,8 +21,8 @@ import {decisionPage, type Known} from './decision.page.ts'
 import {hasRead, isAbout, knownDecision, stepsOf} from './decision.store.ts'
 import {
   currentStep,
-  decisionAddress,
-  decisionsAddress,
+  decisionPath,
+  decisionsPath,
   namesOf,
   newPaperSignature,
   newSignature,
@@ -39,7 +39,7 @@ import {paperForm, recallForm, scans} from './paper-form.page.ts'
 import {printPage} from './print.page.ts'
 import {isSecretPaper} from './secret-paper.ts'
 
-const one = `${decisionsAddress}/:id`
+const one = `${decisionsPath}/:id`
 
 /** The pages of papers: reading, giving an opinion, deciding, recording what was signed on paper, recalling. */
 export function decisionRoutes(router: Routes, deps: Deps): void {
@@ -94,7 +94,7 @@ async function showPaper(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       steps,
       able: step ? await entitled(deps, deps.db, step, today) : [],
       mine,
-      next: next ? {title: next.title, href: decisionAddress(next.id)} : null,
+      next: next ? {title: next.title, href: decisionPath(next.id)} : null,
       may: {
         recall: decision.state === 'open' && can(caller.ability, 'recall', 'Decision', decision),
         record: step !== undefined && can(caller.ability, 'record', 'DecisionStep', step),
@@ -125,7 +125,7 @@ async function signOne(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await paperOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await sign(tx, deps, id, readForm(newSignature, ctx.state.body))
-    return decisionAddress(id)
+    return decisionPath(id)
   })
   return {location, said: {key: 'decision.said.signed'}}
 }
@@ -167,7 +167,7 @@ async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
       field: 'scan',
       ...((await isSecretPaper({db: tx.db, modules: deps.modules}, decision)) && {sealWith: deps.keys}),
     })
-    return decisionAddress(id)
+    return decisionPath(id)
   })
   return {location, said: {key: 'decision.said.recorded'}}
 }
@@ -183,7 +183,7 @@ async function takeBack(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await paperOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await recallPaper(tx, deps, id, readForm(recall, ctx.state.body))
-    return decisionAddress(id)
+    return decisionPath(id)
   })
   return {location, said: {key: 'decision.said.recalled'}}
 }

@@ -7,8 +7,8 @@ import {choice, optionalChoice, optionalText, requiredText, thaiDate} from '#web
 import type {Asked, Paper, PaperDocument, PaperKind} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
-export const decisionsAddress = '/decisions'
-export const decisionAddress = (id: string): string => `${decisionsAddress}/${id}`
+export const decisionsPath = '/decisions'
+export const decisionPath = (id: string): string => `${decisionsPath}/${id}`
 
 const outcomes = {
   opinion: ['agree', 'disagree', 'return'],

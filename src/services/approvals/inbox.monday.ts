@@ -1,6 +1,6 @@
 import type {Module} from '#core'
 import {asText, mostLines} from '#services/briefing'
-import {decisionAddress, decisionsAddress, paperKinds} from './decision.ts'
+import {decisionPath, decisionsPath, paperKinds} from './decision.ts'
 import {countWaiting, waiting} from './inbox.store.ts'
 
 /** What has waited longest. The sheet lies on a desk, so a secret paper stands there without its title. */
@@ -14,14 +14,14 @@ export const mondayNews: NonNullable<Module['monday']> = async ({db, modules}, {
   const lines = rows.slice(0, mostLines).map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({
     text: (await isSecret(matter, subjectId)) ? {key: 'monday.secret'} : asText(title),
     note: {key: 'monday.since', values: {day: sinceOn ?? proposedOn}},
-    href: decisionAddress(id),
+    href: decisionPath(id),
   }))
   return [
     {
       part: 'sign',
       count: Number(count),
       list: 'monday.list.papers',
-      href: decisionsAddress,
+      href: decisionsPath,
       lines: await Promise.all(lines),
     },
   ]

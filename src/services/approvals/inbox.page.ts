@@ -2,7 +2,7 @@
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {outcomeTones, stateBadge} from './decision.page.ts'
-import {decisionAddress, decisionsAddress, type paperKinds} from './decision.ts'
+import {decisionPath, decisionsPath, type paperKinds} from './decision.ts'
 import {perPage} from './inbox.store.ts'
 import type {Asked} from './paper.ts'
 import type {DecisionTable, Outcome} from './tables.ts'
@@ -10,8 +10,7 @@ import type {DecisionTable, Outcome} from './tables.ts'
 export const lists = ['waiting', 'paper', 'proposed', 'signed'] as const
 export type ListName = (typeof lists)[number]
 
-export const listAddress = (name: ListName): string =>
-  name === 'waiting' ? decisionsAddress : `${decisionsAddress}/${name}`
+export const listPath = (name: ListName): string => (name === 'waiting' ? decisionsPath : `${decisionsPath}/${name}`)
 
 export type ListedRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' | 'proposedByName' | 'proposedOn'> & {
   office: string | null
@@ -37,8 +36,8 @@ export function inboxPage({name, rows, read, kinds, after, counted}: Read, {abil
   const title = t('decision.nav')
   const page = rows.slice(0, perPage)
   const last = page.at(-1)
-  const address = listAddress(name)
-  const next = page.length < rows.length && last ? `${address}?after=${last.stepId ?? last.id}` : null
+  const path = listPath(name)
+  const next = page.length < rows.length && last ? `${path}?after=${last.stepId ?? last.id}` : null
   const whole = after === null && next === null
   return {
     title,
@@ -50,9 +49,8 @@ export function inboxPage({name, rows, read, kinds, after, counted}: Read, {abil
     items: page.map((row) => itemOf(row, name, read, kinds, t)),
     next,
     total: counted ?? (whole ? page.length : null),
-    pager: {more: !whole, first: after === null ? null : address, next},
-    sign:
-      name === 'waiting' && page.length > 1 ? {action: `${decisionsAddress}/signatures`, submission: newId()} : null,
+    pager: {more: !whole, first: after === null ? null : path, next},
+    sign: name === 'waiting' && page.length > 1 ? {action: `${decisionsPath}/signatures`, submission: newId()} : null,
     empty: {why: t(`decision.list.${name}None`), todo: t(`decision.list.${name}NoneTodo`), action: null},
   }
 }
@@ -65,14 +63,14 @@ function tabsFor(current: ListName, ability: Caller['ability'], actor: Caller['a
   }
   return lists
     .filter((name) => name === current || shown(name))
-    .map((name) => ({label: t(`decision.list.${name}`), href: listAddress(name), current: name === current}))
+    .map((name) => ({label: t(`decision.list.${name}`), href: listPath(name), current: name === current}))
 }
 
 function itemOf(row: ListedRow, list: ListName, read: ReadonlySet<string>, kinds: Read['kinds'], t: Translate) {
   const kind = kinds.get(row.matter)
   return {
     id: row.id,
-    href: decisionAddress(row.id),
+    href: decisionPath(row.id),
     title: row.title,
     kind: kind ? t(kind.label) : row.matter,
     proposedBy: row.proposedByName,

@@ -5,13 +5,13 @@ import {actionRoute, type Ctx, callerOf, type Done, type Routes, show, wordsFor}
 import {readForm} from '#web/fields'
 import {sign} from './decision.actions.ts'
 import {hasRead, knownDecision, stepsOf} from './decision.store.ts'
-import {currentStep, decisionsAddress, listPage, manySignatures, outcomesOf, paperKinds} from './decision.ts'
-import {inboxPage, type ListedRow, type ListName, listAddress, lists} from './inbox.page.ts'
+import {currentStep, decisionsPath, listPage, manySignatures, outcomesOf, paperKinds} from './decision.ts'
+import {inboxPage, type ListedRow, type ListName, listPath, lists} from './inbox.page.ts'
 import {countWaiting, proposedBy, signedBy, waiting} from './inbox.store.ts'
 
 export function inboxRoutes(router: Routes, deps: Deps): void {
-  for (const name of lists) router.get(listAddress(name), (ctx) => showList(ctx as Ctx, deps, name))
-  actionRoute(router, `${decisionsAddress}/signatures`, (ctx) => signMany(ctx, deps))
+  for (const name of lists) router.get(listPath(name), (ctx) => showList(ctx as Ctx, deps, name))
+  actionRoute(router, `${decisionsPath}/signatures`, (ctx) => signMany(ctx, deps))
 }
 
 async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
@@ -49,8 +49,8 @@ function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: 
 async function signMany(ctx: Ctx, deps: Deps): Promise<Done> {
   const {caller} = ctx.state
   const ids = [readForm(manySignatures, ctx.state.body).ids ?? []].flat().filter((id) => idPattern.test(id))
-  if (ids.length === 0) return {location: decisionsAddress, said: {key: 'decision.said.noneChosen'}}
-  await transact(deps, callerOf(ctx), async () => decisionsAddress)
+  if (ids.length === 0) return {location: decisionsPath, said: {key: 'decision.said.noneChosen'}}
+  await transact(deps, callerOf(ctx), async () => decisionsPath)
   const read = await hasRead(deps.db, caller.actor.accountId ?? '', ids)
   let count = 0
   for (const id of ids.filter((each) => read.has(each))) count += (await agree(deps, caller, id)) ? 1 : 0
@@ -58,7 +58,7 @@ async function signMany(ctx: Ctx, deps: Deps): Promise<Done> {
     count === ids.length
       ? {key: 'decision.said.signedMany', values: {count}}
       : {key: 'decision.said.signedSome', values: {count, left: ids.length - count}}
-  return {location: decisionsAddress, said}
+  return {location: decisionsPath, said}
 }
 
 async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string): Promise<boolean> {

@@ -3,15 +3,15 @@ import {canSome, type Module} from '#core'
 import {later} from '#lib'
 import type {Tile} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {decisionsAddress} from './decision.ts'
-import {listAddress} from './inbox.page.ts'
+import {decisionsPath} from './decision.ts'
+import {listPath} from './inbox.page.ts'
 import {countOnTheirWay, countReturned, countWaiting} from './inbox.store.ts'
 import {records} from './records.ts'
 
 export {propose, recordOnPaper, sign, withdrawPaper, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastWords, openDecision, stepsOf, unkeptDecided} from './decision.store.ts'
-export {contentOf, decisionAddress, hashOf, paperKinds, proposal, wentOut} from './decision.ts'
+export {contentOf, decisionPath, hashOf, paperKinds, proposal, wentOut} from './decision.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {
   cell,
@@ -50,10 +50,10 @@ const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, acto
     count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []
   const news = ({latest, latestSecret}: typeof waiting) => ({latest, unlisted: latest === latestSecret})
   return [
-    ...tile('waiting', waiting.count, decisionsAddress, {notice: 'decide', ...news(waiting)}),
-    ...tile('paper', paper.count, listAddress('paper'), {notice: 'decide', ...news(paper)}),
-    ...tile('returned', returned.count, listAddress('proposed'), {notice: 'returned', ...news(returned)}),
-    ...tile('open', open, listAddress('proposed'), {tone: 'info'}),
+    ...tile('waiting', waiting.count, decisionsPath, {notice: 'decide', ...news(waiting)}),
+    ...tile('paper', paper.count, listPath('paper'), {notice: 'decide', ...news(paper)}),
+    ...tile('returned', returned.count, listPath('proposed'), {notice: 'returned', ...news(returned)}),
+    ...tile('open', open, listPath('proposed'), {tone: 'info'}),
   ]
 }
 
@@ -67,13 +67,13 @@ export const decision: Module = {
   nav: [
     {
       label: 'decision.nav',
-      href: decisionsAddress,
+      href: decisionsPath,
       icon: 'inbox',
       shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
     },
     {
       label: 'decision.navPaper',
-      href: listAddress('paper'),
+      href: listPath('paper'),
       icon: 'file',
       seldom: () => true,
       shows: (ability) => canSome(ability, 'record', 'DecisionStep'),

@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {type Known, signatureFields, usualAnswer} from './decision.page.ts'
-import {decisionAddress, decisionsAddress} from './decision.ts'
+import {decisionPath, decisionsPath} from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import type {DecisionStepTable} from './tables.ts'
 
@@ -17,9 +17,9 @@ function page(
   t: Translate,
   values: Given['values'] = usualAnswer,
 ) {
-  const back = decisionAddress(decision.id)
+  const back = decisionPath(decision.id)
   const above = [
-    {label: t('decision.nav'), href: decisionsAddress},
+    {label: t('decision.nav'), href: decisionsPath},
     {label: decision.title, href: back},
   ]
   const words = {title: t(`${key}.title`), lead: t(`${key}.lead`), verb: t(`${key}.submit`)}

@@ -2,7 +2,7 @@
 // back to the record.
 import {qrPicture} from '#services/documents'
 import {formatDay} from '#thai'
-import {contentOf, currentRound, decisionAddress} from './decision.ts'
+import {contentOf, currentRound, decisionPath} from './decision.ts'
 import {type PaperDocument, shownDocument} from './paper.ts'
 import {type Names, postOf} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
@@ -46,13 +46,13 @@ export function printPage({decision, steps, names, from, origin}: Read) {
       from,
       document: contentOf(decision),
     }),
-    back: decisionAddress(decision.id),
+    back: decisionPath(decision.id),
     signer: decision.proposedByName,
     slip: route.map((step) => slipOf(step, names)),
     reference: {
       hash: decision.contentHash.slice(0, 16),
       since: formatDay(decision.proposedOn, 'th', 'long'),
-      qr: qrPicture(`${origin}${decisionAddress(decision.id)}`),
+      qr: qrPicture(`${origin}${decisionPath(decision.id)}`),
     },
   }
 }

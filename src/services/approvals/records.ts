@@ -2,7 +2,7 @@
 
 import {canSome, type RecordKind} from '#core'
 import {decisionById, decisionTitles, readableIds} from './decision.store.ts'
-import {decisionAddress} from './decision.ts'
+import {decisionPath} from './decision.ts'
 import {isSecretPaper} from './secret-paper.ts'
 
 export const records: Record<string, RecordKind> = {
@@ -13,7 +13,7 @@ export const records: Record<string, RecordKind> = {
       canSome(ability, 'read', 'Decision') || canSome(ability, 'read', 'DecisionStep')
         ? readableIds(db, ability)
         : null,
-    href: decisionAddress,
+    href: decisionPath,
     names: decisionTitles,
     confidential: true,
     async isSecret(deps, id) {

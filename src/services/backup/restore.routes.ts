@@ -5,13 +5,13 @@ import {anyAccount, inLanguage, refusedNotice} from '#services/accounts'
 import {type Ctx, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 
-const address = '/setup/restore'
+const path = '/setup/restore'
 const wanted = z.object({code: requiredText(40), file: requiredText(1000)})
 
 /** The page exists as long as nobody has an account. */
 export function restoreRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: address,
+    path,
     show: async (ctx, given) => {
       if (await anyAccount(deps.db)) throw notFound()
       show(ctx, deps, 'accounts/setup/restore', restorePage(ctx, given), given.status)
@@ -44,7 +44,7 @@ function restorePage(ctx: Ctx, given: Given) {
     crumbs: [],
     status,
     form: formModel({fields, submission: null}, values ?? {}, problems, t),
-    action: inLanguage(ctx, address),
+    action: inLanguage(ctx, path),
     setup: inLanguage(ctx, '/setup'),
     refused: refusedNotice(given, t),
   }

@@ -1,5 +1,5 @@
 import {type Deps, transact} from '#core'
-import {ownerOf, publicAddress, refusedNotice} from '#services/accounts'
+import {ownerOf, publicUrl, refusedNotice} from '#services/accounts'
 import {formatInstant} from '#thai'
 import {
   actionRoute,
@@ -17,29 +17,29 @@ import {makeFeed, revokeFeed} from './feed.actions.ts'
 import {feedOf} from './feed.store.ts'
 import {daysAhead, daysBack, feedFor} from './feed.ts'
 
-const address = '/account/calendar'
+const path = '/account/calendar'
 
 export async function sendFeed(ctx: Ctx, deps: Deps): Promise<void> {
-  ctx.body = await feedFor(deps, ctx.params.token ?? '', publicAddress(ctx, deps))
+  ctx.body = await feedFor(deps, ctx.params.token ?? '', publicUrl(ctx, deps))
   ctx.type = 'text/calendar; charset=utf-8'
   ctx.set('X-Robots-Tag', 'noindex')
 }
 
 export function feedRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: address,
+    path,
     show: (ctx, given) => showPage(ctx, deps, given),
     async submit(ctx) {
       const version = Number(ctx.state.body.version ?? 0)
       const {token} = await transact(deps, callerOf(ctx), (tx) => makeFeed(tx, ownerOf(ctx).id, version))
-      await showPage(ctx, deps, fresh, `${publicAddress(ctx, deps)}/calendar/${token}.ics`)
+      await showPage(ctx, deps, fresh, `${publicUrl(ctx, deps)}/calendar/${token}.ics`)
       return null
     },
   })
-  actionRoute(router, `${address}/removal`, async (ctx) => {
+  actionRoute(router, `${path}/removal`, async (ctx) => {
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       await revokeFeed(tx, ownerOf(ctx).id)
-      return address
+      return path
     })
     return {location, said: {key: 'calendar.revoked'}}
   })
@@ -72,8 +72,8 @@ async function showPage(ctx: Ctx, deps: Deps, given: Given, link: string | null 
     link,
     subscribe: link?.replace(/^https?:/, 'webcal:') ?? null,
     facts: feed?.tokenHash ? [fact('madeAt', feed.madeAt), fact('usedAt', feed.usedAt)] : null,
-    make: button(feed?.tokenHash ? 'renew' : 'make', address),
-    revoke: button('revoke', `${address}/removal`),
+    make: button(feed?.tokenHash ? 'renew' : 'make', path),
+    revoke: button('revoke', `${path}/removal`),
     help: ['google', 'outlook', 'iphone', 'android'].map((name) => ({
       name: t(`calendar.help.${name}.name`),
       how: t(`calendar.help.${name}.how`),

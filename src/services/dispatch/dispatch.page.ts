@@ -3,7 +3,7 @@ import {type Module, type Translate, translator} from '#core'
 import {bangkokDay} from '#thai'
 import type {PanelsFor} from '#web'
 import {stateOf, untaken, type Way, waysOf} from './dispatch.store.ts'
-import {dispatchAddress, type Outgoing} from './dispatch.ts'
+import {dispatchPath, type Outgoing} from './dispatch.ts'
 import {outgoingOf} from './outgoing.ts'
 
 const tones = {waiting: 'info', sent: 'good', failed: 'attention'}
@@ -41,7 +41,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
     return {
       label: paper.label,
       secret: paper.secret ?? false,
-      href: paper.secret || paper.over ? null : dispatchAddress(of, paper.name),
+      href: paper.secret || paper.over ? null : dispatchPath(of, paper.name),
       behind:
         behind > 0 && !paper.over
           ? {tone: 'attention', title: null, text: t('dispatch.behind', {behind}), items: []}

@@ -16,7 +16,7 @@ import {optionalText, readForm} from '#web/fields'
 import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
 import {isOfEdition, lastWays, wayLine} from './dispatch.page.ts'
 import {stateOf, waysOf} from './dispatch.store.ts'
-import {dispatchAddress} from './dispatch.ts'
+import {dispatchPath} from './dispatch.ts'
 
 const longest = 4000
 
@@ -34,7 +34,7 @@ const asked = ({params}: Ctx) =>
 
 export function dispatchRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: dispatchAddress({subject: ':subject', id: ':id'}, ':paper'),
+    path: dispatchPath({subject: ':subject', id: ':id'}, ':paper'),
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) => {
@@ -84,7 +84,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: [{label: record, href: back}],
     lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
     verb: t('dispatch.send'),
-    action: dispatchAddress(of, name),
+    action: dispatchPath(of, name),
     back,
     hidden: [{name: 'stand', value: standOf(paper, ways)}],
   }

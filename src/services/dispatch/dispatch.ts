@@ -80,7 +80,7 @@ export type Dispatching = {
 
 export const followJob = 'dispatch.follow'
 
-export const dispatchAddress = ({subject, id}: Of, paper: string): string => `/dispatch/${subject}/${id}/${paper}`
+export const dispatchPath = ({subject, id}: Of, paper: string): string => `/dispatch/${subject}/${id}/${paper}`
 
 declare module '#core' {
   interface Module {

@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import {type Ctx, queryOf, show, wantsJson, wordsFor} from '#web'
 import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
 import {readSheet, write, written} from './sheet-html.ts'
-import {addressWith, type Note, noFrame, type PaperPage, sendPaper, showDocument} from './show-document.ts'
+import {type Note, noFrame, type PaperPage, pathWith, sendPaper, showDocument} from './show-document.ts'
 import type {IssuedPaperTable} from './tables.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
@@ -124,7 +124,7 @@ function editionNotes(ctx: Ctx, row: IssuedPaperTable, editions: readonly Editio
     ...(row.reason === null ? [] : [{text: t('print.corrected', {reason: row.reason}), href: null}]),
     ...others.map(({edition, issuedOn: day}) => ({
       text: t(edition > row.edition ? 'print.laterEdition' : 'print.earlierEdition', {edition, day}),
-      href: addressWith(ctx, {edition: String(edition)}),
+      href: pathWith(ctx, {edition: String(edition)}),
     })),
   ]
 }

@@ -70,12 +70,12 @@ function toolsOf(ctx: Ctx, thai: boolean) {
   const t = wordsFor(ctx)
   const other = thai ? 'arabic' : 'thai'
   return {
-    digits: {label: t(`print.digits.${other}`), href: addressWith(ctx, {digits: thai ? null : 'thai'})},
-    word: addressWith(ctx, {as: 'word'}),
+    digits: {label: t(`print.digits.${other}`), href: pathWith(ctx, {digits: thai ? null : 'thai'})},
+    word: pathWith(ctx, {as: 'word'}),
   }
 }
 
-export function addressWith({path, querystring}: Ctx, changes: Record<string, string | null>): string {
+export function pathWith({path, querystring}: Ctx, changes: Record<string, string | null>): string {
   const query = new URLSearchParams(querystring)
   for (const [name, value] of Object.entries(changes))
     if (value === null) query.delete(name)

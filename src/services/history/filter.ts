@@ -44,7 +44,7 @@ export const filterFields = (filter: TrailFilter, ...without: FilterName[]): [Fi
     return value === null || without.includes(name) ? [] : [[name, value]]
   })
 
-export const trailAddress = (fields: [string, string][]): string =>
+export const trailPath = (fields: [string, string][]): string =>
   fields.length === 0 ? '/trail' : `/trail?${new URLSearchParams(fields)}`
 
 /** Midnight in Bangkok, where the filter's days begin and end. */

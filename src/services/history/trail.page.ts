@@ -3,7 +3,7 @@ import {keptFor, type Problem} from '#lib'
 import {formatDay, type Lang} from '#thai'
 import {formModel} from '#web'
 import type {Change} from './changes.ts'
-import {type FilterName, filterFields, type TrailFilter, trailAddress} from './filter.ts'
+import {type FilterName, filterFields, type TrailFilter, trailPath} from './filter.ts'
 import {toneOf} from './timeline.ts'
 import {eventTypes, eventWords, type RecordNames} from './words.ts'
 
@@ -18,7 +18,7 @@ function recordOf({subject, subjectId}: EventTable, kinds: Kinds, names: RecordN
     kind: kind ? t(kind.label) : null,
     name: names(subject, subjectId),
     href: kind?.href?.(subjectId) ?? null,
-    trail: trailAddress([
+    trail: trailPath([
       ['subject', subject],
       ['id', subjectId],
     ]),
@@ -32,7 +32,7 @@ const eventRow = (event: EventTable, kinds: Kinds, names: RecordNames, t: Transl
   what: eventWords(event.type, t),
   tone: toneOf(event.type),
   who: actorWords(event.actor, event.accountId, t),
-  whoHref: event.accountId ? trailAddress([['account', event.accountId]]) : null,
+  whoHref: event.accountId ? trailPath([['account', event.accountId]]) : null,
   actingFor: event.actingFor,
   record: recordOf(event, kinds, names, t),
 })
@@ -58,13 +58,13 @@ export function trailPage(list: TrailList) {
   const title = t('trail.title')
   const items = events.map((event) => eventRow(event, kinds, names, t))
   const fields = filterFields(filter)
-  const next = onFrom === null ? null : trailAddress([...fields, ['before', onFrom]])
+  const next = onFrom === null ? null : trailPath([...fields, ['before', onFrom]])
   const chips = chipsOf(list, t)
   return {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(filter.id === null ? 'trail.lead' : 'trail.leadRecord'),
-    mine: list.accountId && filter.account === null ? trailAddress([...fields, ['account', list.accountId]]) : null,
+    mine: list.accountId && filter.account === null ? trailPath([...fields, ['account', list.accountId]]) : null,
     filters: filtersOf(list, t),
     chips,
     clear: '/trail',
@@ -72,7 +72,7 @@ export function trailPage(list: TrailList) {
     items,
     next,
     total: null,
-    pager: {more: next !== null || before !== null, first: before === null ? null : trailAddress(fields), next},
+    pager: {more: next !== null || before !== null, first: before === null ? null : trailPath(fields), next},
     empty: emptyOf(fields.length > 0, t),
   }
 }
@@ -95,7 +95,7 @@ function chipsOf({filter, kinds, events, names, accountId, lang}: TrailList, t: 
   return filterFields(filter).flatMap(([name, value]) => {
     const label = words[name](value)
     const without: FilterName[] = name === 'id' ? ['id', 'subject'] : [name]
-    return label === null ? [] : [{label, href: trailAddress(filterFields(filter, ...without))}]
+    return label === null ? [] : [{label, href: trailPath(filterFields(filter, ...without))}]
   })
 }
 

@@ -20,7 +20,7 @@ const read = <T>(json: string | null): T | null => (json === null ? null : (JSON
 const say = (message: Message | null | undefined, t: Translate) => (message ? t(message.key, message.values) : null)
 
 /** Links lead only to addresses of this installation. */
-const ownAddress = (location: string | undefined) => (location && /^\/(?!\/)/.test(location) ? location : null)
+const ownPath = (location: string | undefined) => (location && /^\/(?!\/)/.test(location) ? location : null)
 
 /** A job in a list. */
 export const jobRow = (job: SeenJob, t: Translate) => ({
@@ -65,7 +65,7 @@ export function jobPage(job: Whole, mine: boolean, lang: Lang) {
     ],
     mine,
     said: say(result?.said, t),
-    location: ownAddress(result?.location),
+    location: ownPath(result?.location),
     open: say(result?.open, t) ?? t('job.open'),
     error: mine ? say(read<Message>(job.error), t) : null,
     result,

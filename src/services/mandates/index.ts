@@ -2,11 +2,11 @@
 import {canSome, type Module} from '#core'
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
-import {mandateState, mandatesAddress} from './mandate.ts'
+import {mandateState, mandatesPath} from './mandate.ts'
 
 export {confirmMandate, reachOf, recordMandate} from './mandate.actions.ts'
 export {type MandateRow, mandatesOf} from './mandate.store.ts'
-export {lastDayOf, type MandateState, mandateAddress, mandateState} from './mandate.ts'
+export {lastDayOf, type MandateState, mandatePath, mandateState} from './mandate.ts'
 export {citeAnew, endByLines, endByOrder, endOfOfficials, giveByOrder, mandatesBetween} from './mandate-by-order.ts'
 
 export const mandates: Module = {
@@ -17,12 +17,12 @@ export const mandates: Module = {
     if (!canSome(ability, 'confirm', 'Mandate')) return []
     const rows = await visibleMandates(db, ability)
     const count = rows.filter((row) => mandateState(row, clock.today()) === 'waiting').length
-    return count > 0 ? [{label: {key: 'mandate.tile'}, count, href: mandatesAddress, tone: 'due'}] : []
+    return count > 0 ? [{label: {key: 'mandate.tile'}, count, href: mandatesPath, tone: 'due'}] : []
   },
   nav: [
     {
       label: 'mandate.nav',
-      href: mandatesAddress,
+      href: mandatesPath,
       icon: 'link',
       seldom: () => true,
       shows: (ability) => canSome(ability, 'record', 'Mandate') || canSome(ability, 'confirm', 'Mandate'),

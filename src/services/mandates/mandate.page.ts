@@ -5,7 +5,7 @@ import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {confirmButton, formPage, type Given, type Option} from '#web'
 import type {MandateRow} from './mandate.store.ts'
-import {lastDayOf, mandateAddress, mandateState, mandatesAddress} from './mandate.ts'
+import {lastDayOf, mandatePath, mandateState, mandatesPath} from './mandate.ts'
 
 export type Reading = {
   caller: Caller
@@ -30,10 +30,10 @@ export function mandatesPage(rows: MandateRow[], reading: Reading) {
     title,
     crumbs: [{label: title, href: null}],
     lead: t('mandate.lead'),
-    add: canSome(caller.ability, 'record', 'Mandate') ? `${mandatesAddress}/new` : null,
+    add: canSome(caller.ability, 'record', 'Mandate') ? `${mandatesPath}/new` : null,
     items: rows.map((row) => ({
       id: row.id,
-      href: mandateAddress(row.id),
+      href: mandatePath(row.id),
       name: row.accountOwner,
       position: row.position,
       kind: t(`decision.capacity.${row.kind}`),
@@ -55,7 +55,7 @@ type Shown = {row: MandateRow; names: Names; files: object[]; history: History; 
 
 export function mandatePage({row, names, files, history, orderHref}: Shown, reading: Reading) {
   const {caller, lang, units, kinds, t} = reading
-  const address = mandateAddress(row.id)
+  const path = mandatePath(row.id)
   const matters = matterList(row)
   const fact = (label: string, value: string | null, href: string | null = null) => ({
     label: t(`mandate.${label}`),
@@ -68,7 +68,7 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
   return {
     title: `${row.accountOwner} · ${t(`decision.capacity.${row.kind}`)}`,
     crumbs: [
-      {label: t('mandate.title'), href: mandatesAddress},
+      {label: t('mandate.title'), href: mandatesPath},
       {label: row.orderNumber, href: null},
     ],
     badge: badgeOf(row, reading),
@@ -101,8 +101,8 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
       fact('recordedBy', row.recordedByName),
       ...(row.confirmedByName === null ? [] : [fact('confirmedBy', row.confirmedByName)]),
     ],
-    confirm: may('confirm') ? button(`${address}/confirmation`, 'confirm', row, t) : null,
-    end: row.orderId === null && may('end') ? button(`${address}/end`, 'end', row, t) : null,
+    confirm: may('confirm') ? button(`${path}/confirmation`, 'confirm', row, t) : null,
+    end: row.orderId === null && may('end') ? button(`${path}/end`, 'end', row, t) : null,
     files,
     history: history.events,
     allHistory: history.all,
@@ -130,10 +130,10 @@ type Choices = {
 export function mandateForm({units, usualUnit, accounts, kinds, accept}: Choices, given: Given, t: Translate) {
   const options = (values: readonly string[], key: string) =>
     values.map((value) => ({value, label: t(`${key}.${value}`)}))
-  const above = [{label: t('mandate.title'), href: mandatesAddress}]
+  const above = [{label: t('mandate.title'), href: mandatesPath}]
   const words = {title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}
   return formPage(
-    {...words, above, action: mandatesAddress, back: mandatesAddress},
+    {...words, above, action: mandatesPath, back: mandatesPath},
     [
       {
         name: 'kind',

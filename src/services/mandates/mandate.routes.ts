@@ -20,28 +20,28 @@ import {readForm} from '#web/fields'
 import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
 import {mandateForm, mandatePage, mandatesPage, type Reading} from './mandate.page.ts'
 import {type MandateRow, officeUnits, openAccounts, visibleMandate, visibleMandates} from './mandate.store.ts'
-import {mandateAddress, mandateEnd, mandateStep, mandatesAddress, newMandate} from './mandate.ts'
+import {mandateEnd, mandatePath, mandateStep, mandatesPath, newMandate} from './mandate.ts'
 
 /** A change to the record of the address. */
-const change = changing(mandateOf, mandateAddress)
+const change = changing(mandateOf, mandatePath)
 
 const scans = ['pdf', 'png', 'jpg'] as const
 
 export function mandateRoutes(router: Routes, deps: Deps): void {
-  router.get(mandatesAddress, (ctx) => showMandates(ctx as Ctx, deps))
+  router.get(mandatesPath, (ctx) => showMandates(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${mandatesAddress}/new`,
-    action: mandatesAddress,
+    path: `${mandatesPath}/new`,
+    action: mandatesPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(`${mandatesAddress}/:id`, (ctx) => showMandate(ctx as Ctx, deps))
-  actionRoute(router, `${mandatesAddress}/:id/confirmation`, (ctx) =>
+  router.get(`${mandatesPath}/:id`, (ctx) => showMandate(ctx as Ctx, deps))
+  actionRoute(router, `${mandatesPath}/:id/confirmation`, (ctx) =>
     change(ctx, deps, 'mandate.said.confirmed', (tx, id) =>
       confirmMandate(tx, id, readForm(mandateStep, ctx.state.body)),
     ),
   )
-  actionRoute(router, `${mandatesAddress}/:id/end`, (ctx) =>
+  actionRoute(router, `${mandatesPath}/:id/end`, (ctx) =>
     change(ctx, deps, 'mandate.said.ended', (tx, id) => endMandate(tx, id, readForm(mandateEnd, ctx.state.body))),
   )
 }
@@ -79,14 +79,14 @@ async function showMandate(ctx: Ctx, deps: Deps): Promise<void> {
   const history = await timelineFor(deps, caller, 'Mandate', row.id, lang)
   const names = await officeNames(deps, deps.db, row.unitId)
   const page = mandatePage(
-    {row, names, files, history, orderHref: await orderAddressOf(deps, caller, row)},
+    {row, names, files, history, orderHref: await orderPathOf(deps, caller, row)},
     await readingOf(ctx, deps),
   )
   show(ctx, deps, 'approvals/mandate/show', page)
 }
 
 /** The page of the order that gave the mandate, for those who may read that order. */
-async function orderAddressOf({db, modules}: Deps, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
+async function orderPathOf({db, modules}: Deps, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
   const kind = modules.map(({records}) => records?.Order).find(Boolean)
   const readable = orderId === null ? null : kind?.readable(db, ability)
   if (orderId === null || !readable) return null
@@ -130,7 +130,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
         kinds: scans,
         field: 'scan',
       })
-    return mandateAddress(id)
+    return mandatePath(id)
   })
   return {location, said: {key: 'mandate.said.recorded'}, created: true}
 }

@@ -1,13 +1,13 @@
 import {type Ability, entity, type Reader, visible, type Writer} from '#core'
 import type {MandateTable} from '#services/accounts'
 import {inThaiOrder} from '#thai'
-import {mandateAddress} from './mandate.ts'
+import {mandatePath} from './mandate.ts'
 
 export const mandates = entity('mandate', {
   subject: 'Mandate',
   event: 'mandate.mandate',
   name: 'orderNumber',
-  page: {label: 'mandate.one', table: 'mandate', href: mandateAddress},
+  page: {label: 'mandate.one', table: 'mandate', href: mandatePath},
   as: {kind: 'mandateKind', agencies: 'agencyId', endedOn: 'day'},
   lists: ['agencies'],
   // who recorded and confirmed it, their events say; the papers it is for never change, and stand on its page

@@ -15,8 +15,8 @@ import {
   thaiDate,
 } from '#web/fields'
 
-export const mandatesAddress = '/mandates'
-export const mandateAddress = (id: string): string => `${mandatesAddress}/${id}`
+export const mandatesPath = '/mandates'
+export const mandatePath = (id: string): string => `${mandatesPath}/${id}`
 
 /** `matters` are the kinds of paper to choose from; none ticked means all. */
 export const newMandate = (matters: readonly string[]) =>

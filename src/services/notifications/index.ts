@@ -4,18 +4,16 @@ import type {Module} from '#core'
 import {later} from '#lib'
 import {hasMail} from '#services/mail'
 import {choices} from './notice.store.ts'
-import {linesAddress} from './notice.ts'
+import {linesPath} from './notice.ts'
 import {digestJob, lookJob, noteChanges, planDigests} from './planning.ts'
 
-export {lineAddress} from './notice.ts'
+export {linePath} from './notice.ts'
 
 export const notice: Module = {
   name: 'notice',
   pages: {under: ['account', 'line'], read: async () => (await import('./notice.routes.ts')).noticeRoutes},
   records: choices.record,
-  tiles: async () => [
-    {label: {key: 'notice.line.own'}, count: null, href: linesAddress, tone: 'neutral', icon: 'link'},
-  ],
+  tiles: async () => [{label: {key: 'notice.line.own'}, count: null, href: linesPath, tone: 'neutral', icon: 'link'}],
   panels: async (deps, _caller, {subject}) =>
     subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notifications/_card', model: {}}] : [],
   listeners: (deps) => [noteChanges(deps)],

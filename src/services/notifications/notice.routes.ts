@@ -20,17 +20,17 @@ import {
 } from '#web'
 import {choice, readForm} from '#web/fields'
 import {choices, choicesOf} from './notice.store.ts'
-import {kinds, type Line, linesAddress, noticesAddress, occasions, paces, usual} from './notice.ts'
+import {kinds, type Line, linesPath, noticesPath, occasions, paces, usual} from './notice.ts'
 import {waitingFor} from './waiting.ts'
 import {linesOf} from './words.ts'
 
 export function noticeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: noticesAddress,
+    path: noticesPath,
     show: (ctx, given) => showChoices(ctx, deps, given),
     submit: (ctx) => choose(ctx, deps),
   })
-  router.get(linesAddress, (ctx) => showLines(ctx as Ctx, deps))
+  router.get(linesPath, (ctx) => showLines(ctx as Ctx, deps))
 }
 
 const pace = choice(paces)
@@ -58,7 +58,7 @@ async function showChoices(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: [{label: t('layout.account'), href: '/account'}],
     lead: address ? t('notice.lead', {address}) : t(hasMail(deps) ? 'notice.noAddress' : 'notice.noMail'),
     verb: t('form.save'),
-    action: noticesAddress,
+    action: noticesPath,
     back: '/account',
     version: row?.version ?? 0,
   }
@@ -76,7 +76,7 @@ async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
     const add = {execute: () => choices.add(tx, 'keep', {...given, accountId})}
     if (!row) await unlessThere(add, () => conflict('refusal.changed'))
     else if (differs(row, given)) await choices.change(tx, row, given)
-    return noticesAddress
+    return noticesPath
   })
   return {location, said: {key: 'notice.said'}}
 }

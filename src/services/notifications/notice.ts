@@ -58,12 +58,12 @@ export function toTell(all: readonly Waiting[], before: Known | null, choices: C
   return {news, still, known: Object.fromEntries(after), secret}
 }
 
-export const noticesAddress = '/account/notices'
-export const linesAddress = '/line'
+export const noticesPath = '/account/notices'
+export const linesPath = '/line'
 
 /** What somebody may wait for from another. Words `notice.for.<occasion>`. */
 export const occasions = ['request', 'meeting', 'paper', 'something'] as const
 
 /** The page with two lines that send another person to `href`. */
-export const lineAddress = (occasion: (typeof occasions)[number], href: string, day: Day | null = null): string =>
-  `${linesAddress}?${new URLSearchParams({for: occasion, to: href, ...(day && {on: day})})}`
+export const linePath = (occasion: (typeof occasions)[number], href: string, day: Day | null = null): string =>
+  `${linesPath}?${new URLSearchParams({for: occasion, to: href, ...(day && {on: day})})}`

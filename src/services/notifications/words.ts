@@ -3,7 +3,7 @@
 import {readAreas, translator} from '#core'
 import {once} from '#lib'
 import {endOfTime, type Lang} from '#thai'
-import {type Line, noticesAddress} from './notice.ts'
+import {type Line, noticesPath} from './notice.ts'
 
 type Tree = Record<string, unknown> | undefined
 
@@ -47,7 +47,7 @@ export function letterOf(told: {news: Line[]; still: Line[]}, lang: Lang, link: 
     ...lines.slice(0, mostLines).map(({words, href}) => `${words}\n${link(href)}`),
     ...(lines.length > mostLines ? [`${t('notice.mail.more')}\n${link('/')}`] : []),
   ]
-  const foot = `${t('notice.mail.foot')}\n${link(noticesAddress)}`
+  const foot = `${t('notice.mail.foot')}\n${link(noticesPath)}`
   return {
     subject: t(news.length > 1 ? 'notice.mail.several' : 'notice.mail.one', {what: news[0]?.words ?? ''}),
     text: [...list('news', news), ...list('still', still), foot].join('\n\n'),

@@ -79,7 +79,7 @@ type Visiting<S extends Sender> = ReturnType<typeof visitsOf<S>>
 function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
   const {db, keys, clock} = deps
   const path = `/${counter.door.under}`
-  const [visits, address] = [visitsAt(deps, path), `${path}/follow`]
+  const [visits, pagePath] = [visitsAt(deps, path), `${path}/follow`]
 
   async function following(visit: Visit | null): Promise<Following<S> | null> {
     const sender = visit && (await counter.senderOf(db, receiptHash(keys, visit.code)))
@@ -101,18 +101,18 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
       return null
     }
     visits.keep(ctx, visit)
-    return {location: address, ...(said && {said})}
+    return {location: pagePath, ...(said && {said})}
   }
-  return {address, visits, following, showVisit, letIn}
+  return {address: pagePath, visits, following, showVisit, letIn}
 }
 
 const codeInput = z.object({code: requiredText(60)})
 
 function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: Visiting<S>): void {
-  const {address, visits, following, showVisit, letIn} = visiting
+  const {address: path, visits, following, showVisit, letIn} = visiting
   const guesses = allowance({most: 10, seconds: 30})
   formRoute(router, {
-    path: address,
+    path,
     show: (ctx, given) => showVisit(ctx, given.values ? null : visits.of(ctx), {form: null, given}),
     async submit(ctx) {
       const [visit, now] = [{code: readForm(codeInput, ctx.state.body).code, isNew: false}, Date.parse(clock.now())]
@@ -123,21 +123,21 @@ function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: V
       return letIn(ctx, visit)
     },
   })
-  actionRoute(router, `${address}/end`, async (ctx) => {
+  actionRoute(router, `${path}/end`, async (ctx) => {
     visits.end(ctx)
-    return {location: address, said: {key: 'door.left'}}
+    return {location: path, said: {key: 'door.left'}}
   })
 }
 
 function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Counter<S>, visiting: Visiting<S>) {
-  const {address, visits, following, showVisit, letIn} = visiting
+  const {address: path, visits, following, showVisit, letIn} = visiting
   const additions = limit({most: 30, seconds: 600}, {most: 600, seconds: 2})
   const takeFiles = strangersFiles(deps)
 
   /** Whoever has a code may add, so often. */
   const route = (form: string, submit: (ctx: Ctx, found: Following<S>) => Promise<Done | null>) =>
     formRoute(router, {
-      path: `${address}/${form}`,
+      path: `${path}/${form}`,
       show: (ctx, given) => showVisit(ctx, visits.of(ctx), {form, given}),
       async submit(ctx) {
         const [found, now] = [await following(visits.of(ctx)), Date.parse(deps.clock.now())]
@@ -153,7 +153,7 @@ function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Cou
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
     await transact(deps, asSender(callerOf(ctx)), async (tx) => {
       await keep(tx)
-      return address
+      return path
     })
     return letIn(ctx, visit, said)
   }

@@ -2,7 +2,7 @@
 import {canSome, type Module} from '#core'
 import {abilities} from './abilities.ts'
 import {registerNames, visibleRegisterIds} from './register.store.ts'
-import {registerAddress} from './register.ts'
+import {registerPath} from './register.ts'
 
 export {
   freeOutsideNumber,
@@ -21,7 +21,7 @@ export {
   orderRegister,
   paperYears,
   readPaperNumber,
-  registersAddress,
+  registersPath,
   registerYear,
   writtenNumber,
 } from './register.ts'
@@ -36,7 +36,7 @@ export const registers: Module = {
     Register: {
       label: 'register.one',
       readable: (db, ability) => (canSome(ability, 'read', 'Register') ? visibleRegisterIds(db, ability) : null),
-      href: registerAddress,
+      href: registerPath,
       names: async (db, ids, lang) =>
         new Map(
           (await registerNames(db, ids)).map(({id, nameTh, nameEn, year}) => [

@@ -4,7 +4,7 @@ import type {Lang} from '#thai'
 import {confirmButton, type FieldDefinition, formPage, type Given} from '#web'
 import {mayKeep} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
-import {registerAddress, registersAddress} from './register.ts'
+import {registerPath, registersPath} from './register.ts'
 import type {NumberState, RegisterNumberTable} from './tables.ts'
 
 const tones = {taken: 'good', reserved: 'info', released: 'attention'} as const satisfies Record<NumberState, string>
@@ -33,16 +33,16 @@ export function registersPage({rows, counts, toBegin}: Listed, ability: Ability,
         ? null
         : confirmButton(
             {
-              action: registersAddress,
+              action: registersPath,
               label: t('register.begin', {year: toBegin}),
               what: t('register.beginWhat', {year: toBegin}),
             },
             t,
           ),
-    addKind: canSome(ability, 'keep', 'Register') ? `${registersAddress}/new` : null,
+    addKind: canSome(ability, 'keep', 'Register') ? `${registersPath}/new` : null,
     items: rows.map((row) => ({
       id: row.id,
-      href: registerAddress(row.id),
+      href: registerPath(row.id),
       name: nameOf(row, lang),
       year: row.year,
       last: row.lastNumber,
@@ -69,33 +69,33 @@ type Shown = {
 export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Translate) {
   const {row, numbers, state, below, more, hrefs, history} = shown
   const keeps = mayKeep(ability, row.unitId)
-  const address = registerAddress(row.id)
+  const path = registerPath(row.id)
   const title = registerTitle(row, lang)
   const at = (query: Record<string, string>) => {
     const search = new URLSearchParams({...(state === null ? {} : {state}), ...query}).toString()
-    return search === '' ? address : `${address}?${search}`
+    return search === '' ? path : `${path}?${search}`
   }
   const next = more ? at({below: String(numbers.at(-1)?.number ?? 0)}) : null
   return {
     title,
     crumbs: [
-      {label: t('register.title'), href: registersAddress},
+      {label: t('register.title'), href: registersPath},
       {label: title, href: null},
     ],
     lead: t('register.standing', {last: row.lastNumber, next: row.lastNumber + 1}),
-    enter: keeps ? `${address}/entries/new` : null,
+    enter: keeps ? `${path}/entries/new` : null,
     menu: keeps
       ? [
-          {label: t('register.reserve.title'), href: `${address}/reservations/new`, icon: 'flag'},
-          {label: t('register.late.title'), href: `${address}/late-entries/new`, icon: 'history'},
+          {label: t('register.reserve.title'), href: `${path}/reservations/new`, icon: 'flag'},
+          {label: t('register.late.title'), href: `${path}/late-entries/new`, icon: 'history'},
           ...(row.lastNumber === row.begunAfter
-            ? [{label: t('register.settle.title'), href: `${address}/standing`, icon: 'settings'}]
+            ? [{label: t('register.settle.title'), href: `${path}/standing`, icon: 'settings'}]
             : []),
         ]
       : [],
     tabs: [null, ...numberStates].map((each) => ({
       label: t(`register.state.${each ?? 'all'}`),
-      href: each === null ? address : `${address}?state=${each}`,
+      href: each === null ? path : `${path}?state=${each}`,
       current: each === state,
     })),
     tabsLabel: t('register.state.title'),
@@ -113,7 +113,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
         keeps && each.state === 'reserved'
           ? confirmButton(
               {
-                action: `${address}/reservations/${each.number}/removal`,
+                action: `${path}/reservations/${each.number}/removal`,
                 label: t('register.release'),
                 what: t('register.releaseWhat', {number: each.number}),
                 version: each.version,
@@ -169,14 +169,14 @@ const words: Record<RegisterForm, string> = {
 }
 
 export function registerFormPage(form: RegisterForm, row: RegisterRow, given: Given, lang: Lang, t: Translate) {
-  const back = registerAddress(row.id)
+  const back = registerPath(row.id)
   const area = `register.${words[form]}`
   const place = {
     title: t(`${area}.title`),
     lead: t(`${area}.lead`, {next: row.lastNumber + 1}),
     verb: t(`${area}.submit`),
     above: [
-      {label: t('register.title'), href: registersAddress},
+      {label: t('register.title'), href: registersPath},
       {label: registerTitle(row, lang), href: back},
     ],
     action: `${back}/${form}`,
@@ -191,9 +191,9 @@ export function kindForm(given: Given, t: Translate) {
     title: t('register.kind.title'),
     lead: t('register.kind.lead'),
     verb: t('register.kind.submit'),
-    above: [{label: t('register.title'), href: registersAddress}],
-    action: `${registersAddress}/kinds`,
-    back: registersAddress,
+    above: [{label: t('register.title'), href: registersPath}],
+    action: `${registersPath}/kinds`,
+    back: registersPath,
   }
   const fields: FieldDefinition[] = [
     {name: 'nameTh', kind: 'text', label: 'register.kind.nameTh', max: 120},

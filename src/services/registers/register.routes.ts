@@ -36,21 +36,21 @@ import {
   newEntry,
   newKind,
   newReservation,
-  registerAddress,
-  registersAddress,
+  registerPath,
+  registersPath,
   registerYear,
   standingOf,
 } from './register.ts'
 
-const one = `${registersAddress}/:id`
+const one = `${registersPath}/:id`
 const pageSize = 50
 
 export function registerRoutes(router: Routes, deps: Deps): void {
-  router.get(registersAddress, (ctx) => showRegisters(ctx as Ctx, deps))
-  actionRoute(router, registersAddress, (ctx) => begin(ctx, deps))
+  router.get(registersPath, (ctx) => showRegisters(ctx as Ctx, deps))
+  actionRoute(router, registersPath, (ctx) => begin(ctx, deps))
   formRoute(router, {
-    path: `${registersAddress}/new`,
-    action: `${registersAddress}/kinds`,
+    path: `${registersPath}/new`,
+    action: `${registersPath}/kinds`,
     show: (ctx, given) => showNewKind(ctx, deps, given),
     submit: (ctx) => submitKind(ctx, deps),
   })
@@ -92,7 +92,7 @@ async function begin(ctx: Ctx, deps: Deps): Promise<Done> {
   const unitId = await provinceKept(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await beginYear(tx, unitId, registerYear(tx.today))
-    return registersAddress
+    return registersPath
   })
   return {location, said: {key: 'register.said.begun'}, created: true}
 }
@@ -111,7 +111,7 @@ async function showNewKind(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitKind(ctx: Ctx, deps: Deps): Promise<Done> {
   const unitId = await provinceKept(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    registerAddress(await addKind(tx, unitId, readForm(newKind, ctx.state.body), registerYear(tx.today))),
+    registerPath(await addKind(tx, unitId, readForm(newKind, ctx.state.body), registerYear(tx.today))),
   )
   return {location, said: {key: 'register.said.kindAdded'}, created: true}
 }
@@ -142,7 +142,7 @@ async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Don
   const {id} = await registerOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id)
-    return registerAddress(id)
+    return registerPath(id)
   })
   return {location, said: {key: `register.said.${said}`}}
 }

@@ -3,8 +3,8 @@ import {z} from 'zod'
 import {buddhistOffset, type Day, plainNumber, searchText, yearOf} from '#thai'
 import {optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
 
-export const registersAddress = '/registers'
-export const registerAddress = (id: string): string => `${registersAddress}/${id}`
+export const registersPath = '/registers'
+export const registerPath = (id: string): string => `${registersPath}/${id}`
 
 /** The kinds every province starts with; an office can add its own. */
 export const firstKinds = [

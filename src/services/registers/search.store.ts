@@ -1,7 +1,7 @@
 // Numbers that were entered or reserved by hand. One that a record of the program holds is found as that record.
 import {canSome, type Reader, visible} from '#core'
 import {indexed} from '#services/search'
-import {registerAddress, writtenNumber} from './register.ts'
+import {registerPath, writtenNumber} from './register.ts'
 
 const numbers = indexed({
   kind: 'letters',
@@ -22,7 +22,7 @@ const numbers = indexed({
   may: (ability) => canSome(ability, 'read', 'Register'),
   readable: (ability) => visible(ability, 'read', 'Register', 'register'),
   show: (row, _, lang) => ({
-    href: `${registerAddress(row.registerId)}?below=${row.number + 1}`,
+    href: `${registerPath(row.registerId)}?below=${row.number + 1}`,
     title: `${writtenNumber(row)} ${row.label}`,
     under: lang === 'th' ? row.nameTh : row.nameEn,
   }),

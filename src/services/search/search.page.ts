@@ -1,15 +1,15 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type FieldDefinition, formModel} from '#web'
-import {type Asked, excerptOf, longestQuestion, searchAddress} from './search.ts'
+import {type Asked, excerptOf, longestQuestion, searchPath} from './search.ts'
 import type {Hit, Kind} from './source.ts'
 
 export type Found = {asked: Asked; words: string[]; groups: {kind: Kind; hits: Hit[]; more: boolean}[]}
 
 type Typed = Record<string, string>
 
-function addressOf({q = '', from = '', to = ''}: Typed, more: Typed = {}): string {
-  return `${searchAddress}?${new URLSearchParams(Object.entries({q, from, to, ...more}).filter(([, is]) => is !== ''))}`
+function pathOf({q = '', from = '', to = ''}: Typed, more: Typed = {}): string {
+  return `${searchPath}?${new URLSearchParams(Object.entries({q, from, to, ...more}).filter(([, is]) => is !== ''))}`
 }
 
 const mostSuggested = 8
@@ -20,7 +20,7 @@ export function suggestions({groups}: Found, typed: Typed, t: Translate) {
     hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
   )
   const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, mostSuggested))
-  return {items: all.filter((item) => best.has(item)), all: addressOf(typed)}
+  return {items: all.filter((item) => best.has(item)), all: pathOf(typed)}
 }
 
 type Shown = {typed: Typed; problems: Problem[]; offered: Kind[]; found: Found | null}
@@ -42,12 +42,12 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
       const {href, title, under, day} = hit
       return {href, title, under, day, excerpt: excerptOf(hit, found?.words ?? [])}
     }),
-    more: more && !only ? addressOf(typed, {kind}) : null,
+    more: more && !only ? pathOf(typed, {kind}) : null,
   }))
   const [group] = found?.groups ?? []
-  const next = only && group?.more ? addressOf(typed, {kind: only, after: group.hits.at(-1)?.place ?? ''}) : null
-  const first = only && after ? addressOf(typed, {kind: only}) : null
-  const everywhere = only || from || to ? {label: t('search.everywhere'), href: addressOf({q: typed.q ?? ''})} : null
+  const next = only && group?.more ? pathOf(typed, {kind: only, after: group.hits.at(-1)?.place ?? ''}) : null
+  const first = only && after ? pathOf(typed, {kind: only}) : null
+  const everywhere = only || from || to ? {label: t('search.everywhere'), href: pathOf({q: typed.q ?? ''})} : null
   return {
     title,
     crumbs: [{label: title, href: null}],

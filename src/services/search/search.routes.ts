@@ -3,14 +3,14 @@ import {invalid, statusOf} from '#lib'
 import {type Ctx, queryOf, type Routes, show, wantsJson, wordsFor} from '#web'
 import {zodProblems} from '#web/fields'
 import {type Found, searchPage, suggestions} from './search.page.ts'
-import {type Asked, isEnough, searchAddress, searchForm, wordsOf} from './search.ts'
+import {type Asked, isEnough, searchForm, searchPath, wordsOf} from './search.ts'
 import {type Kind, kinds, undated} from './source.ts'
 import {hitsOf, sourcesOf} from './sources.ts'
 
 const shown = {suggested: 3, ofEachKind: 5, ofOneKind: 30}
 
 export function searchRoutes(router: Routes, deps: Deps): void {
-  router.get(searchAddress, (ctx) => showSearch(ctx as Ctx, deps))
+  router.get(searchPath, (ctx) => showSearch(ctx as Ctx, deps))
 }
 
 async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {

@@ -4,7 +4,7 @@ import {arabicDigits, cleanText, type Day, endOfTime, isDay, searchText} from '#
 import {alsoBetween, optionalChoice, optionalText, optionalThaiDate, problemAt} from '#web/fields'
 import {type Hit, kinds, type Question} from './source.ts'
 
-export const searchAddress = '/search'
+export const searchPath = '/search'
 export const longestQuestion = 200
 const mostWords = 12
 

@@ -6,7 +6,7 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {sql} from 'kysely'
 import {openDatabase, tryAgain} from '#core'
-import {freshAddress} from '../../support/database.ts'
+import {freshDatabaseUrl} from '../../support/database.ts'
 
 type Database = ReturnType<typeof openDatabase>
 
@@ -18,8 +18,8 @@ const write = (db: Pick<Database, 'insertInto'>, id: string) =>
     .execute()
 
 async function opened(t: ExecutionContext, given?: string) {
-  const address = given ?? (await freshAddress())
-  const [db, other] = [openDatabase(address), openDatabase(address)]
+  const url = given ?? (await freshDatabaseUrl())
+  const [db, other] = [openDatabase(url), openDatabase(url)]
   t.teardown(() => Promise.all([db.destroy(), other.destroy()]))
   const names = async () => {
     // another program would learn of a commit no sooner

@@ -90,14 +90,14 @@ test('of several hosts the next serves while the first refuses or hangs, and the
     databaseServer((stop) => t.teardown(stop)),
     databaseServer((stop) => t.teardown(stop)),
   ])
-  const address = `mysql://root@127.0.0.1:${first.port},127.0.0.1:${second.port}/office`
-  const both = openDatabase(address)
+  const url = `mysql://root@127.0.0.1:${first.port},127.0.0.1:${second.port}/office`
+  const both = openDatabase(url)
   t.teardown(() => both.destroy())
   const portOf = async (db: typeof both) => (await sql<{port: number}>`select @@port as port`.execute(db)).rows[0]?.port
   const asked = () => portOf(both)
   t.is(await asked(), first.port)
   first.freeze()
-  const fresh = openDatabase(address)
+  const fresh = openDatabase(url)
   t.teardown(() => fresh.destroy())
   t.is(await portOf(fresh), second.port, 'a host that hangs is passed over')
   const began = Date.now()

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {sql} from 'kysely'
 import {isDuplicate, isServer, openDatabase, type Writer} from '#core'
-import {freshAddress, runs} from '../../support/database.ts'
+import {freshDatabaseUrl, runs} from '../../support/database.ts'
 
 const row = (id: string, location: string | null = null) => ({
   id: id.padEnd(26, '-'),
@@ -35,8 +35,8 @@ async function breakOff(work: Writer, other: Open): Promise<void> {
 }
 
 async function opened(t: ExecutionContext): Promise<[Open, Open]> {
-  const address = await freshAddress()
-  const both: [Open, Open] = [openDatabase(address), openDatabase(address)]
+  const url = await freshDatabaseUrl()
+  const both: [Open, Open] = [openDatabase(url), openDatabase(url)]
   t.teardown(() => Promise.all(both.map((db) => db.destroy())))
   const there = ['one', 'two', ...Array.from({length: 40}, (_, at) => `many${at}`)]
   await both[0]

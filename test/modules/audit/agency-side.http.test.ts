@@ -7,9 +7,9 @@ import {answer, auditedAgency} from '../../support/follow-up.ts'
 const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\nทะเบียนคุมเงิน', letter: 'มห 0017.6/1', askedOn: '5/1/2570', dueOn: '10/1/2570'}
 
 test('each line asks for one thing, and the agency sees it with its day, late by five days', async (t) => {
-  const {auditor, contact, stranger, address} = await auditedAgency(t)
-  await send(t, auditor, `${address}/requests`, ask)
-  const {items} = await read(auditor, `${address}/requests`)
+  const {auditor, contact, stranger, address: path} = await auditedAgency(t)
+  await send(t, auditor, `${path}/requests`, ask)
+  const {items} = await read(auditor, `${path}/requests`)
   t.deepEqual(
     items.map(({what}: {what: string}) => what),
     ['ใบสำคัญเดือนตุลาคม', 'ทะเบียนคุมเงิน'],
@@ -20,21 +20,21 @@ test('each line asks for one thing, and the agency sees it with its day, late by
   t.is((await stranger.client.get(requests[0].href)).status, 404)
   t.deepEqual((await read(stranger, '/audits')).requests, [])
   t.true((await contact.client.get('/audits')).text.includes('ใบสำคัญเดือนตุลาคม'))
-  t.is((await contact.client.get(`${address}/requests`)).status, 404)
+  t.is((await contact.client.get(`${path}/requests`)).status, 404)
 })
 
 test('nothing is asked of an agency that was not notified, nor by who is not on the team', async (t) => {
-  const {auditor, staff, unit, bring, address} = await auditedAgency(t)
+  const {auditor, staff, unit, bring, address: path} = await auditedAgency(t)
   const other = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {unitId: unit})
-  t.is((await other.client.post(`${address}/requests`, ask)).status, 403)
+  t.is((await other.client.post(`${path}/requests`, ask)).status, 403)
   await bring({notifiedOn: null, state: 'planned'})
-  t.is((await auditor.client.post(`${address}/requests`, ask)).status, 409)
-  t.is((await auditor.client.get(`${address}/requests/new`)).status, 409)
+  t.is((await auditor.client.post(`${path}/requests`, ask)).status, 409)
+  t.is((await auditor.client.get(`${path}/requests/new`)).status, 409)
 })
 
 test('an agency sends files once: what it sent before is said and not kept again', async (t) => {
-  const {auditor, contact, stranger, deps, address} = await auditedAgency(t)
-  await send(t, auditor, `${address}/requests`, ask)
+  const {auditor, contact, stranger, deps, address: path} = await auditedAgency(t)
+  await send(t, auditor, `${path}/requests`, ask)
   const [{href, id}] = (await read(contact, '/audits')).requests
   const file = (name: string, text: string) => ({field: 'files', name, bytes: Buffer.from(text)})
   t.is((await contact.client.upload(`${href}/delivery`, {note: ''}, file('ก.txt', 'หนึ่ง'))).status, 303)
@@ -44,7 +44,7 @@ test('an agency sends files once: what it sent before is said and not kept again
   t.is((await contact.client.upload(`${href}/delivery`, {note: 'แก้ไข'}, file('ข.txt', 'หนึ่ง'))).status, 303)
   const files = await deps.db.selectFrom('file').select(['id', 'name']).where('subjectId', '=', id).execute()
   t.is(files.length, 1)
-  const row = (await read(auditor, `${address}/requests`)).items.find((each: {id: string}) => each.id === id)
+  const row = (await read(auditor, `${path}/requests`)).items.find((each: {id: string}) => each.id === id)
   t.is(row.files.length, 1)
   t.is((await auditor.client.get(`/files/${files[0]?.id}`)).status, 200)
   t.is((await stranger.client.get(`/files/${files[0]?.id}`)).status, 404)
@@ -52,8 +52,8 @@ test('an agency sends files once: what it sent before is said and not kept again
 })
 
 test('an upload that breaks half-way keeps nothing', async (t) => {
-  const {auditor, contact, deps, address} = await auditedAgency(t)
-  await send(t, auditor, `${address}/requests`, ask)
+  const {auditor, contact, deps, address: path} = await auditedAgency(t)
+  await send(t, auditor, `${path}/requests`, ask)
   const [{href, id}] = (await read(contact, '/audits')).requests
   const {hostname, port, origin} = new URL(contact.client.url)
   const socket = createConnection({host: hostname, port: Number(port)})
@@ -70,9 +70,9 @@ test('an upload that breaks half-way keeps nothing', async (t) => {
 })
 
 test('a request is withdrawn with its reason or recorded as brought by hand, by the first of two', async (t) => {
-  const {auditor, chief, contact, address} = await auditedAgency(t)
-  await send(t, auditor, `${address}/requests`, ask)
-  const [first, second] = (await read(auditor, `${address}/requests`)).items
+  const {auditor, chief, contact, address: path} = await auditedAgency(t)
+  await send(t, auditor, `${path}/requests`, ask)
+  const [first, second] = (await read(auditor, `${path}/requests`)).items
   await send(t, auditor, first.withdrawal, {reason: 'ได้จากระบบแล้ว', version: '1'})
   t.is(
     (await chief.client.post(first.delivery, {deliveredOn: '12/1/2570', deliveredByName: 'ก', note: '', version: '1'}))
@@ -81,7 +81,7 @@ test('a request is withdrawn with its reason or recorded as brought by hand, by 
   )
   await send(t, chief, second.delivery, {deliveredOn: '12/1/2570', deliveredByName: 'นางสาวใจ', note: '', version: '1'})
   t.deepEqual((await read(contact, '/audits')).requests, [])
-  const rows = (await read(auditor, `${address}/requests`)).items
+  const rows = (await read(auditor, `${path}/requests`)).items
   t.deepEqual(
     rows.map(({badge}: {badge: {label: string}}) => badge.label),
     ['ส่งแล้ว ช้ากว่ากำหนด 2 วัน', 'ถอนคำขอ'],
@@ -116,20 +116,20 @@ test('a finding is nothing to the agency before its issue, and nothing to others
 test('the contact prepares, the head returns it with a word, and confirms it when it is right', async (t) => {
   const {contact, head, issued, rowOf, auditor} = await auditedAgency(t)
   const finding = await issued()
-  const address = `/audits/findings/${finding}`
-  const incomplete = await contact.client.post(`${address}/response`, answer({stance: 'in-part', action: ''}))
+  const path = `/audits/findings/${finding}`
+  const incomplete = await contact.client.post(`${path}/response`, answer({stance: 'in-part', action: ''}))
   t.is(incomplete.status, 422)
   t.is(problemsOf(incomplete.text).split(';').length, 2)
-  await send(t, contact, `${address}/response`, answer())
-  t.is((await contact.client.post(`${address}/confirmation`, {version: '1'})).status, 403)
-  t.is((await contact.client.post(`${address}/response`, answer({confirm: 'yes', version: '1'}))).status, 403)
+  await send(t, contact, `${path}/response`, answer())
+  t.is((await contact.client.post(`${path}/confirmation`, {version: '1'})).status, 403)
+  t.is((await contact.client.post(`${path}/response`, answer({confirm: 'yes', version: '1'}))).status, 403)
   t.is((await rowOf(finding)).state, 'issued')
-  await send(t, head, `${address}/return`, {words: 'ระบุวันที่ใหม่', version: '1'})
-  t.true((await contact.client.get(address)).text.includes('ระบุวันที่ใหม่'))
-  t.is((await head.client.post(`${address}/confirmation`, {version: '2'})).status, 409)
-  await send(t, contact, `${address}/response`, answer({actionDueOn: '15/2/2570', version: '2'}))
-  t.is((await head.client.post(`${address}/confirmation`, {version: '2'})).status, 409)
-  await send(t, head, `${address}/confirmation`, {version: '3'})
+  await send(t, head, `${path}/return`, {words: 'ระบุวันที่ใหม่', version: '1'})
+  t.true((await contact.client.get(path)).text.includes('ระบุวันที่ใหม่'))
+  t.is((await head.client.post(`${path}/confirmation`, {version: '2'})).status, 409)
+  await send(t, contact, `${path}/response`, answer({actionDueOn: '15/2/2570', version: '2'}))
+  t.is((await head.client.post(`${path}/confirmation`, {version: '2'})).status, 409)
+  await send(t, head, `${path}/confirmation`, {version: '3'})
   const row = await rowOf(finding)
   t.is(row.state, 'responded')
   t.is(row.respondedOn, '2027-01-15')
@@ -158,29 +158,29 @@ test('an agency sees first what it has to do first, whether that is to answer or
 
 test('the answer of a head is confirmed with it unless he says otherwise', async (t) => {
   const {contact, head, issued} = await auditedAgency(t)
-  const address = `/audits/findings/${await issued()}/response`
+  const path = `/audits/findings/${await issued()}/response`
   const ticked = /name="confirm"[^>]* checked/
-  t.regex((await head.client.get(address)).text, ticked)
-  t.notRegex((await contact.client.get(address)).text, /name="confirm"/)
-  const refused = await head.client.post(address, answer({owner: ''}))
+  t.regex((await head.client.get(path)).text, ticked)
+  t.notRegex((await contact.client.get(path)).text, /name="confirm"/)
+  const refused = await head.client.post(path, answer({owner: ''}))
   t.is(refused.status, 422)
   t.notRegex(refused.text, ticked, 'he had unticked it')
-  await send(t, contact, address, answer())
-  t.regex((await head.client.get(address)).text, ticked, 'also where he corrects what others prepared')
+  await send(t, contact, path, answer())
+  t.regex((await head.client.get(path)).text, ticked, 'also where he corrects what others prepared')
 })
 
 test('a head answers and confirms at once; anew only until the report is out', async (t) => {
   const {head, issued, rowOf, bring} = await auditedAgency(t)
   const finding = await issued()
-  const address = `/audits/findings/${finding}`
-  await send(t, head, `${address}/response`, answer({confirm: 'yes'}))
+  const path = `/audits/findings/${finding}`
+  await send(t, head, `${path}/response`, answer({confirm: 'yes'}))
   t.is((await rowOf(finding)).state, 'responded')
-  await send(t, head, `${address}/response`, answer({stance: 'disagree', reasons: 'มีใบสำคัญครบ', confirm: 'yes'}))
-  const page = await read(head, address)
+  await send(t, head, `${path}/response`, answer({stance: 'disagree', reasons: 'มีใบสำคัญครบ', confirm: 'yes'}))
+  const page = await read(head, path)
   t.is(page.confirmed.stance, 'ไม่เห็นด้วย')
   t.is(page.earlier.length, 1)
   await bring({reportSubmittedOn: '2027-01-14'})
-  t.is((await head.client.post(`${address}/response`, answer({confirm: 'yes'}))).status, 409)
+  t.is((await head.client.post(`${path}/response`, answer({confirm: 'yes'}))).status, 409)
 })
 
 test('an agency that is merged while audited is answered for by its successor, and that is said', async (t) => {
@@ -196,8 +196,8 @@ test('an agency that is merged while audited is answered for by its successor, a
 })
 
 test('a form that was refused can be read in the other language where it stands', async (t) => {
-  const {auditor, contact, address} = await auditedAgency(t)
-  await send(t, auditor, `${address}/requests`, ask)
+  const {auditor, contact, address: path} = await auditedAgency(t)
+  await send(t, auditor, `${path}/requests`, ask)
   const [{href}] = (await read(contact, '/audits')).requests
   const refused = await contact.client.post(`${href}/delivery`, {}, {referer: `http://localhost${href}`})
   t.is(refused.status, 422)

@@ -110,9 +110,9 @@ test('what nobody outside the unit may see is not there: drafts, risks and reaso
     await staff('deputy-governor', 'รองผู้ว่า'),
   ]
   for (const {client} of strangers)
-    for (const address of [plan, road, '/audit/risk', '/audit/universe', `${plan}/print`, `${plan}/comparison`])
-      for (const {status} of [await client.get(address), await client.getJson(address)])
-        t.true(status === 404 || status === 403, `${address}: ${status}`)
+    for (const path of [plan, road, '/audit/risk', '/audit/universe', `${plan}/print`, `${plan}/comparison`])
+      for (const {status} of [await client.get(path), await client.getJson(path)])
+        t.true(status === 404 || status === 403, `${path}: ${status}`)
 })
 
 test('agencies read the plan that was published, in its approved edition and without risks', async (t) => {

@@ -87,8 +87,8 @@ test('the yearly report is the audit unit’s and the governor’s', async (t) =
     await staff('administrator', 'ผู้ดูแล'),
   ]
   for (const {client} of strangers)
-    for (const address of [report, `${report}/print`, `${report}/edit`, '/audit/annual-reports'])
-      t.is((await client.get(address)).status, 404, address)
+    for (const path of [report, `${report}/print`, `${report}/edit`, '/audit/annual-reports'])
+      t.is((await client.get(path)).status, 404, path)
   t.is((await governor.client.get(`${report}/edit`)).status, 403)
   t.is((await governor.client.post('/audit/annual-reports', {year: '2569'})).status, 403)
 })

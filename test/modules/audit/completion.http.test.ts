@@ -47,7 +47,7 @@ test('what a contact reports as put right waits for the head, and the auditors a
 })
 
 test('the head returns a completion with a reason that his own people see and the auditors do not', async (t) => {
-  const {auditor, chief, contact, head, address, agency, audit, row, version} = await reported(t)
+  const {auditor, chief, contact, head, address: path, agency, audit, row, version} = await reported(t)
   const reason = 'ยังขาดใบสำคัญเดือนธันวาคม'
   const way = `${agency}/completion/return`
   t.is((await contact.client.get(way)).status, 403)
@@ -58,7 +58,7 @@ test('the head returns a completion with a reason that his own people see and th
   t.is((await read(contact, agency)).completion.returned.words, reason)
   t.true((await contact.client.get(agency)).text.includes(reason))
   for (const who of [auditor, chief])
-    for (const page of [audit, '/audit/findings', `${address}/follow-up/print`, '/trail']) {
+    for (const page of [audit, '/audit/findings', `${path}/follow-up/print`, '/trail']) {
       // the trail offers every kind of event as a filter
       const {status, text: all} = await who.client.get(page)
       t.is(status, 200, page)

@@ -12,9 +12,9 @@ const sending = (more: Record<string, string | string[]> = {}) => ({
 })
 
 test('a paper goes to all its usual recipients in one step, and to others one by one', async (t) => {
-  const {auditor, address, bring} = await answered(t)
+  const {auditor, address: path, bring} = await answered(t)
   await bring({state: 'follow-up', reportDecidedOn: '2027-01-12'})
-  const place = `${address}/distribution`
+  const place = `${path}/distribution`
   const form = await read(auditor, `${place}/report/new`)
   const usual = form.form.fields.recipients.options
   t.is(usual.length, 5)
@@ -33,13 +33,13 @@ test('a paper goes to all its usual recipients in one step, and to others one by
     'none is left',
   )
   t.regex((await auditor.client.get(`${place}/print`)).text, /ศาลากลางจังหวัด/)
-  const {history} = await read(auditor, address)
+  const {history} = await read(auditor, path)
   t.regex(JSON.stringify(history), /ส่งโดย.*ส่งด้วยมือ/, 'how it went, in words')
 })
 
 test('nothing goes out before it is issued, to nobody, or on a day to come', async (t) => {
-  const {auditor, staff, address, bring, governor, id} = await answered(t)
-  const place = `${address}/distribution`
+  const {auditor, staff, address: path, bring, governor, id} = await answered(t)
+  const place = `${path}/distribution`
   t.is((await auditor.client.post(`${place}/report`, sending({others: 'ก'}))).status, 409, 'not decided yet')
   t.is((await auditor.client.post(`${place}/letters`, sending({others: 'ก'}))).status, 404)
   const nobody = await auditor.client.post(`${place}/draft-report`, sending({sentOn: '1/2/2570', letter: ''}))

@@ -97,7 +97,7 @@ test('an engagement is the audit unit’s and the governor’s: nobody else find
     ['auditee-contact', 'สำนักงานคลังจังหวัดมุกดาหาร'],
   ] as const) {
     const {client} = await staff(role, role, {unitId: id(unit)})
-    for (const address of [engagement, '/audit/engagements', `${engagement}/plan`])
-      t.is((await client.get(address)).status, 404, `${role} ${address}`)
+    for (const path of [engagement, '/audit/engagements', `${engagement}/plan`])
+      t.is((await client.get(path)).status, 404, `${role} ${path}`)
   }
 })

@@ -9,9 +9,9 @@ type Choice = {value: string; label: string}
 
 test('what the agency sent becomes evidence where it is, with its origin and hash', async (t) => {
   const office = await hearing(t)
-  const {deps, address, auditor, chief, contact, stranger} = office
+  const {deps, address: path, auditor, chief, contact, stranger} = office
   const [id = '', other = ''] = await office.several('เรื่องหนึ่ง', 'เรื่องสอง')
-  await send(t, auditor, `${address}/requests`, {
+  await send(t, auditor, `${path}/requests`, {
     what: 'สัญญาจ้าง',
     letter: 'ก',
     askedOn: '15/1/2570',
@@ -22,7 +22,7 @@ test('what the agency sent becomes evidence where it is, with its origin and has
   await office.answers(id, disagreement, 'คำชี้แจง.txt')
   await contact.client.upload(`/audits/findings/${id}/progress`, {words: 'ก', percent: '50'}, sentFile('ผล.txt'))
   await contact.client.upload(`/audits/findings/${other}/response`, answer(), sentFile('ยังไม่ยืนยัน.txt'))
-  const paper = await send(t, auditor, `${address}/papers`, {...written, reference: 'A-1'})
+  const paper = await send(t, auditor, `${path}/papers`, {...written, reference: 'A-1'})
   const form = (await read(auditor, paper)).useSent
   const offered = async (at: string): Promise<Choice[]> => (await read(chief, at)).form.fields.sent.options
   const options = await offered(form)

@@ -25,30 +25,30 @@ test('evidence is kept with its hash, and the same content is refused where it l
 
 test('replaced evidence stays as an earlier edition, and the signature given with it says so', async (t) => {
   const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
-  const address = await paper()
-  await auditor.client.upload(`${address}/evidence`, {}, file('ก.pdf', pdf('เดิม')))
-  const [old] = (await read(auditor, address)).evidence
-  await sign(auditor, address)
-  await review(chief, address)
-  const at = `${address}/evidence/${old.id}`
+  const path = await paper()
+  await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('เดิม')))
+  const [old] = (await read(auditor, path)).evidence
+  await sign(auditor, path)
+  await review(chief, path)
+  const at = `${path}/evidence/${old.id}`
   t.is((await auditor.client.post(`${at}/removal`)).status, 409, 'a signature rests on it')
   t.is((await auditor.client.upload(`${at}/replacement`, {}, file('ข.pdf', pdf('ใหม่')))).status, 303)
-  const page = await read(auditor, address)
+  const page = await read(auditor, path)
   t.is(page.badge.label, 'ร่าง', 'what was signed is not what stands there')
   t.like(page.evidence[0], {name: 'ข.pdf', edition: 'ฉบับที่ 2'})
   t.like(page.evidence[0].earlier[0], {name: 'ก.pdf', sha256: old.sha256})
   for (const {content} of page.signatures) t.is(content.evidence[0].sha256, old.sha256)
   t.is((await auditor.client.get(old.href)).status, 200, 'the old content is still there')
   t.is((await auditor.client.upload(`${at}/replacement`, {}, file('ค.pdf', pdf('อีก')))).status, 409, 'once')
-  t.is((await auditor.client.post(`${address}/evidence/${page.evidence[0].id}/removal`)).status, 303)
-  t.like((await read(auditor, address)).evidence[0], {name: 'ก.pdf'}, 'it stands again')
+  t.is((await auditor.client.post(`${path}/evidence/${page.evidence[0].id}/removal`)).status, 303)
+  t.like((await read(auditor, path)).evidence[0], {name: 'ก.pdf'}, 'it stands again')
 })
 
 test('who takes a file of a paper stands in the trail, and only who reads the paper takes it', async (t) => {
   const {deps, auditor, chief, staff, engagementId, paper, read, id} = await fieldwork(t)
-  const address = await paper()
-  await auditor.client.upload(`${address}/evidence`, {}, file('ก.pdf', pdf('หลักฐาน')))
-  const {href} = (await read(auditor, address)).evidence[0]
+  const path = await paper()
+  await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('หลักฐาน')))
+  const {href} = (await read(auditor, path)).evidence[0]
   const outsider = await peer(deps, engagementId, chief.client)
   t.is((await outsider.client.get(href)).status, 200)
   const taken = await deps.db.selectFrom('event').select('actor').where('type', '=', 'files.file.downloaded').execute()
@@ -59,7 +59,7 @@ test('who takes a file of a paper stands in the trail, and only who reads the pa
 
 test('a large file over a line that breaks leaves nothing half-written', async (t) => {
   const {deps, auditor, paper, read} = await fieldwork(t)
-  const address = await paper()
+  const path = await paper()
   const {url} = auditor.client
   const head =
     '--line\r\nContent-Disposition: form-data; name="file"; filename="a.pdf"\r\nContent-Type: application/pdf\r\n\r\n'
@@ -67,11 +67,11 @@ test('a large file over a line that breaks leaves nothing half-written', async (
     files: (await deps.db.selectFrom('file').select('id').execute()).length,
     chunks: (await deps.db.selectFrom('fileChunk').select('fileId').execute()).length,
     evidence: (await deps.db.selectFrom('evidence').select('id').execute()).length,
-    version: (await read(auditor, address)).version,
+    version: (await read(auditor, path)).version,
   })
   const before = await counts()
   await new Promise<void>((resolve) => {
-    const sent = request(`${url}${address}/evidence`, {
+    const sent = request(`${url}${path}/evidence`, {
       method: 'POST',
       headers: {
         origin: url,
@@ -89,9 +89,9 @@ test('a large file over a line that breaks leaves nothing half-written', async (
   t.deepEqual(await counts(), before)
   const whole = Buffer.concat([samples.pdf, Buffer.alloc(24 * 1024 * 1024, 32)])
   t.is(
-    (await auditor.client.upload(`${address}/evidence`, {}, file('a.pdf', whole))).status,
+    (await auditor.client.upload(`${path}/evidence`, {}, file('a.pdf', whole))).status,
     303,
     'and it can be sent again',
   )
-  t.is((await read(auditor, address)).evidence.length, 1)
+  t.is((await read(auditor, path)).evidence.length, 1)
 })

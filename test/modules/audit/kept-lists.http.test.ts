@@ -5,33 +5,33 @@ import {peer} from '../../support/working-papers.ts'
 
 test('what is kept of the list of engagements is nobody else’s, and never of before a change', async (t) => {
   const {chief, auditor, governor, deps, plan, agency, auditors, engagement} = await opened(t)
-  const address = '/audit/engagements?year=2571'
-  const first = await read(chief, address)
+  const path = '/audit/engagements?year=2571'
+  const first = await read(chief, path)
   t.truthy(first.add)
-  t.deepEqual(await read(chief, address), first)
-  for (const who of [auditor, governor]) t.is((await read(who, address)).add, null)
+  t.deepEqual(await read(chief, path), first)
+  for (const who of [auditor, governor]) t.is((await read(who, path)).add, null)
   const asked = await peer(deps, idIn(engagement), chief.client)
-  const seen = await read(asked, address)
+  const seen = await read(asked, path)
   t.is(seen.add, null)
   t.not(seen.lead, first.lead)
-  t.not((await read(chief, `${address}&lang=en`)).title, first.title)
+  t.not((await read(chief, `${path}&lang=en`)).title, first.title)
   await send(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
   await send(t, chief, `${plan}/items`, item({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
   const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
-  const after = await read(chief, address)
+  const after = await read(chief, path)
   t.is(after.unopened.length, first.unopened.length + 1)
   t.not(after.lead, first.lead)
   await send(t, chief, after.unopened[0].open.action)
-  const again = await read(chief, address)
+  const again = await read(chief, path)
   t.is(again.lead, first.lead)
   t.is(again.items.length, first.items.length + 1)
 })
 
 test('the menu that is kept marks where each page is, and is of no other reader', async (t) => {
   const {chief, governor} = await opened(t)
-  const menuOf = async (who: typeof chief, address: string) => {
-    const {text} = await who.client.get(address)
+  const menuOf = async (who: typeof chief, path: string) => {
+    const {text} = await who.client.get(path)
     const entries = [...text.matchAll(/class="rail-link" href="([^"]+)"( aria-current="page")?/g)]
     return {
       all: entries.map(([, href]) => href),

@@ -17,9 +17,9 @@ const rows = [
 const gaps =
   /ความเสี่ยง 4 ข้อ.*เสี่ยงที่ไม่มีใครคุม.*ไม่มีการควบคุม.*เสี่ยงที่คุมไม่ได้.*ไม่มีประสิทธิผล.*พบผิด.*ข้อตรวจพบที่.1.*เสี่ยงที่ยังค้าง.*ไม่ได้ทดสอบ/s
 
-async function inWord({people}: Office, address: string): Promise<string> {
+async function inWord({people}: Office, path: string): Promise<string> {
   const {url, cookie} = people.chief.client
-  const file = await fetch(`${url}${address}?as=word`, {headers: {cookie: cookie ?? ''}})
+  const file = await fetch(`${url}${path}?as=word`, {headers: {cookie: cookie ?? ''}})
   return (await documentOf(await file.bytes())).replace(/<[^>]*>|[\u200b\u2060]/g, '')
 }
 

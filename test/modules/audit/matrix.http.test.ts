@@ -64,7 +64,7 @@ test('procedures hang on rows, seen from both sides, and either can go without t
 })
 
 test('the signatures of the programme cover the matrix, but not its results and findings', async (t) => {
-  const {head, aide, base, address, add, programme, approve, bring} = await withMatrix(t)
+  const {head, aide, base, address: path, add, programme, approve, bring} = await withMatrix(t)
   const state = async () => (await read(head, base)).state.label
   const one = await add()
   await programme()
@@ -76,9 +76,9 @@ test('the signatures of the programme cover the matrix, but not its results and 
   const procedures = (await read(aide, base)).items.map(({id}: {id: string}) => id)
   await fill(t, aide, `${one}/edit`, {...row({impact: '1', procedures}), version: '3'})
   t.is(await state(), 'แก้ไขหลังลงนาม')
-  t.false((await head.client.get(`${address}/plan/print`)).text.includes('ลงนามในระบบ'))
+  t.false((await head.client.get(`${path}/plan/print`)).text.includes('ลงนามในระบบ'))
   await bring({state: 'draft-report'})
-  const blocked = async () => /ตารางความเสี่ยง/.test(JSON.stringify((await read(head, address)).gate.blocks))
+  const blocked = async () => /ตารางความเสี่ยง/.test(JSON.stringify((await read(head, path)).gate.blocks))
   t.true(await blocked())
   await bring({state: 'response'})
   t.true(await blocked())
@@ -99,7 +99,7 @@ test('a matrix that was approved does not get out of the report by being emptied
 })
 
 test('a programme signed without a matrix stays signed, and no gate asks for one', async (t) => {
-  const {deps, head, aide, aideId, base, address, approve, bring} = await withMatrix(t)
+  const {deps, head, aide, aideId, base, address: path, approve, bring} = await withMatrix(t)
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
   await approve()
   const {content} = await deps.db.selectFrom('signOff').select('content').executeTakeFirstOrThrow()
@@ -110,10 +110,10 @@ test('a programme signed without a matrix stays signed, and no gate asks for one
   await send(t, aide, `${base}/procedures`, procedure({what: 'เพิ่มภายหลัง'}))
   for (const state of ['draft-report', 'response'] as const) {
     await bring({...inFieldwork, state})
-    t.notRegex(JSON.stringify((await read(head, address)).gate.blocks), /ตารางความเสี่ยง/)
+    t.notRegex(JSON.stringify((await read(head, path)).gate.blocks), /ตารางความเสี่ยง/)
   }
-  await send(t, aide, `${address}/report/edit`, {summary: 'สรุป', rating: '', version: '0'})
-  t.notRegex((await head.client.get(`${address}/report/print`)).text, /ความเสี่ยง/)
+  await send(t, aide, `${path}/report/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  t.notRegex((await head.client.get(`${path}/report/print`)).text, /ความเสี่ยง/)
 })
 
 test('who wrote a row does not approve the programme; a peer does, and learns nothing of findings', async (t) => {
@@ -139,7 +139,7 @@ test('who wrote a row does not approve the programme; a peer does, and learns no
 })
 
 test('a result is recorded in fieldwork, by the team and unimpaired, and holds for the control that was tested', async (t) => {
-  const {deps, staff, unit, head, aide, address, add, rows, bring} = await withMatrix(t)
+  const {deps, staff, unit, head, aide, address: path, add, rows, bring} = await withMatrix(t)
   const [one, bare] = [await add(), await add({risk: 'ราคาสูง', ...uncontrolled})]
   const record = async (who: typeof aide, at = one) =>
     (await who.client.post(`${at}/result`, {...failed, version: '1'})).status
@@ -150,7 +150,7 @@ test('a result is recorded in fieldwork, by the team and unimpaired, and holds f
     await record(await staff('auditor', 'นอกคณะ', {unitId: unit, officialId: await officialIn(deps, unit, {})})),
     403,
   )
-  await send(t, head, `${address}/team/impairments`, {what: 'ญาติเป็นผู้ขาย', declaredOn: '15/1/2570'})
+  await send(t, head, `${path}/team/impairments`, {what: 'ญาติเป็นผู้ขาย', declaredOn: '15/1/2570'})
   t.is(await record(head), 403)
   t.like(await rows(), [{record: null}])
   t.is(await record(aide), 303)

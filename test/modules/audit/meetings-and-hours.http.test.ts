@@ -4,8 +4,8 @@ import {problemsOf, read, send} from '../../support/audit-plans.ts'
 import {meeting, programmed} from '../../support/programmes.ts'
 
 test('opening and closing meetings are recorded, changed by one at a time, and printed', async (t) => {
-  const {head, aide, address} = await programmed(t)
-  const base = `${address}/meetings`
+  const {head, aide, address: path} = await programmed(t)
+  const base = `${path}/meetings`
   const wrong = await aide.client.post(base, meeting({heldOn: '20/1/2570', attendees: ''}))
   t.is(wrong.status, 422)
   await send(t, aide, base, meeting())
@@ -28,8 +28,8 @@ test('opening and closing meetings are recorded, changed by one at a time, and p
 })
 
 test('each writes his own hours in quarters, the chief auditor anybody’s, beside the days planned', async (t) => {
-  const {head, headId, aide, aideId, address} = await programmed(t)
-  const base = `${address}/hours`
+  const {head, headId, aide, aideId, address: path} = await programmed(t)
+  const base = `${path}/hours`
   const hours = (more: Record<string, string> = {}) => ({
     officialId: '',
     workedOn: '14/1/2570',
@@ -61,8 +61,8 @@ test('each writes his own hours in quarters, the chief auditor anybody’s, besi
 })
 
 test('hours of longer ago than thirty days stand', async (t) => {
-  const {aide, address} = await programmed(t, {today: '2027-03-15'})
-  const base = `${address}/hours`
+  const {aide, address: path} = await programmed(t, {today: '2027-03-15'})
+  const base = `${path}/hours`
   await send(t, aide, base, {workedOn: '10/2/2570', hours: '1', what: 'วางแผน'})
   const {items} = await read(aide, base)
   t.is(items[0].removal, null)

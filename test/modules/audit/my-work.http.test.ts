@@ -65,13 +65,13 @@ test('an engagement stands with whoever leads it, until it is over', async (t) =
 })
 
 test('a review note waits for the preparer, and its answer for the reviewer', async (t) => {
-  const {deps, auditor, chief, address, engagement} = await auditedAgency(t)
+  const {deps, auditor, chief, address: path, engagement} = await auditedAgency(t)
   const {accountId} = auditor.caller.actor
   const paper = await paperOf(deps, await engagement(), 'A-1', {
     preparerId: accountId,
     hands: JSON.stringify([accountId]),
   })
-  const notes = `${address}/papers/${paper}/notes`
+  const notes = `${path}/papers/${paper}/notes`
   const both = async () => [(await listed(auditor, /A-1/)).length, (await listed(chief, /A-1/)).length]
   await send(t, chief, notes, {note: 'ยอดไม่ตรง'})
   t.deepEqual(await both(), [1, 0])

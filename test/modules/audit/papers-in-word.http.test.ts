@@ -191,12 +191,12 @@ async function firstPapers(): Promise<Map<string, Paper>> {
     const count = ahead.findIndex((steps) => steps.length > 0)
     // a kind that is not known yet is looked for on the embedded database
     if (count < 0 || count > deepest || (papers.size >= kinds.length && (onServer || count > 0))) return papers
-    const {reader, address} = ahead[count]?.shift() as Step
-    const kind = kindOf(address)
+    const {reader, address: path} = ahead[count]?.shift() as Step
+    const kind = kindOf(path)
     if (papers.has(kind)) continue
-    const {text, status} = await as(reader).get(address)
+    const {text, status} = await as(reader).get(path)
     if (status !== 200) continue
-    if (text.includes('class="sheet-page"')) papers.set(kind, {kind, address, html: text, reader})
+    if (text.includes('class="sheet-page"')) papers.set(kind, {kind, address: path, html: text, reader})
     else
       for (const [, href = ''] of text.matchAll(/<a [^>]*href="(\/[^"]*)/g)) add(reader, meant(href).replace(/#.*/, ''))
   }
@@ -240,16 +240,16 @@ test.serial(
 
 once('whoever may open a print page may have its Word file, and nobody else', async (t) => {
   const {papers, cookies} = house
-  for (const {address} of papers) {
+  for (const {address: path} of papers) {
     let hasWord = false
     for (const account of cookies.keys()) {
       const client = as(account)
-      const page = await client.get(address)
+      const page = await client.get(path)
       // making a file takes long, and is the same for all who may have it
       if (page.status === 200 && hasWord) continue
-      const word = await client.get(asWord(address))
-      t.is(word.status, page.status, `${account} ${address}`)
-      t.is(word.headers.get('content-type') === wordType, page.status === 200, `${account} ${address}`)
+      const word = await client.get(asWord(path))
+      t.is(word.status, page.status, `${account} ${path}`)
+      t.is(word.headers.get('content-type') === wordType, page.status === 200, `${account} ${path}`)
       hasWord ||= page.status === 200
     }
   }
@@ -297,11 +297,11 @@ inLibreOffice(test)('each opens in LibreOffice, and its text is the text of the 
   const files: Uint8Array[] = []
   for (const place of places) files.push((await wordOf(place)).bytes)
   const printed = pagesOf(files)
-  for (const [at, {address, reader}] of places.entries()) {
-    const {text: page} = await as(reader).get(address)
+  for (const [at, {address: path, reader}] of places.entries()) {
+    const {text: page} = await as(reader).get(path)
     const text = page.replace(/<p class="secrecy".*?<\/p>/g, '')
     const pages = (printed[at] ?? []).map((each) => (text === page ? each : each.replace(/^ลับ\S*\n/gm, '')))
-    t.is(joined(pages, headsOf(text), solid(words(text))), solid(words(text)), address)
+    t.is(joined(pages, headsOf(text), solid(words(text))), solid(words(text)), path)
   }
 })
 

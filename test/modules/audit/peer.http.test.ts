@@ -37,8 +37,8 @@ async function office(t: ExecutionContext) {
 
 test('a peer signs in and sees the engagement he was asked for, and no other', async (t) => {
   const {peer, name, engagement, other} = await office(t)
-  for (const address of [engagement, '/audit/engagements', `${engagement}/team`])
-    t.is((await peer.client.get(address)).status, 404, address)
+  for (const path of [engagement, '/audit/engagements', `${engagement}/team`])
+    t.is((await peer.client.get(path)).status, 404, path)
   t.is((await name(peer)).status, 303)
   const list = await read(peer, '/audit/engagements')
   t.deepEqual(
@@ -64,8 +64,7 @@ test('a peer signs in and sees the engagement he was asked for, and no other', a
   )
   t.is(page.editPlan, null)
   t.is(page.cancel, null)
-  for (const address of [other, `${other}/team`, `${other}/plan`])
-    t.is((await peer.client.get(address)).status, 404, address)
+  for (const path of [other, `${other}/team`, `${other}/plan`]) t.is((await peer.client.get(path)).status, 404, path)
 })
 
 onceOf(test)('a peer opens no other address of the house, and changes nothing but what he reviews', async (t) => {
@@ -103,8 +102,8 @@ test('a peer hears nothing of what bears on the unit’s auditors', async (t) =>
   await send(t, auditor, `${engagement}/team/impairments`, {what: 'เหตุที่ไม่ควรรู้', declaredOn: today})
   const page = await read(peer, `${engagement}/team`)
   t.deepEqual(page.independence, [])
-  for (const address of [engagement, `${engagement}/team`, '/trail'])
-    t.notRegex((await peer.client.get(address)).text, /เหตุที่ไม่ควรรู้/)
+  for (const path of [engagement, `${engagement}/team`, '/trail'])
+    t.notRegex((await peer.client.get(path)).text, /เหตุที่ไม่ควรรู้/)
 })
 
 test('the account is named exactly, is from outside, and is asked once; only the chief auditor asks', async (t) => {
@@ -131,8 +130,8 @@ test('the chief auditor gives and takes back no other role, and none at the admi
     .where('accountId', '=', peer.accountId)
     .executeTakeFirstOrThrow()
   t.like(grant, {role: 'peer-reviewer', scopeKind: 'engagement', awaitsSecond: 0, toDay: null})
-  for (const address of [`/accounts/grants/${grant.id}`, `/accounts/${peer.accountId}`, '/accounts'])
-    t.true([403, 404].includes((await chief.client.get(address)).status), address)
+  for (const path of [`/accounts/grants/${grant.id}`, `/accounts/${peer.accountId}`, '/accounts'])
+    t.true([403, 404].includes((await chief.client.get(path)).status), path)
   const given = {role: 'auditor', unitId: '', fromDay: today, toDay: '', reason: 'x'}
   t.true([403, 404].includes((await chief.client.post(`/accounts/${peer.accountId}/grants`, given)).status))
 })

@@ -311,7 +311,7 @@ test('whoever served at the agency within the year reviews nothing of it, and th
 })
 
 test('the agency and strangers find nothing of it, and who is not on the team is told so', async (t) => {
-  const {deps, aide, staff, unit, agency, base, address} = await programmed(t)
+  const {deps, aide, staff, unit, agency, base, address: path} = await programmed(t)
   await send(t, aide, `${base}/procedures`, procedure())
   const agencySide = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: agency}),
@@ -319,7 +319,7 @@ test('the agency and strangers find nothing of it, and who is not on the team is
     await staff('hr-head', 'ฝ่ายบุคคล'),
   ]
   for (const {client} of agencySide)
-    for (const place of [base, `${base}/print`, `${address}/plan/print`, `${address}/meetings`, `${address}/hours`])
+    for (const place of [base, `${base}/print`, `${path}/plan/print`, `${path}/meetings`, `${path}/hours`])
       t.is((await client.get(place)).status, 404, place)
   const outside = await staff('auditor', 'คนนอกทีม', {unitId: unit, officialId: await officialIn(deps, unit)})
   t.is((await outside.client.get(base)).status, 200)

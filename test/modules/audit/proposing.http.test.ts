@@ -85,11 +85,11 @@ test('the pages where a charter and a long-term plan are proposed say that they 
   const charter = await send(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   const plan = await send(t, chief, '/audit/long-term-plans', {fromYear: '2571', toYear: '2574', strategy: 'ครบ'})
   await send(t, chief, `${plan}/items`, {what: 'ถนน', agencyId: id(treasury), kind: 'compliance', years: ['2571']})
-  for (const address of [charter, plan]) {
-    const paper = await send(t, chief, `${address}/proposal`, way)
-    t.is((await chief.client.get(`${address}/proposal`)).status, 409)
+  for (const path of [charter, plan]) {
+    const paper = await send(t, chief, `${path}/proposal`, way)
+    t.is((await chief.client.get(`${path}/proposal`)).status, 409)
     await send(t, governor, `${paper}/signature`, {outcome: 'return', words: 'แก้', returnTo: '0', version: '1'})
-    t.true((await chief.client.get(`${address}/proposal`)).text.includes(`href="${paper}"`), address)
+    t.true((await chief.client.get(`${path}/proposal`)).text.includes(`href="${paper}"`), path)
   }
   await runJobs(deps)
   t.regex((await chief.client.get(`${charter}/proposal`)).text, /id="law"/)

@@ -15,18 +15,18 @@ const register: CleanTable = {
 
 async function desk(t: ExecutionContext) {
   const {auditor, paper, read} = await fieldwork(t)
-  const address = await paper()
+  const path = await paper()
   const {client} = auditor
   async function send(table: CleanTable, forms: Layout[], more = {}) {
-    const version = String((await read(auditor, address)).version)
+    const version = String((await read(auditor, path)).version)
     const fields = {population: 'workbook', method: 'random', size: '4', seed: '7', version, ...more}
-    return client.upload(`${address}/sample`, fields, {
+    return client.upload(`${path}/sample`, fields, {
       field: 'file',
       name: 'ก.xlsx',
       bytes: workbookOf(laidOut(table, forms)),
     })
   }
-  return {client, address, send, sample: async () => (await read(auditor, address)).sample}
+  return {client, address: path, send, sample: async () => (await read(auditor, path)).sample}
 }
 
 const linesOf = (table: CleanTable, forms: Layout[], heading: string) =>

@@ -120,23 +120,23 @@ test('a slot is moved, given to another, split and removed; who saw an older one
   const {chief, auditor, head, other, place} = await toPlace(t)
   await place(head)
   const [slot] = await slotsShown(chief)
-  const address = `/audit/schedule/slots/${slot?.id}`
+  const path = `/audit/schedule/slots/${slot?.id}`
   const typed = {officialId: other, fromDay: '1/12/2570', toDay: '30/12/2570', personDays: '15', reason: ''}
-  t.is((await auditor.client.post(address, {...typed, version: '1'})).status, 403)
-  await send(t, chief, address, {...typed, version: '1'})
+  t.is((await auditor.client.post(path, {...typed, version: '1'})).status, 403)
+  await send(t, chief, path, {...typed, version: '1'})
   const [moved] = await slotsShown(chief)
   t.is(moved?.row.id, other)
-  const late = await chief.client.post(address, {...typed, personDays: '12', version: '1'})
+  const late = await chief.client.post(path, {...typed, personDays: '12', version: '1'})
   t.is(late.status, 409)
   t.regex(late.text, /คนวัน: 15/, 'what stands there is told beside what was typed')
   t.regex(late.text, /value="12"/)
-  const wrong = await chief.client.post(`${address}/split`, {onDay: '1/12/2570', version: '2'})
+  const wrong = await chief.client.post(`${path}/split`, {onDay: '1/12/2570', version: '2'})
   t.regex(problemsOf(wrong.text), /โปรดระบุวันหลัง 1 ธ\.ค\. 2570/)
-  await send(t, chief, `${address}/split`, {onDay: '16/12/2570', version: '2'})
+  await send(t, chief, `${path}/split`, {onDay: '16/12/2570', version: '2'})
   t.deepEqual((await slotsShown(chief)).map(({days}) => days).sort(), ['7 คนวัน', '8 คนวัน'])
-  await send(t, chief, `${address}/removal`, {version: '3'})
+  await send(t, chief, `${path}/removal`, {version: '3'})
   t.is((await slotsShown(chief)).length, 1)
-  t.is((await chief.client.get(address)).status, 404)
+  t.is((await chief.client.get(path)).status, 404)
 })
 
 test('an auditor records his own leave and the head anybody’s; it is changed, removed, and never twice', async (t) => {
@@ -230,13 +230,13 @@ test('the schedule is the audit unit’s and the governor’s: nobody else finds
     ['unit-head', 'สำนักงานคลังจังหวัดมุกดาหาร'],
   ] as const) {
     const {client} = await staff(role, role, {unitId: id(unit)})
-    for (const address of [
+    for (const path of [
       '/audit/schedule',
       '/audit/schedule/comparison',
       '/audit/schedule/print',
       `/audit/schedule/slots/${slot?.id}`,
     ])
-      t.is((await client.get(address)).status, 404, `${role} ${address}`)
+      t.is((await client.get(path)).status, 404, `${role} ${path}`)
     t.is((await client.get('/audit/schedule/slots/new')).status, 403)
   }
 })

@@ -250,10 +250,10 @@ test('words an auditor declares are for him, his head and the governor; the unit
   await send(t, auditor, `${team}/impairments`, {what: secret, declaredOn: today})
   for (const who of [auditor, chief, governor])
     t.true(JSON.stringify(await read(who, team)).includes(secret), who.caller.actor.name)
-  for (const address of [team, engagement]) {
-    const seen = JSON.stringify(await read(third, address))
-    t.false(seen.includes(secret), address)
-    t.false((await third.client.get(address)).text.includes(secret), address)
+  for (const path of [team, engagement]) {
+    const seen = JSON.stringify(await read(third, path))
+    t.false(seen.includes(secret), path)
+    t.false((await third.client.get(path)).text.includes(secret), path)
   }
   t.regex(JSON.stringify(await read(third, team)), /มีเหตุส่วนบุคคลที่เกี่ยวข้องกับหน่วยรับตรวจ/)
   t.false((await third.client.get('/trail')).text.includes(secret))
@@ -279,29 +279,29 @@ test('the chief auditor discloses his own, with a safeguard and a letter; then h
   t.regex(sheet.text, /ที่<\/strong> มห 0017\.6\/40</)
   t.regex(sheet.text, /ให้ผู้ตรวจสอบอื่นทำส่วนนั้น/)
   t.is((await governor.client.get(`${print}?as=word`)).headers.get('content-type'), wordType)
-  for (const address of [print, `${print}?as=word`]) t.is((await auditor.client.get(address)).status, 404)
+  for (const path of [print, `${print}?as=word`]) t.is((await auditor.client.get(path)).status, 404)
 })
 
 test('kin are kept by the auditor and his head, seen by nobody else; at the agency they bar', async (t) => {
   const {deps, id, chief, auditor, governor, staff, unit, team, second, assign, page} = await office(t)
   const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
-  const address = `/audit/auditors/${second}/kin`
+  const path = `/audit/auditors/${second}/kin`
   const given = {
     relation: 'spouse',
     name: 'นางสาวสมหญิง ใจงาม',
     agencyId: id('สำนักงานคลังจังหวัดมุกดาหาร'),
     post: 'นักวิชาการคลัง',
   }
-  const wrong = await auditor.client.post(address, {...given, relation: 'friend', name: ''})
+  const wrong = await auditor.client.post(path, {...given, relation: 'friend', name: ''})
   t.is(wrong.status, 422)
-  t.is((await auditor.client.post(address, {...given, agencyId: newId()})).status, 422)
-  await send(t, auditor, address, given)
-  t.regex((await chief.client.get(address)).text, /สมหญิง/)
+  t.is((await auditor.client.post(path, {...given, agencyId: newId()})).status, 422)
+  await send(t, auditor, path, given)
+  t.regex((await chief.client.get(path)).text, /สมหญิง/)
   const viewed = await deps.db.selectFrom('event').select('type').where('type', 'like', '%kin.viewed').execute()
   t.is(viewed.length, 1, 'his own look is not noted, his head’s is')
   for (const who of [third, governor]) {
-    t.is((await who.client.get(address)).status, 403)
-    t.is((await who.client.post(address, given)).status, 403)
+    t.is((await who.client.get(path)).status, 403)
+    t.is((await who.client.post(path, given)).status, 403)
     for (const place of [team, `/audit/auditors/${second}`, '/trail'])
       t.notRegex((await who.client.get(place)).text, /สมหญิง|kin"/, place)
   }
@@ -309,8 +309,8 @@ test('kin are kept by the auditor and his head, seen by nobody else; at the agen
   const refused = await assign(second)
   t.is(refused.status, 422)
   t.notRegex(refused.text, /สมหญิง/)
-  t.is(linesOf(await page(), /สอง/)[0]?.kin, address)
-  const [kin] = (await read(auditor, address)).items
+  t.is(linesOf(await page(), /สอง/)[0]?.kin, path)
+  const [kin] = (await read(auditor, path)).items
   t.is((await auditor.client.get(kin.end)).status, 200)
   await send(t, auditor, kin.end, {endedOn: '14/1/2570', version: '1'})
   t.is((await auditor.client.post(kin.end, {endedOn: '13/1/2570', version: '1'})).status, 409)

@@ -47,12 +47,12 @@ async function underWay(t: ExecutionContext) {
 const ended = {state: 'follow-up', fieldworkEndedOn: '2026-12-18'} as const
 
 test('a thing was last audited when the fieldwork of its engagement ended', async (t) => {
-  const {bring, listed, chief, engagement, road: address} = await underWay(t)
+  const {bring, listed, chief, engagement, road: path} = await underWay(t)
   t.is((await listed(2571)).lastAuditedOn, null, 'planned is not audited')
   await bring(ended)
   t.like(await listed(2571), {lastAuditedOn: '2026-12-18', never: ''})
   t.is((await listed(2571, 'โครงการขุดบ่อบาดาล')).lastAuditedOn, null)
-  const page = (await chief.client.get(address)).text
+  const page = (await chief.client.get(path)).text
   t.regex(page, /18 ธันวาคม พ\.ศ\. 2569/)
   t.true(page.includes(`href="${engagement}"`))
   await bring({kind: 'consulting'})
@@ -103,16 +103,16 @@ test('the sheet has the same facts, and brought into another year it counts no f
 
 test('an engagement outside the plan counts for the thing it is tied to, until it is untied', async (t) => {
   const {chief, auditor, governor, agency, engagementId, id} = await audited(t, ended)
-  const address = await send(t, chief, list, thing(agency))
+  const path = await send(t, chief, list, thing(agency))
   const other = await send(t, chief, list, thing(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
   const last = async () => (await read(chief, `${list}?year=2571&agency=${agency}`)).items[0].lastAuditedOn
   t.is(await last(), null)
-  t.is((await read(auditor, `${address}/audits`)).form.fields.engagements.options[0].value, engagementId)
-  t.is((await governor.client.post(`${address}/audits`, {engagements: engagementId})).status, 403)
+  t.is((await read(auditor, `${path}/audits`)).form.fields.engagements.options[0].value, engagementId)
+  t.is((await governor.client.post(`${path}/audits`, {engagements: engagementId})).status, 403)
   t.is((await auditor.client.post(`${other}/audits`, {engagements: engagementId})).status, 422, 'of another agency')
-  await send(t, auditor, `${address}/audits`, {engagements: engagementId})
+  await send(t, auditor, `${path}/audits`, {engagements: engagementId})
   t.is(await last(), '2026-12-18')
-  t.is((await chief.client.post(`${address}/removal`, {})).status, 409)
+  t.is((await chief.client.post(`${path}/removal`, {})).status, 409)
   await send(t, chief, `${list}/copies/2572`)
   const [{href}] = (await read(chief, `${list}?year=2572&agency=${agency}`)).items
   await send(t, chief, `${href}/audits`, {})

@@ -39,9 +39,9 @@ type Shown = {row: number; name: string; badge: {label: string}; problems: strin
 async function preview(t: ExecutionContext, who: Staff, bytes: Uint8Array, name?: string) {
   const sent = await upload(who, bytes, name)
   t.is(sent.status, 303, problemsOf(sent.text))
-  const address = sent.location ?? ''
-  const {items, ...page} = await read(who, address)
-  return {address, items: items as Shown[], ...page}
+  const path = sent.location ?? ''
+  const {items, ...page} = await read(who, path)
+  return {address: path, items: items as Shown[], ...page}
 }
 
 const outcomes = (items: Shown[]) =>

@@ -34,28 +34,28 @@ async function exported({client, cookie}: Staff, path: string) {
 
 test('a thing is added with its money, changed, and removed again', async (t) => {
   const {auditor, agency, add} = await universe(t)
-  const address = await add({disbursed: '250,000.50', openFindings: '๒', lastAuditedOn: '15 มี.ค. 2568'})
-  const page = await auditor.client.get(address)
+  const path = await add({disbursed: '250,000.50', openFindings: '๒', lastAuditedOn: '15 มี.ค. 2568'})
+  const page = await auditor.client.get(path)
   for (const said of [/1,500,000 บาท/, /250,000\.50 บาท/, /15 มีนาคม พ\.ศ\. 2568/, /อยู่ในอำนาจหน้าที่/])
     t.regex(page.text, said)
-  const form = await auditor.client.get(`${address}/edit`)
+  const form = await auditor.client.get(`${path}/edit`)
   t.regex(form.text, /value="15\/3\/2568"/)
-  await send(t, auditor, address, {...thing(agency, {name: 'โครงการขุดลอกคลอง', disbursed: '0'}), version: '1'})
-  t.is((await read(auditor, address)).title, 'โครงการขุดลอกคลอง')
-  t.is((await auditor.client.post(`${address}/removal`, {})).status, 303)
-  t.is((await auditor.client.get(address)).status, 404)
+  await send(t, auditor, path, {...thing(agency, {name: 'โครงการขุดลอกคลอง', disbursed: '0'}), version: '1'})
+  t.is((await read(auditor, path)).title, 'โครงการขุดลอกคลอง')
+  t.is((await auditor.client.post(`${path}/removal`, {})).status, 303)
+  t.is((await auditor.client.get(path)).status, 404)
   t.is((await read(auditor, `${list}?year=2571`)).total, 0)
 })
 
 test('of two who change one thing the second is told, and what he typed is still there', async (t) => {
   const {auditor, chief, agency, add} = await universe(t)
-  const address = await add()
-  t.is((await auditor.client.post(address, {...thing(agency, {name: 'ของคนแรก'}), version: '1'})).status, 303)
-  const second = await chief.client.post(address, {...thing(agency, {name: 'ของคนที่สอง'}), version: '1'})
+  const path = await add()
+  t.is((await auditor.client.post(path, {...thing(agency, {name: 'ของคนแรก'}), version: '1'})).status, 303)
+  const second = await chief.client.post(path, {...thing(agency, {name: 'ของคนที่สอง'}), version: '1'})
   t.is(second.status, 409)
   t.regex(second.text, /value="ของคนที่สอง"/)
   t.regex(second.text, /มีผู้แก้ไขข้อมูลนี้หลังจากที่ท่านเปิดหน้า/)
-  t.is((await read(chief, address)).title, 'ของคนแรก')
+  t.is((await read(chief, path)).title, 'ของคนแรก')
 })
 
 test('everything that is wrong is told at once, each at its field', async (t) => {
@@ -239,9 +239,9 @@ test('a page of the list costs three queries however much there is, and its begi
   const beginning = `${list}?year=2571`
   const {next} = await read(chief, beginning)
   const queries = countQueries(deps)
-  const cost = async (address: string) => {
+  const cost = async (path: string) => {
     queries.reset()
-    t.is((await chief.client.get(address)).status, 200)
+    t.is((await chief.client.get(path)).status, 200)
     return queries.count()
   }
   await cost(beginning)

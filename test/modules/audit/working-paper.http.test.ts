@@ -5,11 +5,11 @@ import {comeTo, engagementAt, fieldwork, peer, written} from '../../support/work
 
 test('a paper is written, signed by its preparer and reviewed by the other auditor', async (t) => {
   const {auditor, chief, papers, paper, sign, review, read} = await fieldwork(t)
-  const address = await paper()
-  t.is((await review(chief, address)).status, 409, 'not before it is signed')
-  t.is((await sign(chief, address)).status, 403, 'not by who wrote nothing of it')
-  t.is((await sign(auditor, address)).status, 303)
-  t.is((await review(auditor, address)).status, 403, 'nobody reviews what he prepared')
+  const path = await paper()
+  t.is((await review(chief, path)).status, 409, 'not before it is signed')
+  t.is((await sign(chief, path)).status, 403, 'not by who wrote nothing of it')
+  t.is((await sign(auditor, path)).status, 303)
+  t.is((await review(auditor, path)).status, 403, 'nobody reviews what he prepared')
   const tile = {label: /^กระดาษทำการรอท่านสอบทาน: /, href: `${papers}?state=prepared`}
   const isTold = async (who: typeof chief) =>
     (await read(who, '/')).awaits.some(
@@ -17,14 +17,14 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
     )
   t.true(await isTold(chief))
   t.false(await isTold(auditor), 'his own')
-  const waiting = await read(chief, address)
+  const waiting = await read(chief, path)
   t.deepEqual(
     waiting.ways.map(({state}: {state: {tone: string}}) => state.tone),
     ['good', 'neutral', 'neutral'],
   )
-  t.is((await review(chief, address)).status, 303)
+  t.is((await review(chief, path)).status, 303)
   t.false(await isTold(chief))
-  const page = await read(chief, address)
+  const page = await read(chief, path)
   t.is(page.badge.label, 'สอบทานแล้ว')
   t.is(page.signatures.length, 2)
   t.true(
@@ -33,9 +33,9 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
   )
   const index = await read(chief, papers)
   t.like(index.items[0], {reference: 'A-1', openNotes: 0})
-  for (const where of [papers, address, `${papers}/print`, `${address}/print`, `${address}/edit`, `${papers}/new`])
+  for (const where of [papers, path, `${papers}/print`, `${path}/print`, `${path}/edit`, `${papers}/new`])
     for (const who of [auditor, chief]) t.is((await who.client.get(where)).status, 200, where)
-  t.is((await chief.client.get(`/audit/papers/${address.split('/').at(-1)}`)).location, address)
+  t.is((await chief.client.get(`/audit/papers/${path.split('/').at(-1)}`)).location, path)
 })
 
 test('the button to sign is for who may: others who write there are told why they may not', async (t) => {
@@ -59,13 +59,13 @@ test('the button to sign is for who may: others who write there are told why the
 
 test('a change after the signatures makes it a draft, and they stay with what they said then', async (t) => {
   const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
-  const address = await paper()
-  await sign(auditor, address)
-  await review(chief, address)
-  const {version} = await read(auditor, address)
+  const path = await paper()
+  await sign(auditor, path)
+  await review(chief, path)
+  const {version} = await read(auditor, path)
   const edit = {...written, reference: 'A-1', result: 'ขาดไป 1 ฉบับ', version: String(version)}
-  t.is((await auditor.client.post(`${address}/edit`, edit)).status, 303)
-  const page = await read(chief, address)
+  t.is((await auditor.client.post(`${path}/edit`, edit)).status, 303)
+  const page = await read(chief, path)
   t.is(page.badge.label, 'ร่าง')
   t.is(page.signatures.length, 2)
   for (const {content} of page.signatures)
@@ -73,23 +73,23 @@ test('a change after the signatures makes it a draft, and they stay with what th
       content.texts.some(({text}: {text: string}) => text === 'ครบทุกฉบับ'),
       'as of that version',
     )
-  t.regex((await chief.client.get(address)).text, /ณ การแก้ไขครั้งที่ 1/)
+  t.regex((await chief.client.get(path)).text, /ณ การแก้ไขครั้งที่ 1/)
 })
 
 test('of two who edit one paper the second sees both texts, and loses none', async (t) => {
   const {auditor, chief, paper, read} = await fieldwork(t)
-  const address = await paper()
-  const {version} = await read(auditor, address)
+  const path = await paper()
+  const {version} = await read(auditor, path)
   const seen = {...written, reference: 'A-1', version: String(version)}
-  t.is((await auditor.client.post(`${address}/edit`, {...seen, result: 'ข้อความของคนแรก'})).status, 303)
-  const second = await chief.client.post(`${address}/edit`, {...seen, result: 'ข้อความของคนที่สอง'})
+  t.is((await auditor.client.post(`${path}/edit`, {...seen, result: 'ข้อความของคนแรก'})).status, 303)
+  const second = await chief.client.post(`${path}/edit`, {...seen, result: 'ข้อความของคนที่สอง'})
   t.is(second.status, 409)
   t.regex(second.text, /ข้อความของคนแรก/)
   t.regex(second.text, /ข้อความของคนที่สอง/)
-  t.is((await read(chief, address)).texts.find(({part}: {part: string}) => part === 'result').text, 'ข้อความของคนแรก')
+  t.is((await read(chief, path)).texts.find(({part}: {part: string}) => part === 'result').text, 'ข้อความของคนแรก')
   const next = /name="version" value="(\d+)"/.exec(second.text)?.[1] ?? ''
-  t.is((await chief.client.post(`${address}/edit`, {...seen, result: 'สองข้อความรวมกัน', version: next})).status, 303)
-  t.is((await chief.client.postJson(`${address}/edit`, {...seen})).status, 409)
+  t.is((await chief.client.post(`${path}/edit`, {...seen, result: 'สองข้อความรวมกัน', version: next})).status, 303)
+  t.is((await chief.client.postJson(`${path}/edit`, {...seen})).status, 409)
 })
 
 test('a procedure of the programme leads to its working paper, with its subject and purpose filled in', async (t) => {
@@ -127,10 +127,10 @@ test('everything wrong with a paper is told at once at its fields, and a referen
 
 test('what is missing keeps a paper from being signed, and one begun by mistake can be taken out', async (t) => {
   const {auditor, papers, paper, sign, read} = await fieldwork(t)
-  const address = await paper(auditor, {conclusion: '', result: ''})
-  t.is((await sign(auditor, address)).status, 409)
-  t.is((await read(auditor, address)).waits.items.length, 2)
-  t.is((await auditor.client.post(`${address}/removal`)).status, 303)
+  const path = await paper(auditor, {conclusion: '', result: ''})
+  t.is((await sign(auditor, path)).status, 409)
+  t.is((await read(auditor, path)).waits.items.length, 2)
+  t.is((await auditor.client.post(`${path}/removal`)).status, 303)
   t.is((await read(auditor, papers)).items.length, 0)
   const signed = await paper()
   await sign(auditor, signed)
@@ -142,14 +142,14 @@ test('papers are written in fieldwork and until the report is final, and the pag
   const planned = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'planned')
   t.is((await chief.client.post(`/audit/engagements/${planned}/papers`, {...written, reference: 'A-1'})).status, 409)
   t.regex((await chief.client.get(`/audit/engagements/${planned}/papers`)).text, /เมื่อเริ่มปฏิบัติงาน/)
-  const address = await paper()
-  await sign(auditor, address)
+  const path = await paper()
+  await sign(auditor, path)
   await comeTo(deps, engagementId, 'final-report')
-  t.is((await review(chief, address)).status, 409)
+  t.is((await review(chief, path)).status, 409)
   const late = await auditor.client.post(papers, {...written, reference: 'A-9'})
   t.is(late.status, 409)
   t.regex(late.text, /ตรวจใบสำคัญ 25 ฉบับ/, 'what was typed stays')
-  t.regex((await auditor.client.get(address)).text, /เสนอรายงานแล้ว/)
+  t.regex((await auditor.client.get(path)).text, /เสนอรายงานแล้ว/)
 })
 
 test('an auditor who is not on the team reads and reviews, and is told why he may not write', async (t) => {
@@ -169,54 +169,54 @@ test('an auditor who is not on the team reads and reviews, and is told why he ma
 
 test('a reviewer asks, the preparer answers, the reviewer clears, and only then it is reviewed', async (t) => {
   const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
-  const address = await paper()
-  await sign(auditor, address)
-  t.is((await auditor.client.post(`${address}/notes`, {note: 'ถามตัวเอง'})).status, 403, 'not by the preparer')
-  t.is((await chief.client.post(`${address}/notes`, {note: 'สุ่มอย่างไร'})).status, 303)
-  t.is((await review(chief, address)).status, 409, 'not with an open note')
-  const [note] = (await read(auditor, address)).notes
-  const at = `${address}/notes/${note.id}`
+  const path = await paper()
+  await sign(auditor, path)
+  t.is((await auditor.client.post(`${path}/notes`, {note: 'ถามตัวเอง'})).status, 403, 'not by the preparer')
+  t.is((await chief.client.post(`${path}/notes`, {note: 'สุ่มอย่างไร'})).status, 303)
+  t.is((await review(chief, path)).status, 409, 'not with an open note')
+  const [note] = (await read(auditor, path)).notes
+  const at = `${path}/notes/${note.id}`
   t.is((await chief.client.post(`${at}/clearing`, {version: '1'})).status, 409, 'not before it is answered')
   t.is((await chief.client.post(`${at}/answer`, {answer: 'ตอบเอง', version: '1'})).status, 403)
   t.is((await auditor.client.post(`${at}/answer`, {answer: '', version: '1'})).status, 422)
   t.is((await auditor.client.post(`${at}/answer`, {answer: 'สุ่มอย่างง่าย', version: '1'})).status, 303)
   t.is((await auditor.client.post(`${at}/clearing`, {version: '2'})).status, 403, 'never by the preparer')
   t.is((await chief.client.post(`${at}/clearing`, {version: '2'})).status, 303)
-  t.is((await review(chief, address)).status, 303)
+  t.is((await review(chief, path)).status, 303)
 })
 
 test('who wrote in a paper does not review it, and a peer does', async (t) => {
   const {deps, auditor, chief, engagementId, paper, sign, review, read} = await fieldwork(t)
-  const address = await paper()
-  const {version} = await read(chief, address)
-  await chief.client.post(`${address}/edit`, {...written, reference: 'A-1', result: 'แก้คำ', version: String(version)})
-  await sign(auditor, address)
-  t.is((await review(chief, address)).status, 403)
+  const path = await paper()
+  const {version} = await read(chief, path)
+  await chief.client.post(`${path}/edit`, {...written, reference: 'A-1', result: 'แก้คำ', version: String(version)})
+  await sign(auditor, path)
+  t.is((await review(chief, path)).status, 403)
   const outsider = await peer(deps, engagementId, chief.client)
-  t.is((await review(auditor, address)).status, 403, 'no second look while a peer can review')
-  t.is((await review(outsider, address)).status, 303)
-  t.is((await read(chief, address)).signatures[0].way, 'สอบทานโดยผู้ตรวจสอบจากภายนอก')
+  t.is((await review(auditor, path)).status, 403, 'no second look while a peer can review')
+  t.is((await review(outsider, path)).status, 303)
+  t.is((await read(chief, path)).signatures[0].way, 'สอบทานโดยผู้ตรวจสอบจากภายนอก')
 })
 
 test('a peer sees and reviews the engagement he was asked for, and nothing else', async (t) => {
   const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign} = await fieldwork(t)
-  const address = await paper()
-  await sign(auditor, address)
+  const path = await paper()
+  await sign(auditor, path)
   const outsider = await peer(deps, engagementId, chief.client)
   t.is((await outsider.client.get(papers)).status, 200)
-  t.is((await outsider.client.get(address)).status, 200)
+  t.is((await outsider.client.get(path)).status, 200)
   t.is((await outsider.client.post(papers, {...written, reference: 'A-5'})).status, 403)
-  t.is((await outsider.client.post(`${address}/edit`, {...written, reference: 'A-1', version: '2'})).status, 403)
+  t.is((await outsider.client.post(`${path}/edit`, {...written, reference: 'A-1', version: '2'})).status, 403)
   const other = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   t.is((await outsider.client.get(`/audit/engagements/${other}/papers`)).status, 404)
-  const crossed = `/audit/engagements/${other}/papers/${address.split('/').at(-1)}`
+  const crossed = `/audit/engagements/${other}/papers/${path.split('/').at(-1)}`
   t.is((await outsider.client.get(crossed)).status, 404)
   t.is((await chief.client.get(crossed)).status, 404, 'a paper stands in its own engagement only')
 })
 
 test('nobody outside the audit unit sees a paper, an agency least of all', async (t) => {
   const {staff, id, papers, paper} = await fieldwork(t)
-  const address = await paper()
+  const path = await paper()
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
     await staff('auditee-contact', 'ผู้ประสาน', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
@@ -225,7 +225,7 @@ test('nobody outside the audit unit sees a paper, an agency least of all', async
     await staff('administrator', 'ผู้ดูแล'),
   ]
   for (const {client} of strangers) {
-    for (const where of [papers, address, `${address}/print`, `${papers}/print`, `${address}/sample.xlsx`])
+    for (const where of [papers, path, `${path}/print`, `${papers}/print`, `${path}/sample.xlsx`])
       for (const {status} of [await client.get(where), await client.getJson(where)]) t.is(status, 404, where)
     t.is((await client.post(papers, {...written, reference: 'B-1'})).status, 404)
   }
@@ -234,16 +234,16 @@ test('nobody outside the audit unit sees a paper, an agency least of all', async
 test('an auditor who is alone looks again after the days the office set, by a checklist, and it is told so', async (t) => {
   const {deps, auditor, chief, paper, sign, review, read} = await fieldwork(t)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', chief.accountId).execute()
-  const address = await paper()
-  await sign(auditor, address)
-  t.is((await review(auditor, address)).status, 403, 'not on the day itself')
-  t.regex((await auditor.client.get(address)).text, /ทบทวนซ้ำด้วยตนเองได้ตั้งแต่ 18 ม\.ค\. 2570/)
+  const path = await paper()
+  await sign(auditor, path)
+  t.is((await review(auditor, path)).status, 403, 'not on the day itself')
+  t.regex((await auditor.client.get(path)).text, /ทบทวนซ้ำด้วยตนเองได้ตั้งแต่ 18 ม\.ค\. 2570/)
   await deps.db.updateTable('workingPaper').set({preparedOn: '2027-01-12'}).execute()
-  const hasty = await review(auditor, address, {checklist: ['purpose']})
+  const hasty = await review(auditor, path, {checklist: ['purpose']})
   t.is(hasty.status, 422, 'every point is gone through')
   const checklist = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion']
-  t.is((await review(auditor, address, {checklist})).status, 303)
-  const [signature] = (await read(auditor, address)).signatures
+  t.is((await review(auditor, path, {checklist})).status, 303)
+  const [signature] = (await read(auditor, path)).signatures
   t.is(signature.way, 'ผู้จัดทำทบทวนซ้ำด้วยตนเอง')
   t.is(signature.checklist.length, 6)
 })

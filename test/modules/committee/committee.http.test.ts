@@ -29,34 +29,34 @@ type Shown = {
   panels: {model: {lines: {outcome: string; said: string}[]}}[]
 }
 
-const shown = async (client: Client, address: string): Promise<Shown> => (await client.getJson(address)).json()
+const shown = async (client: Client, path: string): Promise<Shown> => (await client.getJson(path)).json()
 
 test('a secretary establishes a committee and names its members: an official, the governor, somebody from outside', async (t) => {
   const {deps, unitId, client, secretary, someone} = await office(t)
   const governor = await someone({roles: ['governor'], name: 'นายผู้ว่า เมืองมุก'})
   const made = await secretary.post('/committees', {...established, unitId})
   t.is(made.status, 303)
-  const address = made.location ?? ''
-  const choose = await secretary.get(`${address}/members/new`)
+  const path = made.location ?? ''
+  const choose = await secretary.get(`${path}/members/new`)
   t.regex(choose.text, /ข้าราชการที่ได้รับเลือก/)
   const from = {fromDay: '1 พ.ค. 2567', toDay: '', letter: '', replacesId: ''}
-  const name = (fields: Record<string, string | string[]>) => secretary.post(`${address}/members`, {...from, ...fields})
+  const name = (fields: Record<string, string | string[]>) => secretary.post(`${path}/members`, {...from, ...fields})
   t.is((await name({way: 'post', capacity: 'chair', positionId: 'governor'})).status, 303)
   const officialId = await officialIn(deps, unitId, {firstName: 'สมหญิง', positionTitle: 'หัวหน้ากลุ่มงาน'})
-  const found = await secretary.get(`${address}/members/new?way=official&capacity=elected&q=สมหญิง`)
+  const found = await secretary.get(`${path}/members/new?way=official&capacity=elected&q=สมหญิง`)
   t.regex(found.text, /นายสมหญิง ใจดี · หัวหน้ากลุ่มงาน/)
   const renamed = await officialIn(deps, unitId, {firstName: 'มาลัย'})
   await deps.db.updateTable('official').set({searchText: 'มาลัยใจดี นามเดิม'}).where('id', '=', renamed).execute()
-  const former = await secretary.get(`${address}/members/new?way=official&capacity=elected&q=นามเดิม`)
+  const former = await secretary.get(`${path}/members/new?way=official&capacity=elected&q=นามเดิม`)
   t.notRegex(former.text, /นายมาลัย/, 'whom he seats he knows by the name of today')
   const official = await person(deps, {officialId})
   const own = client.as(official.cookie)
-  t.is((await own.get(address)).status, 404)
+  t.is((await own.get(path)).status, 404)
   t.is((await name({way: 'official', capacity: 'elected', officialId, ministry: ''})).status, 303)
-  t.is((await own.get(address)).status, 200, 'an official reaches his committee with his own account')
+  t.is((await own.get(path)).status, 200, 'an official reaches his committee with his own account')
   const expert = {way: 'person', capacity: 'expert', name: 'ดร.ปัญญา รอบรู้', post: 'อาจารย์', accountName: ''}
   t.is((await name({...expert, fields: ['law', 'management'], otherCommittees: '0'})).status, 303)
-  const page = await shown(secretary, address)
+  const page = await shown(secretary, path)
   t.deepEqual(
     page.members.map((member) => [member.capacity, member.name, member.toDay]),
     [
@@ -66,9 +66,9 @@ test('a secretary establishes a committee and names its members: an official, th
     ],
   )
   await runJobs(deps)
-  const said = (await shown(secretary, address)).panels.flatMap(({model}) => model.lines)
+  const said = (await shown(secretary, path)).panels.flatMap(({model}) => model.lines)
   t.true(said.some((line) => line.outcome === 'breached' && /องค์ประกอบไม่ครบ/.test(line.said)))
-  const html = await secretary.get(address)
+  const html = await secretary.get(path)
   t.regex(html.text, /ขาด 1 คน มี 1 คน/)
   t.regex(html.text, /มาตรา 19/)
   t.regex((await secretary.get('/committees')).text, /อ\.ก\.พ\.จังหวัดมุกดาหาร/)
@@ -83,8 +83,8 @@ test('a secretary establishes a committee and names its members: an official, th
 
 test('what is wrong with a new member is told all at once, at the field, and what was typed stays', async (t) => {
   const {deps, unitId, secretary} = await office(t)
-  const address = `/committees/${await committeeIn(deps, unitId)}`
-  const sent = await secretary.post(`${address}/members`, {
+  const path = `/committees/${await committeeIn(deps, unitId)}`
+  const sent = await secretary.post(`${path}/members`, {
     way: 'person',
     capacity: 'expert',
     name: '',
@@ -99,44 +99,44 @@ test('what is wrong with a new member is told all at once, at the field, and wha
   t.regex(sent.text, /value="ทนายความ"/)
   t.true((sent.text.match(/field-error/g) ?? []).length >= 4)
   const unknown = {way: 'official', capacity: 'elected', officialId: 'x', fromDay: '1/5/2567', toDay: '1/5/2566'}
-  t.regex((await secretary.post(`${address}/members`, unknown)).text, /วันสิ้นสุดต้องไม่ก่อนวันเริ่ม/)
-  t.is((await secretary.post(`${address}/members`, {...unknown, toDay: ''})).status, 422)
-  t.is((await secretary.post(`${address}/members`, {way: 'magic'})).status, 422)
+  t.regex((await secretary.post(`${path}/members`, unknown)).text, /วันสิ้นสุดต้องไม่ก่อนวันเริ่ม/)
+  t.is((await secretary.post(`${path}/members`, {...unknown, toDay: ''})).status, 422)
+  t.is((await secretary.post(`${path}/members`, {way: 'magic'})).status, 422)
 })
 
 test('who follows somebody in the middle of a term serves the rest of it, and the other is a former member', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const committee = await committeeIn(deps, unitId)
-  const address = `/committees/${committee}`
+  const path = `/committees/${committee}`
   const before = await memberOf(deps, committee, {
     capacity: 'elected',
     name: 'นายเดิม ก่อนหน้า',
     ministry: 'กระทรวงมหาดไทย',
   })
-  const end = await secretary.post(`${address}/members/${before}/end`, {
+  const end = await secretary.post(`${path}/members/${before}/end`, {
     lastDay: '20 ธ.ค. 2569',
     reason: 'ย้ายไปจังหวัดอื่น',
     version: '1',
   })
   t.is(end.status, 303)
-  const vacant = await shown(secretary, address)
+  const vacant = await shown(secretary, path)
   t.like(vacant.former[0], {name: 'นายเดิม ก่อนหน้า', lastDay: '2026-12-20'})
   t.regex(vacant.warnings[0]?.text ?? '', /วาระเหลือน้อย/, '131 days of the term are left')
   const again = (version: string, lastDay = '21 ธ.ค. 2569') =>
-    secretary.post(`${address}/members/${before}/end`, {lastDay, reason: 'ย้ายไปจังหวัดอื่น', version})
+    secretary.post(`${path}/members/${before}/end`, {lastDay, reason: 'ย้ายไปจังหวัดอื่น', version})
   t.is((await again('1')).status, 409)
   t.is((await again('2')).status, 303, 'the day is put right')
   const next = {way: 'person', capacity: 'elected', name: 'นางใหม่ มาแทน', ministry: 'กระทรวงเกษตรและสหกรณ์'}
-  const named = await secretary.post(`${address}/members`, {...next, fromDay: '10 ม.ค. 2570', replacesId: before})
+  const named = await secretary.post(`${path}/members`, {...next, fromDay: '10 ม.ค. 2570', replacesId: before})
   t.is(named.status, 303)
-  const page = await shown(secretary, address)
+  const page = await shown(secretary, path)
   t.like(page.members[0], {name: 'นางใหม่ มาแทน', toDay: '2027-04-30'})
   t.deepEqual(
     page.warnings.filter(({text}) => /ว่าง/.test(text)),
     [],
   )
   t.is((await again('3')).status, 409, 'somebody has followed')
-  const past = await shown(secretary, `${address}?on=2026-12-21`)
+  const past = await shown(secretary, `${path}?on=2026-12-21`)
   t.deepEqual(
     past.members.map(({name}) => name),
     ['นายเดิม ก่อนหน้า'],
@@ -147,11 +147,11 @@ test('another term begins as a seat of its own, and two who renew it at once do 
   const {deps, unitId, secretary} = await office(t)
   const committee = await committeeIn(deps, unitId)
   const seat = await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 0})
-  const address = `/committees/${committee}`
+  const path = `/committees/${committee}`
   const renewal = {fromDay: '1 พ.ค. 2570', toDay: '', letter: 'คำสั่งที่ 7/2570', version: '1'}
-  t.is((await secretary.post(`${address}/members/${seat}/renewal`, renewal)).status, 303)
-  t.is((await secretary.post(`${address}/members/${seat}/renewal`, renewal)).status, 409)
-  const then = await shown(secretary, `${address}?on=2027-05-01`)
+  t.is((await secretary.post(`${path}/members/${seat}/renewal`, renewal)).status, 303)
+  t.is((await secretary.post(`${path}/members/${seat}/renewal`, renewal)).status, 409)
+  const then = await shown(secretary, `${path}?on=2027-05-01`)
   t.like(then.members[0], {name: 'นางสาวจันทร์ ดีงาม', toDay: '2030-04-30'})
 })
 
@@ -198,18 +198,18 @@ test('the night gives a new governor the chair and its papers', async (t) => {
 test('a closed committee stands in its own list and takes no member', async (t) => {
   const {deps, unitId, secretary} = await office(t)
   const committee = await committeeIn(deps, unitId)
-  const address = `/committees/${committee}`
-  const early = await secretary.post(`${address}/closure`, {closedOn: '1 ก.พ. 2570', reason: 'หมดภารกิจ', version: '1'})
+  const path = `/committees/${committee}`
+  const early = await secretary.post(`${path}/closure`, {closedOn: '1 ก.พ. 2570', reason: 'หมดภารกิจ', version: '1'})
   t.is(early.status, 422)
   t.is(
-    (await secretary.post(`${address}/closure`, {closedOn: '15 ม.ค. 2570', reason: 'หมดภารกิจ', version: '1'})).status,
+    (await secretary.post(`${path}/closure`, {closedOn: '15 ม.ค. 2570', reason: 'หมดภารกิจ', version: '1'})).status,
     303,
   )
   t.is((await secretary.getJson('/committees')).json().total, 0)
   t.is((await secretary.getJson('/committees?closed=yes')).json().total, 1)
   const late = {way: 'person', capacity: 'chair', name: 'นายสาย ไปแล้ว', fromDay: '16 ม.ค. 2570'}
-  t.is((await secretary.post(`${address}/members`, late)).status, 409)
-  t.is((await secretary.get(address)).status, 200)
+  t.is((await secretary.post(`${path}/members`, late)).status, 409)
+  t.is((await secretary.get(path)).status, 200)
 })
 
 test('every page and form of a committee is valid HTML in both languages, whoever has the seat', async (t) => {
@@ -229,24 +229,24 @@ test('every page and form of a committee is valid HTML in both languages, whoeve
     await memberOf(deps, committee, {capacity: 'elected', name: 'นายใหม่', fromDay: '2027-02-01'}),
   ]
   const council = await committeeIn(deps, id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
-  const address = `/committees/${committee}`
+  const path = `/committees/${committee}`
   const pages = [
     '/committees',
     '/committees?kind=ethics&q=x',
     '/committees/new',
-    address,
-    `${address}?on=31/2/2569`,
-    `${address}?on=2026-10-01`,
-    `${address}/change`,
-    `${address}/closure`,
-    `${address}/members/new`,
+    path,
+    `${path}?on=31/2/2569`,
+    `${path}?on=2026-10-01`,
+    `${path}/change`,
+    `${path}/closure`,
+    `${path}/members/new`,
     ...['official', 'post', 'person'].flatMap((way) =>
-      ['chair', 'expert', 'elected'].map((each) => `${address}/members/new?way=${way}&capacity=${each}&q=ก`),
+      ['chair', 'expert', 'elected'].map((each) => `${path}/members/new?way=${way}&capacity=${each}&q=ก`),
     ),
     `/committees/${council}/members/new?way=person&capacity=local-council`,
     ...seats
       .slice(0, 3)
-      .flatMap((seat) => ['change', 'renewal', 'end'].map((form) => `${address}/members/${seat}/${form}`)),
+      .flatMap((seat) => ['change', 'renewal', 'end'].map((form) => `${path}/members/${seat}/${form}`)),
   ]
   for (const page of pages)
     for (const lang of ['th', 'en']) {

@@ -22,9 +22,9 @@ const plan = (committeeId: string, heldOn: string) => ({committeeId, heldOn, sta
 async function putOff(t: ExecutionContext, secretary: Client, meeting: string, next: Record<string, string>) {
   const {form} = (await secretary.getJson(`${meeting}/cancellation`)).json()
   await send(t, secretary, `${meeting}/cancellation`, {reason: 'น้ำท่วม', version: String(form.version)})
-  const address = await send(t, secretary, '/meetings', next)
-  const {agenda} = (await secretary.getJson(address)).json()
-  return {meeting: address, items: (agenda[2].items as {href: string}[]).map(({href}) => href)}
+  const path = await send(t, secretary, '/meetings', next)
+  const {agenda} = (await secretary.getJson(path)).json()
+  return {meeting: path, items: (agenda[2].items as {href: string}[]).map(({href}) => href)}
 }
 
 /** All that the trail says of an item, with every event opened. */

@@ -83,10 +83,10 @@ test('a project and a visit are put right by who saw them last, and what stood t
 
 test('other committees have no such work, and a closed one writes no more', async (t) => {
   const other = await committeeOf(t, {})
-  const address = `/committees/${other.committeeId}`
-  t.is((await other.secretary.get(`${address}/oversight`)).status, 404)
-  t.is((await other.secretary.post(`${address}/oversight`, road)).status, 404)
-  t.notRegex((await other.secretary.get(address)).text, /\/oversight/)
+  const path = `/committees/${other.committeeId}`
+  t.is((await other.secretary.get(`${path}/oversight`)).status, 404)
+  t.is((await other.secretary.post(`${path}/oversight`, road)).status, 404)
+  t.notRegex((await other.secretary.get(path)).text, /\/oversight/)
   const {secretary, plan, project, committeeId} = await overseers(t)
   await send(t, secretary, `/committees/${committeeId}/closure`, {
     closedOn: '1/1/2570',
@@ -144,8 +144,8 @@ test('the report of half a fiscal year tells what was done in it, on paper and a
   const advice = {addressee: 'agency', letter: 'มห 0017/45', sentOn: '13/1/2570', text: 'เร่งรัดงานไหล่ทาง'}
   await send(t, secretary, `${project}/advice`, advice)
   const member = members[2]?.client ?? secretary
-  const address = `${plan}/report?year=2570&half=1`
-  const first = await member.get(address)
+  const path = `${plan}/report?year=2570&half=1`
+  const first = await member.get(path)
   t.regex(first.text, /ตั้งแต่วันที่ 1 ตุลาคม พ\.ศ\. 2569 ถึงวันที่ 31 มีนาคม พ\.ศ\. 2570/)
   t.regex(first.text, /สอดส่อง 1 โครงการ ลงพื้นที่ 1 ครั้ง ใน 1 โครงการ .* 1 ฉบับ ได้รับคำตอบแล้ว 0 ฉบับ/)
   t.regex(first.text, /ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงาน/)
@@ -154,7 +154,7 @@ test('the report of half a fiscal year tells what was done in it, on paper and a
   const before = await member.get(`${plan}/report?year=2569&half=2`)
   t.regex(before.text, /ยังไม่เริ่มงาน/, 'also of a project that a later plan has')
   t.notRegex(before.text, /เร่งรัดงานไหล่ทาง/)
-  const word = await member.get(`${address}&as=word`)
+  const word = await member.get(`${path}&as=word`)
   t.is(word.status, 200)
   t.regex(word.headers.get('content-type') ?? '', /wordprocessingml/)
 })

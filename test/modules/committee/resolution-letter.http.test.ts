@@ -86,10 +86,10 @@ test('a motion that was voted down is told as one: to whom it concerned, in the 
     `${meeting}/minutes/print`,
     `${meeting}/minutes/items/${item.split('/').at(-1)}/extract`,
   ]
-  for (const address of [...papers, item, '/resolutions']) {
-    const {status, text} = await secretary.get(address)
-    t.is(status, 200, address)
-    t.true(text.includes(defeated), address)
-    if (address !== '/resolutions') t.true(text.includes(vote), address)
+  for (const path of [...papers, item, '/resolutions']) {
+    const {status, text} = await secretary.get(path)
+    t.is(status, 200, path)
+    t.true(text.includes(defeated), path)
+    if (path !== '/resolutions') t.true(text.includes(vote), path)
   }
 })

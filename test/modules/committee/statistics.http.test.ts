@@ -26,9 +26,9 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
   await send(t, secretary, `${second}/closing`, {as: 'deferred'})
   await send(t, secretary, `${meeting}/ending`)
 
-  const address = `/committees/${committeeId}/statistics`
+  const path = `/committees/${committeeId}/statistics`
   const queries = countQueries(deps)
-  const {tables, lead} = (await secretary.getJson(address)).json()
+  const {tables, lead} = (await secretary.getJson(path)).json()
   const asked = queries.count()
   t.regex(lead, /พ\.ศ\. 2570 ประชุม 1 ครั้ง มีมติ 1 เรื่อง/)
   const rows = (at: number): Row[] => tables[at].rows
@@ -48,18 +48,18 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
     [0, 0, 0, 1],
   )
 
-  const recused = (await members[3]?.client.getJson(address))?.json().tables
+  const recused = (await members[3]?.client.getJson(path))?.json().tables
   t.is(recused[2].rows.length, 1, 'whom an item concerns does not find it among the figures either')
-  t.is((await secretary.get(`${address}/print?as=word`)).status, 200)
-  t.regex((await secretary.get(`${address}/print`)).text, /นายมานะ อดทน/)
-  t.is((await secretary.get(`${address}/export.xlsx`)).status, 200)
+  t.is((await secretary.get(`${path}/print?as=word`)).status, 200)
+  t.regex((await secretary.get(`${path}/print`)).text, /นายมานะ อดทน/)
+  t.is((await secretary.get(`${path}/export.xlsx`)).status, 200)
   const governor = await person(deps, {roles: ['governor'], unitId})
   t.is((await secretary.as(governor.cookie).get(`/committees/${committeeId}`)).status, 200)
-  t.is((await secretary.as(governor.cookie).get(address)).status, 404, 'he does not follow its meetings')
+  t.is((await secretary.as(governor.cookie).get(path)).status, 404, 'he does not follow its meetings')
 
   await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
   queries.reset()
-  await secretary.getJson(address)
+  await secretary.getJson(path)
   t.is(queries.count(), asked, 'as many questions whatever happened')
 })
 

@@ -50,7 +50,7 @@ test('what is late only by a number of the office’s own is missed, on its reco
 test('what is missed is counted and listed apart from breaches', async (t) => {
   const {hr, report} = await strictOffice(t)
   t.like(report, {outcomes: {breached: 2}, missed: 1})
-  const list = async (address: string) => (await hr.getJson(address)).json()
+  const list = async (path: string) => (await hr.getJson(path)).json()
   t.is((await list('/compliance/results?outcome=breached')).total, 2, 'the released filter finds both')
   const overview = await list('/compliance')
   const [first, second] = overview.tiles
@@ -65,9 +65,9 @@ test('what is missed is counted and listed apart from breaches', async (t) => {
   t.like(await list(second.href), {total: 1, items: [{record: {label: 'นายห้าเดือน ทดสอบ'}}]})
   t.deepEqual(labels(overview.breaches), ['นายเจ็ดเดือน ทดสอบ'])
   t.like((await list('/compliance/years/2570')).changes[0], {count: 1, lines: [{label: 'นายเจ็ดเดือน ทดสอบ'}]})
-  for (const address of ['/', '/compliance/years/2570', '/compliance/rules', `/compliance/rules/${probation}`]) {
-    const {text} = await hr.get(address)
-    t.true(text.includes(missed), address)
+  for (const path of ['/', '/compliance/years/2570', '/compliance/rules', `/compliance/rules/${probation}`]) {
+    const {text} = await hr.get(path)
+    t.true(text.includes(missed), path)
     t.deepEqual(await htmlProblems(text), [])
   }
 })

@@ -8,7 +8,7 @@ import {person} from '../../support/people.ts'
 import {officialIn, onDay, unitIn} from './support.ts'
 
 const probation = 'civil-service/probation-evaluated'
-const address = `/compliance/rules/${probation}/parameters/months`
+const path = `/compliance/rules/${probation}/parameters/months`
 const why = 'ตามหนังสือจังหวัด ที่ มห 0017.2/ว 12'
 
 async function office(t: ExecutionContext) {
@@ -55,7 +55,7 @@ test('an own number counts from its day: who began before is judged by the numbe
   const before = await officialIn(deps, treasury, {onProbationSince: '2027-01-10'})
   const after = await officialIn(deps, treasury, {onProbationSince: '2027-02-01'})
   await checkAll(onDay(deps, '2027-02-01'), {full: true})
-  const sent = await client.as(keeper.cookie).post(address, {value: '8', reason: why, version: '0'})
+  const sent = await client.as(keeper.cookie).post(path, {value: '8', reason: why, version: '0'})
   t.is(sent.status, 303)
   t.deepEqual(
     (await runJobs(onDay(deps, '2027-02-01'))).map(({kind}) => kind),
@@ -84,9 +84,9 @@ test('an own number counts from its day: who began before is judged by the numbe
 test('the page shows the own number with who and why, the default, and how sure that is', async (t) => {
   const {client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
-  t.like((await hr.getJson(address)).json(), {value: '6', own: false, can: {set: true}, total: 0})
-  await hr.post(address, {value: '๘', reason: why, version: '0'})
-  const model = (await hr.getJson(address)).json()
+  t.like((await hr.getJson(path)).json(), {value: '6', own: false, can: {set: true}, total: 0})
+  await hr.post(path, {value: '๘', reason: why, version: '0'})
+  const model = (await hr.getJson(path)).json()
   t.like(model, {value: '8', shipped: '6', own: true, since: '2027-01-15', who: 'นางสาวสุดา ใจดี', why, total: 1})
   t.is(model.citation.certainty, 'recalled')
   const rule = (await hr.getJson(`/compliance/rules/${probation}`)).json()
@@ -97,9 +97,9 @@ test('the page shows the own number with who and why, the default, and how sure 
 test('the default holds again when that is said', async (t) => {
   const {client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
-  await hr.post(address, {value: '8', reason: why, version: '0'})
-  t.is((await hr.post(address, {shipped: 'yes', value: '', reason: why, version: '1'})).status, 303)
-  t.like((await hr.getJson(address)).json(), {value: '6', own: false, total: 2})
+  await hr.post(path, {value: '8', reason: why, version: '0'})
+  t.is((await hr.post(path, {shipped: 'yes', value: '', reason: why, version: '1'})).status, 303)
+  t.like((await hr.getJson(path)).json(), {value: '6', own: false, total: 2})
 })
 
 test('only who keeps the register of the whole province sets a number; everybody may know it', async (t) => {
@@ -113,8 +113,8 @@ test('only who keeps the register of the whole province sets a number; everybody
     await person(deps, {}),
   ]
   for (const {cookie} of others) {
-    t.like((await client.as(cookie).getJson(address)).json(), {value: '6', form: null, can: {set: false}})
-    t.is((await client.as(cookie).postJson(address, sent)).status, 403)
+    t.like((await client.as(cookie).getJson(path)).json(), {value: '6', form: null, can: {set: false}})
+    t.is((await client.as(cookie).postJson(path, sent)).status, 403)
   }
   t.deepEqual(await deps.db.selectFrom('officeParameter').select('id').execute(), [])
 })
@@ -122,19 +122,19 @@ test('only who keeps the register of the whole province sets a number; everybody
 test('a number that cannot be, a day gone by and a missing reason are told all with what was typed', async (t) => {
   const {client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
-  const wrong = await hr.post(address, {value: '0', from: '31/2/2570', reason: '', version: '0'})
+  const wrong = await hr.post(path, {value: '0', from: '31/2/2570', reason: '', version: '0'})
   t.is(wrong.status, 422)
   for (const field of ['f-value', 'f-from', 'f-reason']) t.true(wrong.text.includes(`href="#${field}"`), field)
   t.true(wrong.text.includes('31/2/2570'))
-  t.is((await hr.post(address, {value: '8', from: '14/1/2570', reason: why, version: '0'})).status, 422)
-  t.is((await hr.post(address, {value: '', reason: why, version: '0'})).status, 422)
+  t.is((await hr.post(path, {value: '8', from: '14/1/2570', reason: why, version: '0'})).status, 422)
+  t.is((await hr.post(path, {value: '', reason: why, version: '0'})).status, 422)
 })
 
 test('two who set a number at once do not overwrite each other', async (t) => {
   const {deps, client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
-  t.is((await hr.post(address, {value: '8', reason: why, version: '0'})).status, 303)
-  const late = await hr.post(address, {value: '9', reason: why, version: '0'})
+  t.is((await hr.post(path, {value: '8', reason: why, version: '0'})).status, 303)
+  const late = await hr.post(path, {value: '9', reason: why, version: '0'})
   t.is(late.status, 409)
   t.true(late.text.includes('value="9"'))
   const rows = await deps.db.selectFrom('officeParameter').select('value').execute()
@@ -143,7 +143,7 @@ test('two who set a number at once do not overwrite each other', async (t) => {
 
 test('a number set stands in the trail, with the one before', async (t) => {
   const {deps, client, keeper} = await office(t)
-  await client.as(keeper.cookie).post(address, {value: '8', reason: why, version: '0'})
+  await client.as(keeper.cookie).post(path, {value: '8', reason: why, version: '0'})
   const event = await deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')

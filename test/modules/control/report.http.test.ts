@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {judgedReport} from '#modules/control/judged.ts'
-import {dutyAddress, openDuty} from '#modules/duties'
+import {dutyPath, openDuty} from '#modules/duties'
 import {auditOffice} from '../../support/audit-office.ts'
 import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
 import {onceOf} from '../../support/database.ts'
@@ -57,12 +57,12 @@ test('a head sends only the rows that he saw', async (t) => {
   const {call, send, deps} = await officeOf(t)
   const {head, own, write} = (await call()).first
   await write()
-  const rowAddress = async () =>
+  const rowPath = async () =>
     `${own}/rows/${(await deps.db.selectFrom('controlRow').select('id').orderBy('id', 'desc').execute())[0]?.id}`
   const changes = {
     added: () => send(head, `${own}/rows/new`, {...row, risk: 'แถวที่เพิ่มภายหลัง'}),
-    changed: async () => send(head, await rowAddress(), {...row, risk: 'แถวที่แก้ภายหลัง'}),
-    removed: async () => send(head, `${await rowAddress()}/removal`),
+    changed: async () => send(head, await rowPath(), {...row, risk: 'แถวที่แก้ภายหลัง'}),
+    removed: async () => send(head, `${await rowPath()}/removal`),
   }
   for (const [name, change] of Object.entries(changes)) {
     const version = /name="version" value="(\d+)"/.exec((await head.client.get(`${own}/submission`)).text)?.[1] ?? ''
@@ -132,9 +132,9 @@ onceOf(test)('wherever a form is read, its wording is said to be recalled, but n
   const {report, reviewed, first, second} = await call()
   await reviewed()
   const paper = await send(secretary, `${report}/proposal`)
-  for (const address of [report, paper, first.own, `${second.own}/print`, `${report}/print/1`, `${report}/print/6`]) {
-    const {text} = await governor.client.get(address)
-    t.regex(text.replace(/<main class="sheet".*/s, ''), /ยังไม่ได้ตรวจสอบกับต้นฉบับ/, address)
+  for (const path of [report, paper, first.own, `${second.own}/print`, `${report}/print/1`, `${report}/print/6`]) {
+    const {text} = await governor.client.get(path)
+    t.regex(text.replace(/<main class="sheet".*/s, ''), /ยังไม่ได้ตรวจสอบกับต้นฉบับ/, path)
   }
 })
 
@@ -193,8 +193,8 @@ test('agencies, secretary and auditors each write their own part alone', async (
   await merge()
   await send(auditor, `${report}/review`, {opinion: 'inadequate', observations: 'ยังเป็นความลับ'})
   t.regex((await auditor.client.get(`${report}/print/6`)).text, /\(ร่าง\).*ยังไม่เพียงพอตาม.*ยังเป็นความลับ/s)
-  for (const address of [report, `${report}/print/6`, '/trail'])
-    t.notRegex((await secretary.client.get(address)).text, /ยังเป็นความลับ/)
+  for (const path of [report, `${report}/print/6`, '/trail'])
+    t.notRegex((await secretary.client.get(path)).text, /ยังเป็นความลับ/)
 })
 
 test('a row says all that is wrong at once, and a second tab loses nothing', async (t) => {
@@ -254,13 +254,13 @@ test('open findings are offered once, and only to who may read them', async (t) 
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: engagement.agency})
   for (const who of [contact, secretary]) t.is(await sectionOf(who, first.own, 'findings'), undefined)
   t.is(await sectionOf(second.head, second.own, 'findings'), undefined)
-  const address = `${first.own}/findings/${id}`
-  t.is((await contact.client.get(address)).status, 404)
-  t.notRegex((await fill(contact, address, {})).text, /ใบสำคัญ/)
-  t.is((await fill(contact, address, row)).status, 409)
+  const path = `${first.own}/findings/${id}`
+  t.is((await contact.client.get(path)).status, 404)
+  t.notRegex((await fill(contact, path, {})).text, /ใบสำคัญ/)
+  t.is((await fill(contact, path, row)).status, 409)
   t.is((await sectionOf(first.head, first.own, 'findings')).entries.length, 1)
-  t.regex((await first.head.client.get(address)).text, /ให้เรียกใบสำคัญและเรียกเงินคืน.*31\/0?3\/2570/s)
-  await send(first.head, address, row)
+  t.regex((await first.head.client.get(path)).text, /ให้เรียกใบสำคัญและเรียกเงินคืน.*31\/0?3\/2570/s)
+  await send(first.head, path, row)
   t.is(await sectionOf(first.head, first.own, 'findings'), undefined)
 })
 
@@ -277,7 +277,7 @@ test('a signature with a pen is recorded by the front office, and the year of th
   t.is(await state(), 'ลงนามแล้ว')
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ผู้ว่า\).*10 ธันวาคม พ.ศ. 2569/s)
   const year = {unitId: id('จังหวัดมุกดาหาร'), kind: 'control', fiscalYear: 2569, copy: false} as const
-  const duty = dutyAddress(await transact(deps, secretary.caller, (tx) => openDuty(tx, deps, year)))
+  const duty = dutyPath(await transact(deps, secretary.caller, (tx) => openDuty(tx, deps, year)))
   t.true((await secretary.client.get(duty)).text.includes(`href="${report}"`))
   t.false((await (await staff('hr-officer', 'บุคคล')).client.get(duty)).text.includes(report))
 })

@@ -49,8 +49,8 @@ async function office(t: ExecutionContext) {
     const {id, version} = await link.paper()
     return (await who.post(`/decisions/${id}/signature`, {version: String(version), outcome: 'approve'})).status
   }
-  const statuses = (address: string, ...readers: Client[]) =>
-    Promise.all(readers.map(async (who) => (await who.get(address)).status))
+  const statuses = (path: string, ...readers: Client[]) =>
+    Promise.all(readers.map(async (who) => (await who.get(path)).status))
   const errors = async (answer: ReturnType<Client['postJson']>) => Object.keys((await answer).json().error.fields)
   return {...centre, ...petitions, enter, called, standIn, propose, sign, statuses, errors}
 }

@@ -107,7 +107,7 @@ test('missing notices and evidence are asked for, and there is no third meeting'
 })
 
 test('an agreement waits to be told; what was said is for the centre alone, and goes with a hand-over', async (t) => {
-  const {on, page, put, governor, at, address, id} = await dispute(t)
+  const {on, page, put, governor, at, address: path, id} = await dispute(t)
   const {take, wrong, next, paper, officer, dues} = await on('2027-01-15')
   await take('sheet', sheet)
   await take('invitation', invitation('14/1/2570'))
@@ -118,7 +118,7 @@ test('an agreement waits to be told; what was said is for the centre alone, and 
   t.is((await page()).state, 'checked')
   t.regex(await paper('agreement'), /คืนหกพันบาท[\s\S]*\(นางบัวลา ผาสุข\)[\s\S]*ผู้รับมอบอำนาจ/)
   t.regex(await paper('record?round=1'), /ลับ[\s\S]*ยอมลด/)
-  const above = (await governor.get(address)).text
+  const above = (await governor.get(path)).text
   t.regex(above, /ร้านโขงการไฟฟ้า/)
   t.notRegex(above, /ยอมลด|หกพัน|บัวลา/)
   t.is((await governor.get(`${at}/papers/record?round=1`)).status, 403)
@@ -154,26 +154,26 @@ test('the buyer is named as he allows, on record, and is never stored with a pap
 })
 
 test('a third person is hidden in the sheet and the meetings too', async (t) => {
-  const {on, head, address} = await dispute(t)
+  const {on, head, address: path} = await dispute(t)
   const {take} = await on('2027-01-15')
   await take('sheet', {...sheet, damage: 'ช่างสมหมายซ่อมไม่ได้'})
   await take('invitation', invitation('14/1/2570'))
   await take('record', {...record('14/1/2570', 'again'), present: 'สองฝ่ายและสมหมาย'})
-  t.is((await head.post(`${address}/hiding`, {phrases: 'สมหมาย', reason: 'เจ้าตัวขอ'})).status, 303)
-  t.notRegex((await head.get(address)).text, /สมหมาย/)
+  t.is((await head.post(`${path}/hiding`, {phrases: 'สมหมาย', reason: 'เจ้าตัวขอ'})).status, 303)
+  t.notRegex((await head.get(path)).text, /สมหมาย/)
 })
 
 test('a dispute under way is neither joined away nor given up past the sub-committee', async (t) => {
-  const {on, head, address, id, matter, page} = await dispute(t)
+  const {on, head, address: path, id, matter, page} = await dispute(t)
   const {take} = await on('2027-01-15')
   await take('sheet', sheet)
   await take('invitation', invitation('14/1/2570'))
   t.false((await page(head)).next.some(({name}: {name: string}) => name === 'closing'))
   t.is((await head.post(`${(await matter()).address}/joining`, {ids: id})).status, 422)
   const ending = {outcome: 'not-solved', words: 'ร้านไม่ยอม', elsewhere: 'ศาล', version: '2'}
-  t.is((await head.post(`${address}/closing`, ending)).status, 422)
+  t.is((await head.post(`${path}/closing`, ending)).status, 422)
   await take('record', record('14/1/2570', 'failed'))
-  t.is((await head.post(`${address}/closing`, ending)).status, 303)
+  t.is((await head.post(`${path}/closing`, ending)).status, 303)
 })
 
 test('the example takes disputes to every end', async (t) => {

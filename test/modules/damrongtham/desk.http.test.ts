@@ -21,37 +21,37 @@ const related = ({sections}: Page, wanted: string) =>
 
 test('the petitioner is revealed for a reason, once, on the trail, and only to the centre', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
-  const {address, put} = await matter({petitionerKind: 'secret'})
+  const {address: path, put} = await matter({petitionerKind: 'secret'})
   const sent = {reason, submission: newId()}
   const refused = [
-    officer.post(`${address}/reveal`),
-    ...[governor, contact].map((who) => who.post(`${address}/reveal`, sent)),
+    officer.post(`${path}/reveal`),
+    ...[governor, contact].map((who) => who.post(`${path}/reveal`, sent)),
   ]
   t.deepEqual(
     (await Promise.all(refused)).map(({status}) => status),
     [422, 403, 404],
   )
-  const shown = await officer.post(`${address}/reveal`, sent)
+  const shown = await officer.post(`${path}/reveal`, sent)
   t.regex(shown.text, /บัวลา[\s\S]*081-000-0012/)
   t.is(shown.headers.get('cache-control'), 'no-store')
-  t.is((await officer.post(`${address}/reveal`, sent)).location, address)
-  const {text} = await officer.get(address)
+  t.is((await officer.post(`${path}/reveal`, sent)).location, path)
+  const {text} = await officer.get(path)
   t.true(text.includes(reason))
   t.notRegex(text + (await trailOf(deps)), /บัวลา/)
   await put({state: 'handed-over'})
-  t.is((await officer.post(`${address}/reveal`, {reason})).status, 404)
+  t.is((await officer.post(`${path}/reveal`, {reason})).status, 404)
 })
 
 test('his contact is corrected without being shown, and only the head ends a secrecy', async (t) => {
   const {deps, officer, head, matter} = await centreOffice(t)
-  const {address} = await matter({petitionerKind: 'secret'})
-  t.notRegex((await officer.get(`${address}/contact`)).text, /บัวลา|0012/)
+  const {address: path} = await matter({petitionerKind: 'secret'})
+  t.notRegex((await officer.get(`${path}/contact`)).text, /บัวลา|0012/)
   const sent = {phone: '089-999-0000', erase: 'address', petitionerKind: 'person', reason, version: '1'}
-  const {error} = (await officer.postJson(`${address}/contact`, {...sent, replyWay: 'letter'})).json()
+  const {error} = (await officer.postJson(`${path}/contact`, {...sent, replyWay: 'letter'})).json()
   t.deepEqual(Object.keys(error.fields).sort(), ['address', 'petitionerKind'])
-  t.is((await head.post(`${address}/contact`, sent)).status, 303)
-  t.is((await head.post(`${address}/contact`, sent)).status, 409)
-  const {facts} = (await officer.postJson(`${address}/reveal`, {reason})).json()
+  t.is((await head.post(`${path}/contact`, sent)).status, 303)
+  t.is((await head.post(`${path}/contact`, sent)).status, 409)
+  const {facts} = (await officer.postJson(`${path}/reveal`, {reason})).json()
   t.deepEqual(
     facts.map(({value}: {value: string}) => value),
     [villager.name, '089-999-0000', null, null],
@@ -93,8 +93,8 @@ test('joining makes no chain and no circle, and takes all or none', async (t) =>
   const {officer, head, matter} = await centreOffice(t)
   const [a, b, c, sent] = [await matter(), await matter(), await matter(), await matter()]
   await sent.put({state: 'sent'})
-  const join = async ({address}: typeof a, numbers: string, who = officer) =>
-    (await who.post(`${address}/joining`, {numbers})).status
+  const join = async ({address: path}: typeof a, numbers: string, who = officer) =>
+    (await who.post(`${path}/joining`, {numbers})).status
   for (const numbers of ['', '1/2570', '2/2570 4/2570', '2/2570, 99/2570', '2/2570 x'])
     t.is(await join(a, numbers), 422)
   t.is((await b.page()).state, 'new')

@@ -81,12 +81,12 @@ test("the same person's matters are shown, on the trail, but never a secret one 
 
 test('a correction keeps the former text, and the second of two tabs is told', async (t) => {
   const {officer, head, matter} = await centreOffice(t)
-  const {address, page} = await matter({channel: 'ช่องทางที่เลิกใช้'})
+  const {address: path, page} = await matter({channel: 'ช่องทางที่เลิกใช้'})
   const sent = {...least, channel: 'ช่องทางที่เลิกใช้', place: 'หนองสูง ภูวง', receivedOn: '5/1/2570', version: '1'}
-  const refused = await officer.postJson(`${address}/correction`, {...sent, receivedOn: '30/9/2569', about: '1/70'})
+  const refused = await officer.postJson(`${path}/correction`, {...sent, receivedOn: '30/9/2569', about: '1/70'})
   t.deepEqual(Object.keys(refused.json().error.fields).sort(), ['about', 'receivedOn'])
-  t.is((await officer.post(`${address}/correction`, sent)).status, 303)
-  const second = await head.post(`${address}/correction`, {...sent, what: 'ข้อความของแท็บที่สอง'})
+  t.is((await officer.post(`${path}/correction`, sent)).status, 303)
+  const second = await head.post(`${path}/correction`, {...sent, what: 'ข้อความของแท็บที่สอง'})
   t.is(second.status, 409)
   t.regex(second.text, /ไฟถนนดับทั้งสาย[\s\S]*ข้อความของแท็บที่สอง/)
   t.regex((await page()).notes[0].words, /น้ำเซาะถนนขาด/)

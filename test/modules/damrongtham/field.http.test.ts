@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readCoordinates} from '#modules/damrongtham/field/visit.ts'
-import {docketAddress} from '#modules/integrity/docket/docket.ts'
+import {docketPath} from '#modules/integrity/docket/docket.ts'
 import type {Client} from '../../support/app.ts'
 import {centreOffice} from '../../support/centre.ts'
 import {committeeIn, memberOf} from '../../support/committees.ts'
@@ -27,15 +27,15 @@ test('coordinates are read as phones write them, and refused when they are the w
 
 test('a site visit is recorded with its pictures, corrected once by two tabs, and printed', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
-  const {address, page, put} = await matter()
-  const add = `${address}/visits/new`
+  const {address: path, page, put} = await matter()
+  const add = `${path}/visits/new`
   t.deepEqual(await htmlProblems((await officer.get(add)).text), [])
   const wrong = await officer.postJson(add, {...visit, visitedOn: '3/1/2570', coordinates: '104.7, 16.5', found: ''})
   t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['coordinates', 'found', 'visitedOn'])
   t.is((await governor.post(add, visit)).status, 403)
   t.is((await officer.upload(add, {...visit, coordinates: '16.5, 104.7'}, picture)).status, 303)
   const [{edit = '', print = '', pictures: [shown] = []} = {}] = visitsIn(await page())
-  t.deepEqual(await htmlProblems((await officer.get(address)).text), [])
+  t.deepEqual(await htmlProblems((await officer.get(path)).text), [])
   t.deepEqual([(await governor.get(shown?.src ?? '')).status, (await contact.get(shown?.src ?? '')).status], [200, 404])
   const word = await fetch(`${officer.url}${print}?as=word`, {headers: {cookie: officer.cookie ?? ''}})
   t.regex(await documentOf(new Uint8Array(await word.arrayBuffer())), /16\.500000[\s\S]*คอสะพานทรุด[\s\S]*png/)
@@ -54,10 +54,10 @@ test('a site visit is recorded with its pictures, corrected once by two tabs, an
 
 test("a third person's data are hidden in a site visit too", async (t) => {
   const {head, matter} = await centreOffice(t)
-  const {address} = await matter()
-  await send(t, head, `${address}/visits/new`, {...visit, found: 'นายสมปอง ทองดี ป่วยติดเตียง'})
-  await send(t, head, `${address}/hiding`, {phrases: 'สมปอง ทองดี', reason: 'เจ้าของข้อมูลขอ'})
-  t.notRegex((await head.get(address)).text, /สมปอง/)
+  const {address: path} = await matter()
+  await send(t, head, `${path}/visits/new`, {...visit, found: 'นายสมปอง ทองดี ป่วยติดเตียง'})
+  await send(t, head, `${path}/hiding`, {phrases: 'สมปอง ทองดี', reason: 'เจ้าของข้อมูลขอ'})
+  t.notRegex((await head.get(path)).text, /สมปอง/)
 })
 
 /** A matter that was offered to a fact-finding committee, whose meeting is today. */
@@ -93,10 +93,10 @@ const traces = async (who: Client, addresses: string[]) =>
   ).flat()
 
 test('a committee decides a hard matter without its petitioner, and keeps nothing readable once HR has it', async (t) => {
-  const {officer, secretary, seats, meeting, place, address, put} = await offered(t)
+  const {officer, secretary, seats, meeting, place, address: path, put} = await offered(t)
   const item = await place()
   t.notRegex((await secretary.get(item)).text, /บัวลา/)
-  t.is((await secretary.get(address)).status, 404)
+  t.is((await secretary.get(path)).status, 404)
   await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})
   for (const memberId of seats) await send(t, secretary, `${meeting}/arrivals`, {memberId})
   await send(t, secretary, `${meeting}/opening`)
@@ -107,9 +107,9 @@ test('a committee decides a hard matter without its petitioner, and keeps nothin
   const discussion = `${meeting}/minutes/items/${item.split('/').at(-1)}`
   const {version} = (await secretary.getJson(discussion)).json().form
   await send(t, secretary, discussion, {discussion: 'แขวงรับว่าเป็นถนนของตน', version: String(version)})
-  t.notRegex((await officer.get(address)).text, /แขวงรับว่า/, 'a draft stays with the secretary')
+  t.notRegex((await officer.get(path)).text, /แขวงรับว่า/, 'a draft stays with the secretary')
   await send(t, secretary, `${meeting}/minutes/sending`)
-  t.regex((await officer.get(address)).text, /ร่วมกันซ่อม[\s\S]*ยังไม่รับรอง[\s\S]*แขวงรับว่า/)
+  t.regex((await officer.get(path)).text, /ร่วมกันซ่อม[\s\S]*ยังไม่รับรอง[\s\S]*แขวงรับว่า/)
   const pages = [item, meeting, `${meeting}/print`, `${meeting}/minutes`, `${meeting}/minutes/print`, '/resolutions']
   t.true((await traces(secretary, pages)).length >= 4)
   await put({state: 'handed-over'})
@@ -119,7 +119,7 @@ test('a committee decides a hard matter without its petitioner, and keeps nothin
 test('a secretary whom a matter concerns loses its offer, or its item', async (t) => {
   const nameOf = async (who: Client) => /ผู้ทดสอบ \w{6}/.exec((await who.get('/')).text)?.[0] ?? ''
   for (const isPlaced of [false, true]) {
-    const {deps, officer, secretary, meeting, place, address, province} = await offered(t)
+    const {deps, officer, secretary, meeting, place, address: path, province} = await offered(t)
     const pages = ['/meetings/offers', meeting, `${meeting}/print`, ...(isPlaced ? [await place()] : [])]
     const officialId = await officialIn(deps, province, {firstName: 'เลขา', surname: 'ถูกร้อง'})
     await deps.db
@@ -128,15 +128,15 @@ test('a secretary whom a matter concerns loses its offer, or its item', async (t
       .where('name', '=', await nameOf(secretary))
       .execute()
     t.notDeepEqual(await traces(secretary, pages), [])
-    await send(t, officer, `${address}/concern`, {accused: 'เลขา ถูกร้อง', version: '1'})
+    await send(t, officer, `${path}/concern`, {accused: 'เลขา ถูกร้อง', version: '1'})
     t.deepEqual(await traces(secretary, pages), [])
   }
 })
 
 test('a matter that concerns somebody is offered as a secret one, with his name', async (t) => {
   const {deps, province, officer, matter} = await centreOffice(t)
-  const {id, address} = await matter()
-  await send(t, officer, `${address}/concern`, {named: 'governor', version: '1'})
+  const {id, address: path} = await matter()
+  await send(t, officer, `${path}/concern`, {named: 'governor', version: '1'})
   const committeeId = await committeeIn(deps, province, {kind: 'fact-finding'})
   await send(t, officer, '/meetings/offers', {subject: 'Matter', ids: id, committeeId, note: 'ตรวจสอบ'})
   const {secrecy, concerned} = await deps.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
@@ -146,18 +146,18 @@ test('a matter that concerns somebody is offered as a secret one, with his name'
 
 for (const form of ['concern', 'handover'])
   test(`an open item becomes secret, with its papers, after the ${form} form of its matter`, async (t) => {
-    const {deps, officer, secretary, place, address} = await offered(t)
+    const {deps, officer, secretary, place, address: path} = await offered(t)
     await secretary.upload(`${await place()}/papers`, {}, pdfNamed('สำนวน.pdf'))
     t.true(await isStoredPlain(deps, 'สำนวน'))
     const fields = {named: 'governor', category: 'corruption', against: 'ผู้ว่าฯ', version: '1'}
-    await send(t, officer, `${address}/${form}`, fields)
+    await send(t, officer, `${path}/${form}`, fields)
     t.false(await isStoredPlain(deps, 'สำนวน'))
     t.deepEqual(await deps.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
   })
 
 test('a member leaves the room for a matter that is found to concern him after it was offered', async (t) => {
   for (const isPlaced of [false, true]) {
-    const {deps, officer, place, address, province, seats} = await offered(t)
+    const {deps, officer, place, address: path, province, seats} = await offered(t)
     const officialId = await officialIn(deps, province, {firstName: 'กรรมการ', surname: 'ที่ถูกร้อง'})
     await deps.db
       .updateTable('committeeMember')
@@ -165,7 +165,7 @@ test('a member leaves the room for a matter that is found to concern him after i
       .where('id', '=', seats[1] ?? '')
       .execute()
     if (isPlaced) await place()
-    await send(t, officer, `${address}/concern`, {accused: 'กรรมการ ที่ถูกร้อง', version: '1'})
+    await send(t, officer, `${path}/concern`, {accused: 'กรรมการ ที่ถูกร้อง', version: '1'})
     if (!isPlaced) await place()
     t.deepEqual(await deps.db.selectFrom('recusal').select('personId').execute(), [{personId: officialId}])
     t.deepEqual(await deps.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
@@ -195,20 +195,20 @@ test('the item of a consumer’s dispute is closed to its committee too once HR 
 })
 
 test('what waits for a committee hides a third person too, and leaves when the matter is withdrawn', async (t) => {
-  const {deps, head, secretary, place, address} = await offered(t)
+  const {deps, head, secretary, place, address: path} = await offered(t)
   const item = await place()
-  await send(t, head, `${address}/hiding`, {phrases: 'เกี่ยงกัน', reason: 'เจ้าตัวขอ'})
+  await send(t, head, `${path}/hiding`, {phrases: 'เกี่ยงกัน', reason: 'เจ้าตัวขอ'})
   t.regex((await secretary.getJson(item)).text, /สองหน่วยงาน\[ปกปิด\]ซ่อม/)
-  await send(t, head, `${address}/closing`, {outcome: 'withdrawn', version: '2'})
+  await send(t, head, `${path}/closing`, {outcome: 'withdrawn', version: '2'})
   t.deepEqual(await deps.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
 test('the visits of a matter go to HR with it', async (t) => {
   const {deps, officer, as, matter} = await centreOffice(t)
   const hr = await as('hr-head')
-  const {address} = await matter()
-  await officer.upload(`${address}/visits/new`, visit, picture)
-  await send(t, officer, `${address}/handover`, {category: 'corruption', against: 'ปลัดอำเภอ', version: '1'})
+  const {address: path} = await matter()
+  await officer.upload(`${path}/visits/new`, visit, picture)
+  await send(t, officer, `${path}/handover`, {category: 'corruption', against: 'ปลัดอำเภอ', version: '1'})
   t.deepEqual(await deps.db.selectFrom('siteVisit').select('id').execute(), [])
   const files = await deps.db.selectFrom('file').select('subject').execute()
   t.deepEqual(
@@ -216,5 +216,5 @@ test('the visits of a matter go to HR with it', async (t) => {
     [false],
   )
   const {docketId} = await deps.db.selectFrom('handover').select('docketId').executeTakeFirstOrThrow()
-  t.regex((await hr.get(docketAddress(docketId))).text, /คอสะพานทรุด/)
+  t.regex((await hr.get(docketPath(docketId))).text, /คอสะพานทรุด/)
 })

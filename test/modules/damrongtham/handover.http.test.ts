@@ -46,8 +46,8 @@ test('a matter that is handed over is a docket, and the centre keeps number, day
 
   const docket = await lastDocket()
   t.like(docket, {channel: 'damrongtham', letter: one.reference, what: 'ข้าพเจ้า นาย[ผู้ร้อง] ถูกเรียกค่าน้ำชา'})
-  const address = `/integrity/dockets/${docket.id}`
-  const {text} = await head.get(address)
+  const path = `/integrity/dockets/${docket.id}`
+  const {text} = await head.get(path)
   t.regex(text, /มีใบโอนเงิน/)
   t.is((await head.get(/\/files\/\w+/.exec(text)?.[0] ?? '')).text, '500')
   const sealed = await deps.db.selectFrom('complainant').selectAll().execute()
@@ -64,7 +64,7 @@ test('a matter that is handed over is a docket, and the centre keeps number, day
   for (const who of [clerk, chief]) for (const page of pages) t.notRegex((await who.get(page)).text, secrets, page)
   const statuses = (who: Client) =>
     Promise.all(
-      [one.address, `${one.address}/handover/print?as=word`, `${one.address}/noting`, file, address].map(
+      [one.address, `${one.address}/handover/print?as=word`, `${one.address}/noting`, file, path].map(
         async (page) => (await who.get(page)).status,
       ),
     )
@@ -199,8 +199,8 @@ test('whom a matter or a docket is closed to, it stays closed to when it crosses
 
   await nobody.postJson('/report', {...letter, ...writer, named: ['governor']})
   await write(toCentre)
-  const address = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
-  t.deepEqual([(await governor.get(address)).status, (await chief.get(address)).status], [404, 200])
+  const path = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
+  t.deepEqual([(await governor.get(path)).status, (await chief.get(path)).status], [404, 200])
 })
 
 test('a matter is closed to a relative of whom it accuses, as a docket is', async (t) => {

@@ -41,7 +41,7 @@ test('the desk shows the urgent and the oldest first, the list has pages, and ne
   async function asked() {
     for (const _ of ['warm', 'counted']) {
       queries.reset()
-      for (const address of ['/damrongtham', list]) await officer.get(address)
+      for (const path of ['/damrongtham', list]) await officer.get(path)
     }
     return queries.count()
   }

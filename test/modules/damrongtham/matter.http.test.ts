@@ -10,9 +10,9 @@ test('matters are numbered within their fiscal year, also when they come at once
 
 test('a matter is read by the centre and those above it, and its petitioner is not stored in clear', async (t) => {
   const {deps, head, officer, governor, chief, contact, as, matter} = await centreOffice(t)
-  const {address} = await matter()
+  const {address: path} = await matter()
   const people = [head, officer, governor, chief, contact, await as('hr-head'), await as('auditor')]
-  const statuses = await Promise.all(people.map(async (who) => (await who.get(address)).status))
+  const statuses = await Promise.all(people.map(async (who) => (await who.get(path)).status))
   t.deepEqual(statuses, [200, 200, 200, 200, 404, 404, 404])
   const stored = await Promise.all(
     (['petitioner', 'eventPayload'] as const).map((table) => deps.db.selectFrom(table).selectAll().execute()),

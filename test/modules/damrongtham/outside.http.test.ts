@@ -2,20 +2,19 @@ import test, {type ExecutionContext} from 'ava'
 import {readSheets, textOf} from '#lib/sheets'
 import {centreOffice} from '../../support/centre.ts'
 
-const address = '/damrongtham/outside'
+const path = '/damrongtham/outside'
 
 async function office(t: ExecutionContext) {
   const centre = await centreOffice(t)
   const {officer, deps} = centre
-  const upload = (name: string, bytes: Uint8Array) =>
-    officer.upload(`${address}/import`, {}, {field: 'file', name, bytes})
+  const upload = (name: string, bytes: Uint8Array) => officer.upload(`${path}/import`, {}, {field: 'file', name, bytes})
   return {
     ...centre,
     upload,
     send: (...lines: string[]) => upload('1567.csv', Buffer.from(lines.join('\n'))),
-    waiting: async (query = '') => (await officer.getJson(address + query)).json().items,
+    waiting: async (query = '') => (await officer.getJson(path + query)).json().items,
     exported: async () =>
-      (await fetch(`${officer.url}${address}/export.xlsx`, {headers: {cookie: officer.cookie ?? ''}})).bytes(),
+      (await fetch(`${officer.url}${path}/export.xlsx`, {headers: {cookie: officer.cookie ?? ''}})).bytes(),
     numbered: async () => {
       const rows = await deps.db
         .selectFrom('matter')
@@ -35,7 +34,7 @@ test('a matter waits until it is ticked for that system, and again when it chang
   await (await matter()).put({state: 'joined', joinedToId: id})
   const [{tick}, ...others] = await waiting()
   t.deepEqual(others, [])
-  t.is((await officer.post(address, {keyed: tick, [`number-${id}`]: 'มห-๑๒'})).status, 303)
+  t.is((await officer.post(path, {keyed: tick, [`number-${id}`]: 'มห-๑๒'})).status, 303)
   t.deepEqual(await waiting(), [])
   t.is((await waiting('?system=e-CMIS')).length, 1)
   t.regex((await officer.get(page)).text, /มห-12/)
@@ -43,14 +42,14 @@ test('a matter waits until it is ticked for that system, and again when it chang
   const [changed] = await waiting()
   t.regex(changed.why, /^เปลี่ยนแปลง/)
   await put({state: 'sent'})
-  await officer.post(address, {keyed: changed.tick})
+  await officer.post(path, {keyed: changed.tick})
   t.like(await waiting(), [{id, was: 'มห-12'}], 'he keyed it as it was before')
 })
 
 test('two matters never have one number, and a second tab is told', async (t) => {
   const {matter, officer, numbered} = await office(t)
   const [one, other] = [await matter(), await matter()]
-  const refused = await officer.post(address, {[`number-${one.id}`]: 'A 1', [`number-${other.id}`]: 'a1'})
+  const refused = await officer.post(path, {[`number-${one.id}`]: 'A 1', [`number-${other.id}`]: 'a1'})
   t.is(refused.status, 422)
   t.regex(refused.text, /value="A 1"/)
   t.deepEqual(await numbered(), [null, null])
@@ -63,8 +62,8 @@ test('two matters never have one number, and a second tab is told', async (t) =>
 test('the columns are chosen once, name no petitioner, and are read back', async (t) => {
   const {matter, officer, exported, upload, send, numbered} = await office(t)
   await matter({title: '=1+1'})
-  t.is((await officer.post(`${address}/columns`, {title: 'ก', topic: 'ก', version: '0'})).status, 422)
-  await officer.post(`${address}/columns`, {ours: 'ทะเบียนจังหวัด', reference: 'Ticket', title: 'Subject', version: '0'})
+  t.is((await officer.post(`${path}/columns`, {title: 'ก', topic: 'ก', version: '0'})).status, 422)
+  await officer.post(`${path}/columns`, {ours: 'ทะเบียนจังหวัด', reference: 'Ticket', title: 'Subject', version: '0'})
   const [sheet] = await readSheets(await exported())
   t.deepEqual(
     sheet?.rows.map(({cells}) => cells.map(textOf)),
@@ -73,7 +72,7 @@ test('the columns are chosen once, name no petitioner, and are read back', async
       ['1/2570', '', '=1+1'],
     ],
   )
-  t.is((await upload('out.xlsx', await exported())).location, `${address}?system=1567`)
+  t.is((await upload('out.xlsx', await exported())).location, `${path}?system=1567`)
   await send('ทะเบียนจังหวัด,Ticket,Subject', '1/2570,T-7,ถนน')
   t.deepEqual(await numbered(), ['T-7'])
 })
@@ -91,7 +90,7 @@ test('an imported row is never a second matter', async (t) => {
     'A4,6/1/2570,น้ำไม่ไหล,ป่าไร่,นายเคน คำนาดี',
   ]
   for (const _ of [1, 2]) {
-    t.is((await send(head, ...rows)).location, `${address}?system=1567`)
+    t.is((await send(head, ...rows)).location, `${path}?system=1567`)
     t.deepEqual(await numbered(), ['A2', 'A3', 'A1', 'A4'])
   }
   t.like(await deps.db.selectFrom('matter').selectAll().where('number', '=', 3).executeTakeFirst(), {

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {permissionDemo} from '#example/damrongtham/permission.ts'
 import {checkAll} from '#modules/compliance'
-import {manualsAddress, requestsAddress} from '#modules/damrongtham/permission/permission.ts'
+import {manualsPath, requestsPath} from '#modules/damrongtham/permission/permission.ts'
 import type {Answer} from '../../support/app.ts'
 import {centreOffice} from '../../support/centre.ts'
 import {officeOn, tasksOf} from '../../support/counter.ts'
@@ -20,17 +20,17 @@ const wrong = (answer: Answer) => Object.keys(answer.json().error.fields)
 
 async function counter(t: ExecutionContext) {
   const office = await centreOffice(t)
-  const first = (await office.officer.post(`${manualsAddress}/new`, manual)).location ?? ''
+  const first = (await office.officer.post(`${manualsPath}/new`, manual)).location ?? ''
   const on = async (today: string) => {
     const {officer, deps} = await officeOn(t, office, today)
     return {
       officer,
       deps,
       dues: () => tasksOf(deps, office, 'permission.due.'),
-      async take(address: string, form: Record<string, string | string[]>) {
-        t.is((await officer.get(address)).status, 200, address)
-        const {status, location} = await officer.post(address, form)
-        t.is(status, 303, address)
+      async take(path: string, form: Record<string, string | string[]>) {
+        t.is((await officer.get(path)).status, 200, path)
+        const {status, location} = await officer.post(path, form)
+        t.is(status, 303, path)
         t.is((await officer.get(location ?? '')).status, 200)
         return location ?? ''
       },
@@ -141,7 +141,7 @@ test('a request whose papers do not come is returned, but not before its day', a
 test('the example has requests under way and ended, and one can be withdrawn', async (t) => {
   const {deps, bySystem, officer} = await centreOffice(t)
   await bySystem((tx) => permissionDemo(tx, deps))
-  const listed = async (query = '') => (await officer.getJson(requestsAddress + query)).json().items
+  const listed = async (query = '') => (await officer.getJson(requestsPath + query)).json().items
   const [latest, ...others] = await listed()
   t.deepEqual(
     others.map(({badge}: {badge: {label: string}}) => badge.label),

@@ -18,8 +18,8 @@ async function centre(t: ExecutionContext) {
   const links = await linkOffice(t)
   const office = {...links, ...(await petitionsIn(t, links))}
   /** The page of a matter and every file that it links. */
-  async function reachedBy(who: Client, address: string): Promise<string> {
-    const {text} = await who.get(address)
+  async function reachedBy(who: Client, path: string): Promise<string> {
+    const {text} = await who.get(path)
     const files = await Promise.all([...new Set(text.match(/\/files\/\w+/g))].map((href) => who.get(href)))
     return [text, ...files.map((file) => file.text)].join()
   }
@@ -29,8 +29,8 @@ async function centre(t: ExecutionContext) {
     await one.put({state: 'ours'})
     return one
   }
-  const write = ({address}: {address: string}, fields: object) =>
-    office.officer.postJson(`${address}/links/new`, {...letter, agencyId: office.district, ...fields})
+  const write = ({address: path}: {address: string}, fields: object) =>
+    office.officer.postJson(`${path}/links/new`, {...letter, agencyId: office.district, ...fields})
   return {...office, reachedBy, sealed, secret, write}
 }
 

@@ -9,8 +9,8 @@ import {person} from '../../support/people.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 
 const december = (end = '') => `/damrongtham/reports${end}?month=2026-12`
-const sheetOf = async (who: Client, address: string) =>
-  /<main[\s\S]*<\/main>/.exec((await who.get(address)).text)?.[0].replace(/<[^>]+>/g, '') ?? ''
+const sheetOf = async (who: Client, path: string) =>
+  /<main[\s\S]*<\/main>/.exec((await who.get(path)).text)?.[0].replace(/<[^>]+>/g, '') ?? ''
 
 /** December has two matters. */
 async function office(t: ExecutionContext) {
@@ -45,8 +45,8 @@ test('a month stays as it was sent, with what was entered later beside it', asyn
     counts: {total: {received: 2}},
     sent: {sentOn: '2027-01-15', differences: [{column: 'received', sent: 2, now: 3}]},
   })
-  for (const address of [december(), december('/memo')]) {
-    const {text} = await governor.get(address)
+  for (const path of [december(), december('/memo')]) {
+    const {text} = await governor.get(path)
     t.regex(text, /รับใหม่: ส่งไป 2 ขณะนี้ 3/)
     t.deepEqual(await htmlProblems(text), [])
   }

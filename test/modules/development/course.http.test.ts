@@ -20,8 +20,8 @@ async function planned(t: ExecutionContext, more = {}) {
 }
 
 test('an agency names its own people, once each and no more than there are places', async (t) => {
-  const {address, hr, clerk, official, otherHead} = await planned(t)
-  const naming = `${address}/participants`
+  const {address: path, hr, clerk, official, otherHead} = await planned(t)
+  const naming = `${path}/participants`
   const refused = await clerk.post(naming, {names: 'ชูใจ รักวัฒนธรรม\nวีระ ขยันยิ่ง\nไม่มี ตัวตน'})
   t.is(refused.status, 422)
   t.regex(refused.text, /ตัวสะกด: ชูใจ รักวัฒนธรรม, ไม่มี ตัวตน/)
@@ -30,35 +30,35 @@ test('an agency names its own people, once each and no more than there are place
   await send(t, clerk, naming, {names: '1. วีระ ขยันยิ่ง\r\nวีระ\tขยันยิ่ง'})
   t.regex((await hr.post(naming, {names: 'มานะ อดทน\nชูใจ รักวัฒนธรรม'})).text, /เหลือ 1 ที่ แต่เสนอชื่อเพิ่ม 2 คน/)
   await send(t, hr, naming, {names: 'ชูใจ รักวัฒนธรรม\nวีระ ขยันยิ่ง'})
-  t.is((await hr.post(`${address}/edit`, {...course({places: '1'}), version: '1'})).status, 422)
-  const seen = await read(official.client, address)
+  t.is((await hr.post(`${path}/edit`, {...course({places: '1'}), version: '1'})).status, 422)
+  const seen = await read(official.client, path)
   t.deepEqual([seen.rows.length, seen.hidden], [1, 1])
-  await send(t, clerk, (await read(clerk, address)).rows[0].removal.action)
-  t.regex((await hr.get(address)).text, /วีระ/, 'HR reads who was withdrawn')
-  t.notRegex((await otherHead.client.get(address)).text, /วีระ/)
+  await send(t, clerk, (await read(clerk, path)).rows[0].removal.action)
+  t.regex((await hr.get(path)).text, /วีระ/, 'HR reads who was withdrawn')
+  t.notRegex((await otherHead.client.get(path)).text, /วีระ/)
 })
 
 test('who passed gets one entry in his file, which follows a corrected course and a corrected result', async (t) => {
-  const {deps, id, address, hr, official, colleague, file, fields} = await planned(t)
+  const {deps, id, address: path, hr, official, colleague, file, fields} = await planned(t)
   await moved(deps, official.id, id(culture), '2027-04-03')
-  await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
-  t.is((await read(hr, address)).rows[1].unit, treasury, 'where he worked then')
+  await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
+  t.is((await read(hr, path)).rows[1].unit, treasury, 'where he worked then')
   t.regex((await hr.get('/')).text, /บันทึกผลการอบรม/)
   const [mana = '', wira = ''] = await fields()
   const results = {cost: '18,500', [wira]: 'passed', [mana]: 'absent'}
-  await sendNow(t, hr, `${address}/results`, results)
-  await sendNow(t, hr, `${address}/results`, results)
+  await sendNow(t, hr, `${path}/results`, results)
+  await sendNow(t, hr, `${path}/results`, results)
   const entry = {course: 'ทีมงานที่ดี', trainingKind: 'course', organiser: 'สำนักงาน ก.พ.', hours: 12, certificate: null}
   t.deepEqual([await file(official.id), await file(colleague.id)], [[{...entry, version: 1}], []])
-  t.is((await read(hr, address)).lead, 'รับ 2 คน เสนอชื่อ 2 คน เข้าอบรม 1 คน')
-  t.is((await hr.post(`${address}/results`, {...results, version: '1'})).status, 409)
-  await sendNow(t, hr, `${address}/edit`, course({hours: '9'}))
+  t.is((await read(hr, path)).lead, 'รับ 2 คน เสนอชื่อ 2 คน เข้าอบรม 1 คน')
+  t.is((await hr.post(`${path}/results`, {...results, version: '1'})).status, 409)
+  await sendNow(t, hr, `${path}/edit`, course({hours: '9'}))
   t.deepEqual(await file(official.id), [{...entry, hours: 9, version: 2}])
   const swapped = {...results, [wira]: 'failed', [mana]: 'passed'}
-  t.is((await hr.post(`${address}/results`, {...swapped, version: '4'})).status, 422, 'a correction has a reason')
-  await sendNow(t, hr, `${address}/results`, {...swapped, reason: 'สลับชื่อกัน'})
+  t.is((await hr.post(`${path}/results`, {...swapped, version: '4'})).status, 422, 'a correction has a reason')
+  await sendNow(t, hr, `${path}/results`, {...swapped, reason: 'สลับชื่อกัน'})
   t.deepEqual([await file(official.id), await file(colleague.id)], [[], [{...entry, hours: 9, version: 1}]])
-  await sendNow(t, hr, `${address}/results`, {...swapped, [wira]: 'passed', reason: 'สอบซ่อมผ่าน'})
+  await sendNow(t, hr, `${path}/results`, {...swapped, [wira]: 'passed', reason: 'สอบซ่อมผ่าน'})
   t.deepEqual(await file(official.id), [{...entry, hours: 9, version: 3}])
   const report = (await hr.get(`${development}/report/print`)).text
   t.regex(report, /ใช้จ่ายแล้ว 18,500 บาท/)
@@ -66,14 +66,14 @@ test('who passed gets one entry in his file, which follows a corrected course an
 })
 
 test('nobody records his own result, and a course that was typed into a file is not written twice', async (t) => {
-  const {deps, nobody, id, address, hr, official, colleague, file, fields} = await planned(t)
+  const {deps, nobody, id, address: path, hr, official, colleague, file, fields} = await planned(t)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', official.id).execute()
   const own = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId: official.id})
   const typed = {course: 'ทีมงานที่ดี', trainingKind: 'seminar', validFrom: '1/4/2570'}
   await send(t, hr, `/personnel/officials/${colleague.id}/entries/training`, typed)
-  await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
+  await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
   const all = Object.fromEntries((await fields()).map((name) => [name, 'passed']))
-  await sendNow(t, nobody.as(own.cookie), `${address}/results`, {cost: '0', ...all})
+  await sendNow(t, nobody.as(own.cookie), `${path}/results`, {cost: '0', ...all})
   t.deepEqual(await file(official.id), [])
   t.deepEqual(
     (await file(colleague.id)).map(({trainingKind}) => trainingKind),
@@ -82,32 +82,32 @@ test('nobody records his own result, and a course that was typed into a file is 
 })
 
 test('a course that is still to come has no results, and a cancelled one frees its budget', async (t) => {
-  const {address, hr} = await planned(t, {startsOn: '1/5/2570', endsOn: '2/5/2570'})
+  const {address: path, hr} = await planned(t, {startsOn: '1/5/2570', endsOn: '2/5/2570'})
   await send(t, hr, `${development}/edit`, {aims: 'พัฒนาทีม', budget: '15,000'})
   t.is((await hr.post(`${development}/edit`, {aims: 'อีกหน้าต่างหนึ่ง', budget: '1', version: '0'})).status, 409)
   t.like((await read(hr, development)).tiles[1], {value: '20,000', note: 'เกินงบประมาณของปี 5,000 บาท'})
-  t.is((await hr.post(`${address}/results`, {cost: '0', version: '1'})).status, 409)
-  await sendNow(t, hr, `${address}/cancellation`, {reason: 'ผู้จัดงดรุ่นนี้'})
+  t.is((await hr.post(`${path}/results`, {cost: '0', version: '1'})).status, 409)
+  await sendNow(t, hr, `${path}/cancellation`, {reason: 'ผู้จัดงดรุ่นนี้'})
   t.like((await read(hr, development)).tiles[1], {value: '0', note: null})
-  t.is((await hr.post(`${address}/participants`, {names: 'วีระ ขยันยิ่ง'})).status, 409)
+  t.is((await hr.post(`${path}/participants`, {names: 'วีระ ขยันยิ่ง'})).status, 409)
 })
 
 test('the number of a post names its holder in any writing', async (t) => {
-  const {deps, address, hr, official} = await planned(t)
+  const {deps, address: path, hr, official} = await planned(t)
   await deps.db.updateTable('official').set({positionNumber: '9001'}).where('id', '=', official.id).execute()
-  t.is((await hr.post(`${address}/participants`, {names: 'วีระ ขยันยิ่ง (9,001)'})).status, 303)
+  t.is((await hr.post(`${path}/participants`, {names: 'วีระ ขยันยิ่ง (9,001)'})).status, 303)
 })
 
 test('a closed year takes no course, name or budget, but its results can still be put right', async (t) => {
-  const {deps, id, address, hr, official, file, fields} = await planned(t)
-  await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง'})
+  const {deps, id, address: path, hr, official, file, fields} = await planned(t)
+  await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง'})
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   const year = {unitId: id(provinceName), kind: 'development', fiscalYear: 2570, copy: false} as const
   await transact(deps, caller, (tx) => openDuty(tx, deps, year))
   await deps.db.updateTable('duty').set({closedOn: '2027-04-05'}).execute()
   t.is((await hr.post(`${development}/courses/new`, course())).status, 422)
   t.is((await hr.post(`${development}/edit`, {aims: 'พัฒนาทีม', budget: '1'})).status, 409)
-  t.is((await hr.post(`${address}/participants`, {names: 'มานะ อดทน'})).status, 409)
-  await sendNow(t, hr, `${address}/results`, {cost: '0', [String(await fields())]: 'passed'})
+  t.is((await hr.post(`${path}/participants`, {names: 'มานะ อดทน'})).status, 409)
+  await sendNow(t, hr, `${path}/results`, {cost: '0', [String(await fields())]: 'passed'})
   t.is((await file(official.id)).length, 1)
 })

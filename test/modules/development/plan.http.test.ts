@@ -95,12 +95,12 @@ test('a change asks both again, and nobody agrees to what he has not seen', asyn
 test('the superior finds an activity done or moves it into next year, and the days are counted', async (t) => {
   const {deps, id: unit, plan, first, second, head, otherHead, official, hr} = await agreedPlan(t)
   t.regex((await head.client.get('/')).text, /ติดตามผลแผนพัฒนารายบุคคล/)
-  const address = await send(t, hr, `${development}/courses/new`, course())
-  const offered = (await hr.get(`${address}/participants`)).text
+  const path = await send(t, hr, `${development}/courses/new`, course())
+  const offered = (await hr.get(`${path}/participants`)).text
   t.true(offered.includes(`value="${official.id}"`))
-  await send(t, hr, `${address}/participants`, {planned: official.id})
-  const [{id}] = (await read(hr, address)).rows
-  await sendNow(t, hr, `${address}/results`, {cost: '0', [`result-${id}`]: 'passed'})
+  await send(t, hr, `${path}/participants`, {planned: official.id})
+  const [{id}] = (await read(hr, path)).rows
+  await sendNow(t, hr, `${path}/results`, {cost: '0', [`result-${id}`]: 'passed'})
   await sendNow(t, official.client, `${first}/follow-up`, {progress: 'running', result: 'ประชุมแล้ว'})
   const done = {progress: 'done', result: 'ทำได้ดี', hours: '48'}
   const version = String((await read(hr, plan)).version)

@@ -40,17 +40,17 @@ test('the item of the ethics report is done on the day the report was sent, and 
 test('only its record opens such an item again', async (t) => {
   const {hr, at, duty, done} = await ethicsYear(t)
   await hr.postJson(`${at}/sending`, {sentOn: '30/10/2569', letter: 'มห 0017.5/1'})
-  const {address} = await duty.item('6')
+  const {address: path} = await duty.item('6')
   const post = async (name: string, body: object = {}) =>
-    (await hr.postJson(`${address}/${name}`, {version: (await duty.item('6')).version, ...body})).status
+    (await hr.postJson(`${path}/${name}`, {version: (await duty.item('6')).version, ...body})).status
   t.deepEqual([await post('waiver', {reason: 'ไม่ได้ส่ง'}), await post('reopening')], [409, 409])
   await post('answer', {answer: 'ส่งทางไปรษณีย์'})
   await post('link', {title: 'รายงาน', url: 'https://example.org/', onDay: '1/11/2569'})
-  const [{withdraw}] = (await hr.getJson(address)).json().evidence
+  const [{withdraw}] = (await hr.getJson(path)).json().evidence
   await hr.postJson(withdraw, {reason: 'ลิงก์ผิด'})
   t.deepEqual(await done(), {6: '2026-10-30'})
   t.is((await duty.item('6')).answer, 'ส่งทางไปรษณีย์')
-  t.notRegex((await hr.get(address)).text, /นำกลับมาดำเนินการ|item\.reopened/)
+  t.notRegex((await hr.get(path)).text, /นำกลับมาดำเนินการ|item\.reopened/)
 })
 
 test('an item is open again when its record is withdrawn, and a closed year stays as it is', async (t) => {

@@ -122,9 +122,9 @@ test('what a year published leaves the public page, and its ethics are judged as
   ])
   const [open, ethics] = [await year('openness'), await year('ethics')]
   await publishReady(hr, open.address)
-  const {address} = await open.item('O2')
-  await publishLinkOf(hr, address, `https://www.example.org/${word}`)
-  t.is((await hr.postJson(`${address}/disclosure/score`, {score: '50', remark: word, version: 0})).status, 200)
+  const {address: path} = await open.item('O2')
+  await publishLinkOf(hr, path, `https://www.example.org/${word}`)
+  t.is((await hr.postJson(`${path}/disclosure/score`, {score: '50', remark: word, version: 0})).status, 200)
   await close(open.id)
   const facts = await yearFacts(deps, {ids: [ethics.id]})
   t.like(facts, [{facts: {giftReportPublishedOn: '2027-01-15'}}])
@@ -187,7 +187,7 @@ onceOf(test)('with the years, gifts, advice and plans of the example destroyed, 
   const {on, destroyed} = destroying(t, deps, {head, chief, governor})
   on(runOut)
   for (const kind of ['duty', 'gift', 'advice', 'development-plan'])
-    for (const address of await destroyed(kind)) t.is((await head.getJson(address)).json().destroyedOn, runOut, address)
+    for (const path of await destroyed(kind)) t.is((await head.getJson(path)).json().destroyedOn, runOut, path)
   t.deepEqual((await verifyTrail(deps.db, deps.modules)).problems, [])
   const years = await deps.db.selectFrom('duty').select('id').execute()
   const pages = [

@@ -15,7 +15,7 @@ const first = {code: 'ก', title: 'แผน', demands: ['มีงบประ
 const second = {code: 'ข', title: 'รายงาน', due: '+10-31'}
 const link = {title: 'ประกาศ', url: 'https://www.example.org/a', onDay: '14/1/2570'}
 
-const pageOf = async (who: Client, address: string) => (await who.getJson(address)).json()
+const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()
 const fieldsOf = (answer: Answer) => Object.keys(answer.json().error.fields)
 
 /** A year with two items, and a live page that says what the test wants. */
@@ -27,9 +27,9 @@ async function office(t: ExecutionContext) {
   all.list('development', 2570, [first, second])
   const duty = await all.year('development')
   async function answer(who: Client, code: string, more: object = {}) {
-    const {address, version, demands} = await duty.item(code)
+    const {address: path, version, demands} = await duty.item(code)
     const met = (JSON.parse(demands) as string[]).map((_, at) => String(at))
-    return who.postJson(`${address}/answer`, {version, met, done: true, answer: 'ทำแล้ว', ...more})
+    return who.postJson(`${path}/answer`, {version, met, done: true, answer: 'ทำแล้ว', ...more})
   }
   async function finish(code: string) {
     await all.hr.postJson(`${(await duty.item(code)).address}/page`, {page: 'hr-plan', fiscalYear: '2570'})
@@ -107,26 +107,26 @@ onceOf(test)('a wrong file is named with its place, and the open year goes on', 
 
 test('an item is done with all its demands and evidence, and open again when that is withdrawn', async (t) => {
   const {hr, duty, answer} = await office(t)
-  const {address} = await duty.item('ก')
+  const {address: path} = await duty.item('ก')
   t.deepEqual(fieldsOf(await answer(hr, 'ก', {met: ['0']})), ['met', 'done'])
-  const wrong = await hr.postJson(`${address}/link`, {title: '', url: 'javascript:alert(1)', onDay: '16/1/2570'})
+  const wrong = await hr.postJson(`${path}/link`, {title: '', url: 'javascript:alert(1)', onDay: '16/1/2570'})
   t.deepEqual(fieldsOf(wrong).sort(), ['onDay', 'title', 'url'])
-  await hr.postJson(`${address}/link`, link)
+  await hr.postJson(`${path}/link`, link)
   await answer(hr, 'ก')
   t.like(await duty.item('ก'), {state: 'done', doneOn: '2027-01-15', ownerId: hr.accountId})
-  const [{withdraw, title}] = (await pageOf(hr, address)).evidence
+  const [{withdraw, title}] = (await pageOf(hr, path)).evidence
   t.true((await pageOf(hr, withdraw)).form.fields.reason.help.includes(title))
-  t.is((await hr.get(`${address}/withdrawal/x`)).status, 404)
+  t.is((await hr.get(`${path}/withdrawal/x`)).status, 404)
   await hr.postJson(withdraw, {reason: 'หน้าถูกลบ'})
-  const page = await pageOf(hr, address)
+  const page = await pageOf(hr, path)
   t.deepEqual([page.state, page.evidence[0].reason], ['open', 'หน้าถูกลบ'])
 })
 
 test('withdrawn evidence finishes no item', async (t) => {
   const {hr, duty, answer} = await office(t)
-  const {address} = await duty.item('ก')
-  await hr.postJson(`${address}/link`, link)
-  await hr.postJson((await pageOf(hr, address)).evidence[0].withdraw, {reason: 'หน้าถูกลบ'})
+  const {address: path} = await duty.item('ก')
+  await hr.postJson(`${path}/link`, link)
+  await hr.postJson((await pageOf(hr, path)).evidence[0].withdraw, {reason: 'หน้าถูกลบ'})
   const refused = await answer(hr, 'ก')
   t.is((await duty.item('ก')).state, 'open')
   t.deepEqual(fieldsOf(refused), ['done'])
@@ -135,13 +135,13 @@ test('withdrawn evidence finishes no item', async (t) => {
 test('an item that was not done is neither counted nor coloured as done', async (t) => {
   const {hr, duty, finish} = await office(t)
   await finish('ก')
-  const {address, version} = await duty.item('ข')
-  await hr.postJson(`${address}/waiver`, {version, reason: 'ไม่มีงบประมาณ'})
+  const {address: path, version} = await duty.item('ข')
+  await hr.postJson(`${path}/waiver`, {version, reason: 'ไม่มีงบประมาณ'})
   t.regex((await pageOf(hr, duty.address)).lead, /^แล้วเสร็จ 1 จาก 2 รายการ · ไม่ได้ดำเนินการ 1/)
   t.regex((await hr.get('/duties')).text, />1\/2</)
   const {months} = await pageOf(hr, '/duties/calendar?year=2571')
   const all = [...(await pageOf(hr, '/duties/calendar')).months, ...months].flatMap(({due}) => due)
-  const line = all.find(({href}) => href === address)
+  const line = all.find(({href}) => href === path)
   t.is(line.tone, 'neutral')
   t.regex(line.note, /ไม่ได้ดำเนินการ 1/)
 })
@@ -158,15 +158,15 @@ test("an item's history tells its demands in words, and nothing where there are 
 
 test('a withdrawn file no longer opens for those who only read the item', async (t) => {
   const {hr, head, duty} = await office(t)
-  const {address} = await duty.item('ก')
+  const {address: path} = await duty.item('ก')
   await hr.upload(
-    `${address}/file`,
+    `${path}/file`,
     {title: 'แนบผิด', onDay: '14/1/2570'},
     {field: 'files', name: 'a.pdf', bytes: samples.pdf},
   )
-  const [{withdraw, files}] = (await pageOf(hr, address)).evidence
+  const [{withdraw, files}] = (await pageOf(hr, path)).evidence
   const seenBy = async (who: Client) => [
-    (await pageOf(who, address)).evidence[0].files.length,
+    (await pageOf(who, path)).evidence[0].files.length,
     (await who.get(files[0].href)).status,
   ]
   t.deepEqual(await seenBy(head), [1, 200])
@@ -177,9 +177,9 @@ test('a withdrawn file no longer opens for those who only read the item', async 
 
 test('of two who write one answer the second sees both', async (t) => {
   const {hr, duty, answer} = await office(t)
-  const {address, version} = await duty.item('ข')
+  const {address: path, version} = await duty.item('ข')
   await answer(hr, 'ข', {done: false, answer: 'ของคนแรก'})
-  const refused = await hr.post(`${address}/answer`, {version: String(version), answer: 'ของคนที่สอง'})
+  const refused = await hr.post(`${path}/answer`, {version: String(version), answer: 'ของคนที่สอง'})
   t.is(refused.status, 409)
   t.regex(refused.text, /ของคนแรก[\s\S]*ของคนที่สอง/)
 })
@@ -187,8 +187,8 @@ test('of two who write one answer the second sees both', async (t) => {
 test('a live page follows the records until its year is closed', async (t) => {
   const {hr, duty, live, finish, move} = await office(t)
   await finish('ก')
-  const {address} = await duty.item('ก')
-  const read = async (more = '') => (await hr.get((await pageOf(hr, address)).evidence[0].href + more)).text
+  const {address: path} = await duty.item('ก')
+  const read = async (more = '') => (await hr.get((await pageOf(hr, path)).evidence[0].href + more)).text
   live.blocks = null
   t.regex((await move('closing')).json().error.fields[''], /ยังไม่เสร็จ: ข .*รายการ ก: หน้า/)
   live.blocks = [{text: 'ข้าราชการ 11 คน'}]
@@ -198,7 +198,7 @@ test('a live page follows the records until its year is closed', async (t) => {
   live.blocks = [{text: 'ข้าราชการ 12 คน'}]
   t.regex(await read(), /11 คน/)
   t.regex((await hr.get(`${duty.address}/print`)).text, /ไม่มีงบประมาณ/)
-  t.is((await hr.postJson(`${address}/link`, link)).status, 409)
+  t.is((await hr.postJson(`${path}/link`, link)).status, 409)
   await move('reopening', {reason: 'ตัวเลขผิด'})
   await move('closing')
   t.regex(await read(), /12 คน/)
@@ -256,10 +256,10 @@ test('the page of a year costs the same queries with 500 items as with two, and 
   const large = await year('development', 2571)
   await hr.postJson(`${(await large.item('ข้อ7')).address}/page`, {page: 'hr-plan', fiscalYear: '2570'})
   const queries = countQueries(deps)
-  async function cost(address: string) {
-    await hr.get(address)
+  async function cost(path: string) {
+    await hr.get(path)
     queries.reset()
-    t.is((await hr.get(address)).status, 200)
+    t.is((await hr.get(path)).status, 200)
     return queries.count()
   }
   t.is(await cost(large.address), await cost(duty.address))

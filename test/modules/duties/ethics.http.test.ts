@@ -93,10 +93,10 @@ test('a question is read by who asked and by HR; everybody reads the advice in g
 test('a breach has one of three measures, stands in the file of its official, and is never his to keep', async (t) => {
   const {hr, head, official, province, report} = await office(t)
   const own = await official({roles: ['hr-officer'], unitId: province})
-  const address = `/duties/ethics/breaches/of/${own.id}`
-  t.deepEqual(Object.keys((await hr.postJson(address, {...breach, measure: 'fine'})).json().error.fields), ['measure'])
-  t.is((await own.postJson(address, breach)).status, 404)
-  const [{id}] = (await hr.postJson(address, breach)).json().items
+  const path = `/duties/ethics/breaches/of/${own.id}`
+  t.deepEqual(Object.keys((await hr.postJson(path, {...breach, measure: 'fine'})).json().error.fields), ['measure'])
+  t.is((await own.postJson(path, breach)).status, 404)
+  const [{id}] = (await hr.postJson(path, breach)).json().items
   const reads = async (who: Client) => (await who.get(`/personnel/officials/${own.id}`)).text.includes(breach.what)
   t.deepEqual([await reads(hr), await reads(own), await reads(head)], [true, true, false])
   const retraction = {...breach, reason: 'ผิดคน', version: 1}

@@ -49,27 +49,27 @@ test('the profile counts the staff itself, and a category goes to one owner, who
 
 test('check points above a gate, or without evidence, are shown and not counted', async (t) => {
   const {hr, answer} = await pmqaOffice(t)
-  const {address, evidenceId} = await answer('1.1', [0, 2, 3, 4])
+  const {address: path, evidenceId} = await answer('1.1', [0, 2, 3, 4])
   const marks = async () => {
-    const {score, levels} = await panelOf(hr, address)
+    const {score, levels} = await panelOf(hr, path)
     return [score, ...levels.flatMap(({points}: {points: {is: string}[]}) => points.map(({is}) => is))]
   }
   t.deepEqual(await marks(), ['150.00', 'met', 'unmet', 'shut', 'shut', 'shut'])
-  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await sent(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
   t.deepEqual(await marks(), ['0.00', 'bare', 'unmet', 'bare', 'bare', 'bare'])
 })
 
 test('an offered live page becomes evidence where it is chosen, and another item’s evidence is refused', async (t) => {
   const {deps, agency, hr, year, post, answer} = await pmqaOffice(t)
   await officialIn(deps, agency)
-  const {address} = await year.item('5.1')
-  const path = `${address}/pmqa/answer`
+  const {address: pagePath} = await year.item('5.1')
+  const path = `${pagePath}/pmqa/answer`
   const {name, options} = (await formOf(hr, path)).list[3]
   t.true(options.some(({value}: {value: string}) => value === 'page:structure'))
   t.is((await post(hr, path, {[name]: (await answer('1.1', [])).evidenceId})).status, 422)
   t.is((await post(hr, path, {[name]: 'page:structure'})).status, 303)
-  t.is((await panelOf(hr, address)).score, '150.00')
-  t.is((await hr.getJson(address)).json().evidence[0].form, 'page')
+  t.is((await panelOf(hr, pagePath)).score, '150.00')
+  t.is((await hr.getJson(pagePath)).json().evidence[0].form, 'page')
 })
 
 test('the second of two who write one answer is shown both, and loses nothing', async (t) => {
@@ -96,10 +96,10 @@ test('it goes from review to the assessor’s score, each step at its stage', as
   const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
   const stands = async () => (await panelOf(hr, year.address)).stage
   const live = () => drawLive(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
-  const {address} = await answer('1.1', all)
+  const {address: path} = await answer('1.1', all)
   t.is(await refused('submission', {submittedOn: today(office)}), 409)
   await step('review')
-  t.is((await post(hr, `${address}/pmqa/answer`, texts)).status, 409)
+  t.is((await post(hr, `${path}/pmqa/answer`, texts)).status, 409)
   await decide('return', {words: 'เพิ่มหลักฐาน', returnTo: '0'})
   t.deepEqual([await stands(), await live()], ['drafting', null])
   await submitted(office)
@@ -114,19 +114,19 @@ test('it goes from review to the assessor’s score, each step at its stage', as
 
 test('whoever signs or prints by the shipped check points is told where they come from', async (t) => {
   const {deps, hr, governor, step, answer} = await pmqaOffice(t)
-  const {address} = await answer('1.1', all)
+  const {address: path} = await answer('1.1', all)
   await step('review')
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   t.regex((await governor.get(`/decisions/${id}`)).text, /ที่มาของบัญชีรายการ/)
-  t.regex((await hr.get(`${address}/pmqa/print`)).text, /ที่มาของบัญชีรายการ/)
+  t.regex((await hr.get(`${path}/pmqa/print`)).text, /ที่มาของบัญชีรายการ/)
 })
 
 test('evidence withdrawn after approval leaves score and document, and is shown until it is approved anew', async (t) => {
   const office = await pmqaOffice(t)
   const {hr, year, step, answer} = office
-  const {address, evidenceId} = await answer('1.1', all)
+  const {address: path, evidenceId} = await answer('1.1', all)
   await submitted(office)
-  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await sent(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
   t.like(await factsOf(office), {overall: 17.86, meanOfCategories: 0, itemsScoredPastGate: 1})
   t.regex((await panelOf(hr, year.address)).notice.items[0].text, /ข้อ 1\.1 /)
   t.regex((await hr.get(`${year.address}/pmqa/print`)).text, /หลักฐาน 1\.1/)
@@ -139,16 +139,16 @@ test('evidence withdrawn after approval leaves score and document, and is shown 
 test('an item that lost its evidence after the review is finished with other evidence, and its answer stays', async (t) => {
   const office = await pmqaOffice(t)
   const {hr, post, answer} = office
-  const {address, evidenceId} = await answer('1.1', all)
-  t.is((await hr.get(`${address}/answer`)).status, 404)
+  const {address: path, evidenceId} = await answer('1.1', all)
+  t.is((await hr.get(`${path}/answer`)).status, 404)
   await submitted(office)
-  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
-  await sent(t, hr, `${address}/link`, {title: 'ฉบับที่ถูก', url: 'https://www.example.org/1', onDay: today(office)})
-  t.like((await hr.getJson(address)).json(), {state: 'open', next: [{name: 'answer'}]})
-  const {version, demands} = (await hr.getJson(address)).json()
-  await hr.postJson(`${address}/answer`, {version, met: Object.keys(demands), done: 'yes'})
-  t.is((await hr.getJson(address)).json().state, 'done')
-  t.is((await post(hr, `${address}/pmqa/answer`, texts)).status, 409)
+  await sent(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await sent(t, hr, `${path}/link`, {title: 'ฉบับที่ถูก', url: 'https://www.example.org/1', onDay: today(office)})
+  t.like((await hr.getJson(path)).json(), {state: 'open', next: [{name: 'answer'}]})
+  const {version, demands} = (await hr.getJson(path)).json()
+  await hr.postJson(`${path}/answer`, {version, met: Object.keys(demands), done: 'yes'})
+  t.is((await hr.getJson(path)).json().state, 'done')
+  t.is((await post(hr, `${path}/pmqa/answer`, texts)).status, 409)
 })
 
 test('the rules judge a year, and its page tells what they found', async (t) => {
@@ -165,9 +165,9 @@ test('the rules judge a year, and its page tells what they found', async (t) => 
 test('a new year takes drafts and open actions from the last, and stands beside its score', async (t) => {
   const office = await pmqaOffice(t, 2569)
   const {hr, head, year, answer, open} = office
-  const {address} = await answer('1.1', [0, 1, 2])
+  const {address: path} = await answer('1.1', [0, 1, 2])
   const gap = {opportunity: 'ยังไม่ทบทวน', ownerId: head.accountId, dueOn: '30/9/2572'}
-  for (const action of ['ทบทวนทิศทาง', 'เลิกทำ']) await sent(t, hr, `${address}/pmqa/gap`, {...gap, action})
+  for (const action of ['ทบทวนทิศทาง', 'เลิกทำ']) await sent(t, hr, `${path}/pmqa/gap`, {...gap, action})
   await office.post(hr, `${(await year.item('+2')).address}/waiver`, {reason: 'ซ้ำ'})
   await submitted(office)
   const next = await open('pmqa', 2570, true)
@@ -182,10 +182,10 @@ test('a new year takes drafts and open actions from the last, and stands beside 
 
 test('an open action takes its evidence into the new year, and an answer does not', async (t) => {
   const {hr, head, year, answer, open} = await pmqaOffice(t, 2569)
-  const {address} = await answer('1.1', [0, 1, 2])
+  const {address: path} = await answer('1.1', [0, 1, 2])
   const gap = {opportunity: 'ยังไม่ทบทวน', action: 'ทบทวนทิศทาง', ownerId: head.accountId, dueOn: '30/9/2572'}
-  await sent(t, hr, `${address}/pmqa/gap`, gap)
-  for (const item of [address, (await year.item('+1')).address])
+  await sent(t, hr, `${path}/pmqa/gap`, gap)
+  for (const item of [path, (await year.item('+1')).address])
     t.is((await hr.upload(`${item}/file`, {title: 'ร่าง', onDay: '1/1/2569'}, pdfNamed('ร่างทิศทาง.pdf'))).status, 303)
   const next = await open('pmqa', 2570, true)
   t.regex((await hr.get((await next.item('+1')).address)).text, /ร่างทิศทาง\.pdf/)
@@ -199,11 +199,11 @@ test('a year’s own file brings its own formula, and one that lacks it is told'
   const levels = shipped.more.levels.map((level) => ({...level, name: `ขั้น ${level.name}`}))
   const items = [shipped.items[0], {code: '9', title: 'ไม่มีจุดตรวจ', due: '01-31'}]
   writeFileSync(join(folder, '2570.json'), JSON.stringify({...shipped, more: {...shipped.more, levels}, items}))
-  const {address, item} = await open('pmqa', 2570)
+  const {address: path, item} = await open('pmqa', 2570)
   t.is((await panelOf(hr, (await item('1.1')).address)).levels[0].name, 'ขั้น Basic 0/2')
-  t.regex((await panelOf(hr, address)).notice.items[0].text, /จุดตรวจที่ 9 /)
-  await post(hr, `${address}/pmqa/profile`, {mission: 'พันธกิจ'})
-  t.is((await post(hr, `${address}/pmqa/review`)).status, 422)
+  t.regex((await panelOf(hr, path)).notice.items[0].text, /จุดตรวจที่ 9 /)
+  await post(hr, `${path}/pmqa/profile`, {mission: 'พันธกิจ'})
+  t.is((await post(hr, `${path}/pmqa/review`)).status, 422)
 })
 
 test('the score is reported in the province’s agreement without being typed', async (t) => {
@@ -257,8 +257,8 @@ inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', asyn
       .fill(taking(1))
       .join('\n'),
   }
-  async function word(address: string) {
-    const file = await fetch(`${hr.url}${address}/pmqa/print?as=word`, {headers: {cookie: hr.cookie}})
+  async function word(path: string) {
+    const file = await fetch(`${hr.url}${path}/pmqa/print?as=word`, {headers: {cookie: hr.cookie}})
     return new Uint8Array(await file.arrayBuffer())
   }
   const files = []

@@ -71,10 +71,10 @@ test('no letter that leaves the office prints the title, which the complainant m
 })
 
 test('whoever sends a step that another recorded since he opened its form is told, and can send it again', async (t) => {
-  const {take, send, meeting, address, officer} = await appointed(t)
+  const {take, send, meeting, address: path, officer} = await appointed(t)
   await take('meeting', await meeting('first'))
   const takenIn = (page: string) => /name="taken" value="(\d+)"/.exec(page)?.[1] ?? ''
-  const form = `${address}/steps/new/meeting`
+  const form = `${path}/steps/new/meeting`
   const typed = {
     ...(await meeting('questioning')),
     onDay: '15/1/2570',
@@ -119,9 +119,9 @@ test('the officer can word the matter of a letter, and whoever signs it sees whe
 })
 
 test('the page of a long case names the accused at its top and folds its earlier steps away', async (t) => {
-  const {inquire, officer, address, accused} = await appointed(t)
+  const {inquire, officer, address: path, accused} = await appointed(t)
   await inquire()
-  const [top = '', folded = ''] = (await officer.get(address)).text.split('id="earlier-steps"')
+  const [top = '', folded = ''] = (await officer.get(path)).text.split('id="earlier-steps"')
   t.true(top.split('id="next"')[0]?.includes(accused.name))
   t.deepEqual(
     [top, folded].map((part) => part.match(/<li id="step-/g)?.length),
@@ -131,10 +131,10 @@ test('the page of a long case names the accused at its top and folds its earlier
 
 test('a paper that came back says why at the top, and what is next begins from what was typed', async (t) => {
   const {caseOf, officer} = await inquiryOffice(t)
-  const {send, sign, page, address} = await caseOf('serious')
+  const {send, sign, page, address: path} = await caseOf('serious')
   await send('manifest', {ground: 'confession', proof: 'หนังสือรับสารภาพ', words: 'รับสารภาพแล้ว'})
   await sign(undefined, {outcome: 'return', returnTo: '0', words: 'ขอดูต้นฉบับ'})
-  t.regex((await officer.get(address)).text.split('id="next"')[0] ?? '', /ขอดูต้นฉบับ/)
+  t.regex((await officer.get(path)).text.split('id="next"')[0] ?? '', /ขอดูต้นฉบับ/)
   const {href} = (await page()).otherWays.find(({kind}: {kind: string}) => kind === 'manifest')
   t.regex((await officer.get(href)).text, /รับสารภาพแล้ว/)
 })

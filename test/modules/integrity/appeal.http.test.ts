@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {clockOn, newId} from '#lib'
-import {newStepAddress} from '#modules/integrity/docket/docket.ts'
+import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {postsHeldOn} from '#modules/personnel'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {act, cut, decidingOffice, reduction, ruling} from '../../support/decided.ts'
@@ -168,7 +168,7 @@ test('a quashed dismissal leaves no gap in his service', async (t) => {
   const {take, deps, officer, accused, id} = await dismissed(t)
   Object.assign(deps.clock, clockOn('2027-06-01'))
   await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
-  const {value} = (await officer.getJson(newStepAddress(id, 'penalty-cancelled'))).json().form.fields.effectiveOn
+  const {value} = (await officer.getJson(newStepPath(id, 'penalty-cancelled'))).json().form.fields.effectiveOn
   t.is(value, '15/1/2570')
   await take('penalty-cancelled')
   for (const day of ['2027-01-15', '2027-06-01'])

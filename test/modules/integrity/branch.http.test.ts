@@ -170,6 +170,6 @@ test('a resignation shows in the docket from its draft on, and the docket nowher
   const top = panelsOn(await page(), 'top')
   t.regex(top, /ขอลาออกจากราชการ มีผลวันที่ 20 ก\.พ\. 2570.*20 ก\.พ\. 2573/)
   t.notRegex(top, /เริ่มสอบสวน/)
-  for (const address of [location ?? '', `/personnel/officials/${accused.officialId}`])
-    t.false((await head.get(address)).text.includes(reference))
+  for (const path of [location ?? '', `/personnel/officials/${accused.officialId}`])
+    t.false((await head.get(path)).text.includes(reference))
 })

@@ -137,13 +137,13 @@ test('a finding of the NACC is acted on in 30 days, one of unusual wealth in 60'
 
 test("a person's last day moves over Songkran, where the office's of the same count stays", async (t) => {
   const {taken, setDay, head} = await office(t)
-  const {clock, put, him, address} = await taken()
+  const {clock, put, him, address: path} = await taken()
   setDay('2027-04-16')
   await put('penalty-ordered', dismissal, '2027-03-14', him)
   await put('penalty-served', {way: 'hand', knownOn: '2027-03-14'}, '2027-03-14', him)
   t.like(await clock('appeal'), {lastDay: '2027-04-16', holiday: 'rolls', state: 'running'})
   t.like(await clock('reportUp'), {lastDay: '2027-04-13', holiday: 'stays', state: 'overdue'})
-  t.regex((await head.get(address)).text, /ครบกำหนด 13 เม.ย. 2570 ซึ่งตรงกับวันสงกรานต์ จึงเลื่อน/)
+  t.regex((await head.get(path)).text, /ครบกำหนด 13 เม.ย. 2570 ซึ่งตรงกับวันสงกรานต์ จึงเลื่อน/)
   setDay('2027-04-17')
   t.like(await clock('appeal'), {state: 'lapsed'})
 })

@@ -8,9 +8,8 @@ import {jpeg, maker} from '../../support/telling-files.ts'
 const entry = '/integrity/complaints/new'
 const byPost = {...letter, ...writer, channel: 'letter', receivedOn: '14/1/2570', accused: 'จำเลย สมมุติ'}
 
-const sectionOf = async (who: Client, address: string) =>
-  (await who.getJson(address)).json().sections.aside.find(({view}: {view: string}) => view.includes('complainant'))
-    .model
+const sectionOf = async (who: Client, path: string) =>
+  (await who.getJson(path)).json().sections.aside.find(({view}: {view: string}) => view.includes('complainant')).model
 
 test('an officer enters a letter and works on it; its writer stands nowhere in clear', async (t) => {
   const {officer, deps} = await openOffice(t)
@@ -83,8 +82,8 @@ test('the receipt shows its code once, and the code opens the progress', async (
 test('only the named custodian opens the seal, with a reason, and the head is told each time', async (t) => {
   const {officer, head, accused, deps, pass} = await openOffice(t)
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ สมศรี')}
-  const address = (await officer.upload(entry, byPost, file)).location ?? ''
-  const [naming, opening, reason] = [`${address}/complainant/custodian`, `${address}/complainant/opening`, 'นัดให้ถ้อยคำ']
+  const path = (await officer.upload(entry, byPost, file)).location ?? ''
+  const [naming, opening, reason] = [`${path}/complainant/custodian`, `${path}/complainant/opening`, 'นัดให้ถ้อยคำ']
   const opens = async (who: Client) => (await who.post(opening, {reason})).status
   t.deepEqual([await opens(officer), await opens(head), await opens(accused)], [403, 403, 404])
   t.is((await officer.post(naming, {accountId: officer.accountId})).status, 403)
@@ -96,7 +95,7 @@ test('only the named custodian opens the seal, with a reason, and the head is to
   const once = {reason, submission: '01ARZ3NDEKTSV4RRFFQ69G5FAV'}
   const shown = await officer.post(opening, once)
   t.deepEqual([shown.text.includes(writer.name), shown.headers.get('cache-control')], [true, 'no-store'])
-  t.is((await officer.post(opening, once)).location, address, 'a reload shows nothing')
+  t.is((await officer.post(opening, once)).location, path, 'a reload shows nothing')
   const [, href = '', id] = /href="([^"]*\/files\/(\w+))"/.exec(shown.text) ?? []
   t.is((await officer.get(href)).text, 'ลงชื่อ สมศรี')
   t.deepEqual([(await head.get(href)).status, (await officer.get(`/files/${id}`)).status], [403, 404])
@@ -105,12 +104,12 @@ test('only the named custodian opens the seal, with a reason, and the head is to
 
   const isTold = async () => (await head.get('/')).text.includes('มีการเปิดผนึกข้อมูลผู้ร้อง')
   t.true(await isTold())
-  const {openings, note} = await sectionOf(head, address)
+  const {openings, note} = await sectionOf(head, path)
   t.like(openings, [{by: officer.name, reason}])
   await opens(officer)
   await head.post(note.action, {latest: note.latest})
   t.true(await isTold(), 'of the one that he has not seen')
-  await head.post(note.action, {latest: (await sectionOf(head, address)).note.latest})
+  await head.post(note.action, {latest: (await sectionOf(head, path)).note.latest})
   t.false(await isTold())
   const events = await deps.db
     .selectFrom('event')
@@ -122,13 +121,13 @@ test('only the named custodian opens the seal, with a reason, and the head is to
 
 test('the custodian replaces the lost code of somebody who signed, and all his earlier ones end', async (t) => {
   const {officer, head, nobody} = await openOffice(t)
-  const address = (await officer.post(entry, byPost)).location ?? ''
-  const codeOf = async () => (await officer.postJson((await sectionOf(officer, address)).receipt)).json().code
+  const path = (await officer.post(entry, byPost)).location ?? ''
+  const codeOf = async () => (await officer.postJson((await sectionOf(officer, path)).receipt)).json().code
   const codes = [await codeOf()]
   await officer.post(entry, byPost)
   codes.push(await codeOf())
-  await head.post(`${address}/complainant/custodian`, {accountId: officer.accountId})
-  const {people} = (await officer.postJson(`${address}/complainant/opening`, {reason: 'รหัสหาย'})).json()
+  await head.post(`${path}/complainant/custodian`, {accountId: officer.accountId})
+  const {people} = (await officer.postJson(`${path}/complainant/opening`, {reason: 'รหัสหาย'})).json()
   t.is(people.length, 1)
   t.is((await head.postJson(people[0].replace.action)).status, 403)
   codes.push((await officer.postJson(people[0].replace.action)).json().code)

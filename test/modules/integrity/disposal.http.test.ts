@@ -75,7 +75,7 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
   const texts = {title: word, what: word, whenWhere: word, evidence: word, witnesses: word, category: 'corruption'}
   const writer = {signed: 'yes', name: 'นางสมศรี กล้าพูด', phone: '081-234-5678'}
   const letter = {...texts, ...writer, channel: 'nacc', letter: word, receivedOn: '1/12/2569', accused: accused.name}
-  const address = (await officer.upload('/integrity/complaints/new', letter, [file('files'), file('sealedFiles')]))
+  const path = (await officer.upload('/integrity/complaints/new', letter, [file('files'), file('sealedFiles')]))
     .location as string
   const {id, reference} = await deps.db.selectFrom('docket').selectAll().executeTakeFirstOrThrow()
   const {code} = (await nobody.postJson('/report', {...texts, ...writer, what: `${word} อีก`})).json()
@@ -85,12 +85,12 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
     t.true(status < 400, `${path}: ${text}`)
   }
   await post(head, `/integrity/dockets/${second.id}/steps/new/joined`, {reference, words: word})
-  await post(head, `${address}/complainant/custodian`, {accountId: officer.accountId})
-  await post(officer, `${address}/complainant/opening`, {reason: word})
-  await post(officer, `${address}/steps/new/told`, {what: 'receipt', words: word})
+  await post(head, `${path}/complainant/custodian`, {accountId: officer.accountId})
+  await post(officer, `${path}/complainant/opening`, {reason: word})
+  await post(officer, `${path}/steps/new/told`, {what: 'receipt', words: word})
   await checkAll(deps, {full: true})
   for (const outcome of ['return', 'approve']) {
-    await post(officer, `${address}/steps/new/screened`, {end: 'closed', words: word})
+    await post(officer, `${path}/steps/new/screened`, {end: 'closed', words: word})
     const waiting = deps.db.selectFrom('decision').selectAll().where('closedAt', 'is', null)
     for (const who of outcome === 'return' ? [chief] : [chief, governor]) {
       const paper = await waiting.orderBy('id', 'desc').executeTakeFirstOrThrow()
@@ -134,7 +134,7 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
   t.true((await verifyTrail(deps.db)).ok)
 
   for (const who of [head, governor]) {
-    const {text} = await who.get(address)
+    const {text} = await who.get(path)
     t.regex(text, new RegExp(`${reference}[^]*ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580`))
     t.deepEqual(await htmlProblems(text), [])
     for (const page of ['/', '/integrity/complaints?state=all', '/integrity/clocks', '/trail?subject=Docket']) {
@@ -142,9 +142,9 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
       t.deepEqual([status, text.includes(id), text.includes(reference)], [200, false, false], page)
     }
   }
-  for (const who of [officer, chief, accused]) t.is((await who.get(address)).status, 404)
+  for (const who of [officer, chief, accused]) t.is((await who.get(path)).status, 404)
   for (const form of ['steps/new/note', 'steps/new/screened', 'accused/new'])
-    t.is((await head.postJson(`${address}/${form}`, {words: word, end: 'ours'})).status, 404, form)
+    t.is((await head.postJson(`${path}/${form}`, {words: word, end: 'ours'})).status, 404, form)
   await t.throwsAsync(bySystem((tx) => lockDocket(tx, id)))
   t.is((await nobody.postJson('/report/follow', {code})).status, 422)
 })
@@ -152,7 +152,7 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
 test('orders, the note in the file and the resolution stay, closed to whom they were closed', async (t) => {
   const office = await subcommitteeOffice(t)
   const {deps, head, officer, accused, secretary, members, reported, meeting, colleague} = office
-  const {id, address, take, put, page, accusedIds} = await reported({title: word, what: word})
+  const {id, address: path, take, put, page, accusedIds} = await reported({title: word, what: word})
   const member = members[1] as Colleague
   await take('sent-to-committee', {to: 'province', words: word})
   const held = await meeting()
@@ -162,7 +162,7 @@ test('orders, the note in the file and the resolution stay, closed to whom they 
   await held.resolve(item)
   await held.end()
   t.is((await member.get(item)).status, 200)
-  t.is((await head.postJson(`${address}/bars/new`, {official: member.name, why: 'kin', reason: word})).status, 200)
+  t.is((await head.postJson(`${path}/bars/new`, {official: member.name, why: 'kin', reason: word})).status, 200)
   await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
   await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
   const [{paper}] = (await page()).steps
@@ -182,13 +182,13 @@ test('orders, the note in the file and the resolution stay, closed to whom they 
     {kind: 'docket-paper'},
   ])
   t.deepEqual([(await secretary.get(item)).status, (await member.get(item)).status], [200, 404])
-  t.like((await successor.getJson(address)).json(), {items: [{href: paper, under: '1/2570'}], total: 1})
+  t.like((await successor.getJson(path)).json(), {items: [{href: paper, under: '1/2570'}], total: 1})
   t.regex((await successor.get(paper)).text, new RegExp(accused.name))
   t.is((await officer.get(paper)).status, 404)
 
   const heir = await colleague('ญาติ สนิท', ['hr-head'])
   await deps.db.updateTable('docketBar').set({accountId: heir.accountId}).where('docketId', '=', id).execute()
-  t.deepEqual([(await heir.getJson(address)).json().items, (await heir.get(paper)).status], [[], 404])
+  t.deepEqual([(await heir.getJson(path)).json().items, (await heir.get(paper)).status], [[], 404])
   t.true((await verifyTrail(deps.db)).ok)
 })
 

@@ -15,9 +15,9 @@ async function takenUp(t: ExecutionContext) {
 
 test('a docket is open to the head of HR and its officer, and to the governor once it is submitted', async (t) => {
   const {head, officer, chief, governor, accused, colleague, docket} = await docketOffice(t)
-  const {address, put} = await docket()
+  const {address: path, put} = await docket()
   const people = [head, officer, governor, chief, accused, await colleague('อื่น ไกลเรื่อง', ['hr-officer'])]
-  const statuses = () => Promise.all(people.map(async (who) => (await who.get(address)).status))
+  const statuses = () => Promise.all(people.map(async (who) => (await who.get(path)).status))
   t.deepEqual(await statuses(), [200, 200, 404, 404, 404, 404])
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   t.deepEqual(await statuses(), [200, 200, 200, 404, 404, 404])
@@ -30,8 +30,8 @@ test('a docket goes past whoever it accuses, names, or means by his post', async
     await docket({what: 'นาย หาญ  ดูแลคน รู้เห็นด้วย'}),
     await docket({against: 'ผอ.กลุ่มงานบริหารทรัพยากรบุคคล'}, []),
   ]
-  for (const {address} of against)
-    t.deepEqual([(await head.get(address)).status, (await chief.get(address)).status], [404, 200])
+  for (const {address: path} of against)
+    t.deepEqual([(await head.get(path)).status, (await chief.get(path)).status], [404, 200])
   const both = await docket({}, [head, chief])
   t.deepEqual([(await chief.get(both.address)).status, (await governor.get(both.address)).status], [404, 200])
 })

@@ -27,11 +27,11 @@ async function giftOffice(t: ExecutionContext) {
   async function report(who: Client = official, more: Record<string, string> = {}) {
     const {status, location, text} = await who.post('/integrity/gifts/new', {...silk, ...more})
     t.is(status, 303, text)
-    const address = location ?? ''
-    const page = async () => (await who.getJson(address)).json()
+    const path = location ?? ''
+    const page = async () => (await who.getJson(path)).json()
     const send = async (by: Client, step: string, fields: object) =>
-      by.postJson(`${address}/${step}`, {version: (await page()).version, ...fields})
-    return {address, page, send}
+      by.postJson(`${path}/${step}`, {version: (await page()).version, ...fields})
+    return {address: path, page, send}
   }
   const live = async (name: string, fiscalYear = 2570) =>
     livePagesOf(deps).get(name)?.({deps, db: deps.db, provinceId, fiscalYear, on: '2027-01-15', t: translator('th')})
@@ -46,7 +46,7 @@ const asks = async (who: Client, words: string) => (await who.get('/')).text.inc
 
 test('a gift beyond custom is reported, ordered back, returned and closed', async (t) => {
   const {official, governor, report, results} = await giftOffice(t)
-  const {address, page, send} = await report(official, {value1: '3,000', what2: 'บัตร <b>', value2: '0.01'})
+  const {address: path, page, send} = await report(official, {value1: '3,000', what2: 'บัตร <b>', value2: '0.01'})
   t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
   t.true(await asks(governor, 'วินิจฉัยรายงานการรับของขวัญ'))
   t.deepEqual(refusedAt(await send(governor, 'decision', {ruling: 'kept'})), ['ruling'])
@@ -59,13 +59,13 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
   await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
   t.like(await page(), {state: 'closed', amount: 300_001, main: null})
   t.like(await results(), [{outcome: 'met'}])
-  t.regex((await official.get(`${address}/print`)).text, /นายซื่อ ตรงดี.*บัตร &lt;b&gt;.*3,000\.01.*นายเกรียง.*ส่งคืนผู้ให้แล้ว/s)
-  t.is((await official.get(`${address}/print?as=word`)).headers.get('content-type'), wordType)
+  t.regex((await official.get(`${path}/print`)).text, /นายซื่อ ตรงดี.*บัตร &lt;b&gt;.*3,000\.01.*นายเกรียง.*ส่งคืนผู้ให้แล้ว/s)
+  t.is((await official.get(`${path}/print?as=word`)).headers.get('content-type'), wordType)
 })
 
 test('reported in time and returned after day 30: the time to return runs from the order, and is the office’s own', async (t) => {
   const {deps, official, officer, governor, report, results} = await giftOffice(t)
-  const {address, send} = await report(official, {receivedOn: '13/1/2570'})
+  const {address: path, send} = await report(official, {receivedOn: '13/1/2570'})
   await send(governor, 'decision', {ruling: 'returned'})
   await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
   await results()
@@ -76,18 +76,18 @@ test('reported in time and returned after day 30: the time to return runs from t
   }
   t.like(await returnedOn('2027-02-16'), [{outcome: 'met'}])
   t.like(await returnedOn('2027-02-20'), [{outcome: 'breached', missed: true, dueOn: '2027-02-19'}])
-  t.notRegex((await official.get(address)).text, /ไม่เป็นไปตามเกณฑ์/)
+  t.notRegex((await official.get(path)).text, /ไม่เป็นไปตามเกณฑ์/)
 })
 
 test('what is to be handed over is not closed as returned; what cannot be returned is handed over', async (t) => {
   const {official, governor, report} = await giftOffice(t)
   const done = {settledOn: '15/1/2570', settledWords: 'ผู้ให้ไม่รับคืน มอบให้ฝ่ายพัสดุ'}
   for (const ruling of ['handed-over', 'returned']) {
-    const {address, page, send} = await report()
+    const {address: path, page, send} = await report()
     await send(governor, 'decision', {ruling})
     if (ruling === 'handed-over') {
       t.deepEqual(refusedAt(await send(official, 'settlement', {...done, outcome: 'returned'})), ['outcome'])
-      t.notRegex((await official.get(`${address}/settlement`)).text, /value="returned"/)
+      t.notRegex((await official.get(`${path}/settlement`)).text, /value="returned"/)
     }
     await send(official, 'settlement', {...done, outcome: 'handed-over'})
     t.is((await page()).state, 'closed')
@@ -120,11 +120,11 @@ test('a small gift and one from a relative may be kept; one given back at once i
 test('the days for a gift to the family run from knowing; a withdrawn report binds nobody', async (t) => {
   const {official, report, results, live} = await giftOffice(t)
   const family = {receivedOn: '1/11/2569', receiver: 'นางดี ตรงดี', relation: 'มารดา'}
-  const {address, send} = await report(official, family)
+  const {address: path, send} = await report(official, family)
   t.like(await results(), [{outcome: 'breached'}])
   await send(official, 'edit', {...silk, ...family, knownOn: '10/1/2570'})
   t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
-  const stale = await official.post(`${address}/edit`, {...silk, occasion: 'อีกแท็บ', version: '1'})
+  const stale = await official.post(`${path}/edit`, {...silk, occasion: 'อีกแท็บ', version: '1'})
   t.true(stale.status === 409 && stale.text.includes('อีกแท็บ'))
   await send(official, 'withdrawal', {reason: 'ส่งซ้ำ'})
   t.deepEqual(await results(), [])

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {newStepAddress} from '#modules/integrity/docket/docket.ts'
-import {newGrievanceAddress} from '#modules/integrity/grievance/grievance.ts'
+import {newStepPath} from '#modules/integrity/docket/docket.ts'
+import {newGrievancePath} from '#modules/integrity/grievance/grievance.ts'
 import type {Client} from '../../support/app.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 
@@ -17,18 +17,18 @@ const letter = {
 async function grieving(t: ExecutionContext) {
   const office = await docketOffice(t)
   async function file(more: object = {}, by: Client = office.officer) {
-    const answer = await by.postJson(newGrievanceAddress, {...letter, ...more})
+    const answer = await by.postJson(newGrievancePath, {...letter, ...more})
     t.is(answer.status, 201, answer.text)
     const {id} = await office.deps.db.selectFrom('docket').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
-    const address = `/integrity/dockets/${id}`
-    const page = async (who: Client = office.officer) => (await who.getJson(address)).json()
-    const send = (kind: string, fields: object) => office.officer.postJson(newStepAddress(id, kind), fields)
+    const path = `/integrity/dockets/${id}`
+    const page = async (who: Client = office.officer) => (await who.getJson(path)).json()
+    const send = (kind: string, fields: object) => office.officer.postJson(newStepPath(id, kind), fields)
     async function sign(who: Client, outcome: string) {
       const {decision} = (await page()).waiting[0]
       const row = office.deps.db.selectFrom('decision').select('version').where('id', '=', decision.split('/').at(-1))
       await who.postJson(`${decision}/signature`, {outcome, ...(await row.executeTakeFirstOrThrow())})
     }
-    return {address, page, send, sign}
+    return {address: path, page, send, sign}
   }
   return {...office, file}
 }
@@ -56,10 +56,10 @@ test('the governor decides a grievance about a superior below him, and no step o
 
 test('a grievance about the governor goes past him to the permanent secretary, whatever was ticked', async (t) => {
   const {file, chief, governor, officer} = await grieving(t)
-  const {address, page, send, sign} = await file({superior: 'เกรียง เมืองมั่น'})
+  const {address: path, page, send, sign} = await file({superior: 'เกรียง เมืองมั่น'})
   const {next} = await page()
   t.deepEqual(kindsOf(next), ['grievance-sent'])
-  t.is((await governor.get(address)).status, 404)
+  t.is((await governor.get(path)).status, 404)
   const to = (await officer.getJson(next[0].href)).json().form.fields.to.value
   t.is(to, 'ปลัดกระทรวงมหาดไทย')
   await send('grievance-sent', {to})
@@ -69,8 +69,8 @@ test('a grievance about the governor goes past him to the permanent secretary, w
 
 test('a grievance is closed to both its sides, also to the one who enters it', async (t) => {
   const {file, head, officer, chief} = await grieving(t)
-  const {address} = await file({aggrieved: 'อุทัย รับเรื่อง', superior: 'หาญ ดูแลคน'})
-  const statuses = await Promise.all([officer, head, chief].map(async (who) => (await who.get(address)).status))
+  const {address: path} = await file({aggrieved: 'อุทัย รับเรื่อง', superior: 'หาญ ดูแลคน'})
+  const statuses = await Promise.all([officer, head, chief].map(async (who) => (await who.get(path)).status))
   t.deepEqual(statuses, [404, 404, 200])
 })
 
@@ -80,7 +80,7 @@ test('a late grievance is marked, and a wrong one is refused with all its errors
   t.regex(JSON.stringify((await page()).steps[0].facts), /ยื่นเกินกำหนด วันสุดท้ายคือ 14 มกราคม/)
   t.is((await send('grievance-decided', {outcome: 'late', words: 'ยื่นช้า'})).status, 200)
   const wrong = {...letter, superior: letter.aggrieved, title: '', causeKnownOn: '20/1/2570', receivedOn: '16/1/2570'}
-  t.deepEqual(refusedAt(await officer.postJson(newGrievanceAddress, wrong)), [
+  t.deepEqual(refusedAt(await officer.postJson(newGrievancePath, wrong)), [
     'title',
     'superior',
     'receivedOn',

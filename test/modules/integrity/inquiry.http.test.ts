@@ -1,6 +1,6 @@
 import {hash} from 'node:crypto'
 import test from 'ava'
-import {newStepAddress} from '#modules/integrity/docket/docket.ts'
+import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {onBoth} from '../../support/database.ts'
 import {refusedAt} from '../../support/dockets.ts'
 import {charge, inquiryOffice, report} from '../../support/inquiries.ts'
@@ -35,11 +35,11 @@ test('one official finds the facts, and has the docket from his order until grou
 
 test('a serious inquiry asks for each step in turn, and every paper opens in print and Word', async (t) => {
   const {caseOf, order, chair, lawyer, secretary, officer} = await inquiryOffice(t)
-  const {take, next, meeting, keysOf, page, paper, accusedIds, address} = await caseOf()
+  const {take, next, meeting, keysOf, page, paper, accusedIds, address: path} = await caseOf()
   t.deepEqual(await next(), ['inquiry-ordered'])
   await take('inquiry-ordered', {...order, accused: accusedIds})
   t.deepEqual(await next(), ['chair-informed', 'order-served', 'nacc-told'])
-  const receipt = (await officer.get(`${address}/order-receipt`)).text
+  const receipt = (await officer.get(`${path}/order-receipt`)).text
   t.regex(receipt, /ประธาน เที่ยงธรรม[\s\S]*ภายใน 7 วัน[\s\S]*\(7\)[\s\S]*จำเลย สมมุติ/)
   await take('nacc-told', {to: 'เลขาธิการคณะกรรมการ ป.ป.ช.'})
   await take('order-served', {way: 'hand'})
@@ -68,7 +68,7 @@ test('a serious inquiry asks for each step in turn, and every paper opens in pri
     t.notRegex(text, /เรียกรับเงินจากผู้รับจ้าง|ขอเงินก่อนเบิกจ่าย|สมพร/, 'nothing of the complaint or a witness')
   const papers = steps.flatMap((step: {paper: string | null}) => step.paper ?? [])
   t.is(papers.length, 11)
-  for (const each of [...papers, `${address}?lang=en&`]) t.is((await secretary.get(`${each}?as=word`)).status, 200)
+  for (const each of [...papers, `${path}?lang=en&`]) t.is((await secretary.get(`${each}?as=word`)).status, 200)
 })
 
 test('all faults of a committee are said at once', async (t) => {
@@ -184,15 +184,15 @@ test('a minor case needs no committee, and silence counts only after his time, m
 
 test('evidence shows the hash of each file as it was sent, and the report lists it', async (t) => {
   const {caseOf, officer, deps} = await inquiryOffice(t)
-  const {id, appoint, inquire, take, address, paper} = await caseOf()
+  const {id, appoint, inquire, take, address: path, paper} = await caseOf()
   const bytes = Buffer.from('%PDF-1.4\nรายการโอนเงิน\n%%EOF')
   const fields = {onDay: deps.clock.today(), item: 'รายการเดินบัญชี', from: 'ธนาคาร', form: 'electronic'}
-  t.is((await officer.upload(newStepAddress(id, 'evidence'), fields, [])).status, 422)
+  t.is((await officer.upload(newStepPath(id, 'evidence'), fields, [])).status, 422)
   t.is(
-    (await officer.upload(newStepAddress(id, 'evidence'), fields, {field: 'files', name: 'บัญชี.pdf', bytes})).status,
+    (await officer.upload(newStepPath(id, 'evidence'), fields, {field: 'files', name: 'บัญชี.pdf', bytes})).status,
     303,
   )
-  t.true((await officer.get(address)).text.includes(hash('sha256', bytes)))
+  t.true((await officer.get(path)).text.includes(hash('sha256', bytes)))
   await appoint()
   await inquire()
   await take('inquiry-reported', {...report, ...guilty})

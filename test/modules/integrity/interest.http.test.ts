@@ -112,8 +112,8 @@ test('whoever runs the room is warned of members with a tie, and learns nothing 
   await declare(free, free.officialId, {party: 'ร้านอื่น'})
   await given.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย'})
   await longAgo.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย', receivedOn: '14/1/2569'})
-  const {address, invite, open} = await meeting()
-  await send(t, secretary, `${address}/items`, {
+  const {address: path, invite, open} = await meeting()
+  await send(t, secretary, `${path}/items`, {
     part: '4',
     title: 'จ้าง บจก.โขงทองก่อสร้าง',
     parties: 'นายสมปอง ขอย้าย',
@@ -121,7 +121,7 @@ test('whoever runs the room is warned of members with a tie, and learns nothing 
   })
   await invite()
   await open()
-  const item = (await secretary.getJson(`${address}/room`)).json().items.at(-1).href
+  const item = (await secretary.getJson(`${path}/room`)).json().items.at(-1).href
   const warned = async (who: Client, path = item) =>
     (await who.getJson(path))
       .json()
@@ -130,9 +130,9 @@ test('whoever runs the room is warned of members with a tie, and learns nothing 
   const both = [holder.name, given.name].sort()
   t.deepEqual([await warned(secretary), await warned(given), await warned(free)], [both, [given.name], undefined])
   await send(t, secretary, `${item}/opening`)
-  t.notRegex((await secretary.get(`${address}/room`)).text, /ผ้าไหม|คู่สมรส|หุ้น/)
+  t.notRegex((await secretary.get(`${path}/room`)).text, /ผ้าไหม|คู่สมรส|หุ้น/)
   await send(t, secretary, `${item}/recusals`, {memberId: given.memberId, way: 'declared', ground: 'party'})
-  t.deepEqual(await warned(secretary, `${address}/room`), [holder.name])
+  t.deepEqual(await warned(secretary, `${path}/room`), [holder.name])
 })
 
 test('the chief auditor is warned of an auditor with a tie to the agency, and a colleague is not', async (t) => {

@@ -13,8 +13,8 @@ import {subcommitteeOffice} from '../../support/subcommittee.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
 const fileOf = (item: string) => `/integrity/items/${item.split('/').at(-1)}`
-const statuses = (people: Client[], address: string) =>
-  Promise.all(people.map(async (who) => (await who.get(address)).status))
+const statuses = (people: Client[], path: string) =>
+  Promise.all(people.map(async (who) => (await who.get(path)).status))
 
 async function office(t: ExecutionContext) {
   const made = await subcommitteeOffice(t)
@@ -96,9 +96,9 @@ async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
     '/compliance',
   ])
   const found: string[] = []
-  for (const address of ahead) {
-    const {text} = await who.get(address)
-    if (telling.test(text)) found.push(address)
+  for (const path of ahead) {
+    const {text} = await who.get(path)
+    if (telling.test(text)) found.push(path)
     for (const [, href = ''] of text.matchAll(/<a [^>]*href="(\/(?:meetings|committees|resolutions)[^"#]*)/g))
       if (!/\.xlsx|\?/.test(href)) ahead.add(meant(href))
   }

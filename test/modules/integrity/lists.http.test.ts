@@ -3,8 +3,8 @@ import {atOnce} from '#modules/integrity/docket/list/list.ts'
 import type {Client} from '../../support/app.ts'
 import {docketOffice} from '../../support/dockets.ts'
 
-const references = async (who: Client, address: string): Promise<string[]> =>
-  (await who.getJson(address)).json().items.map(({reference}: {reference: string}) => reference)
+const references = async (who: Client, path: string): Promise<string[]> =>
+  (await who.getJson(path)).json().items.map(({reference}: {reference: string}) => reference)
 
 test('complaints and cases are listed apart, the open ones first of all, and found by what people remember', async (t) => {
   const {docket, officer, colleague} = await docketOffice(t)

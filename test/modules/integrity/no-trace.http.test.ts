@@ -158,7 +158,7 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
   const before = await pagesOf(outsiders.all, more)
   const earlier = await rowsIn(deps)
 
-  const {links, address} = await secretDockets(t, office, outsiders)
+  const {links, address: path} = await secretDockets(t, office, outsiders)
   t.notRegex(
     (await outsiders.admin.getJson('/health'))
       .json()
@@ -178,7 +178,7 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
     (rows.get('rule_result')?.length ?? 0) > 0 && (rows.get('file')?.length ?? 0) > 2,
     'there was something to find',
   )
-  t.not(pagesWith(new Map([[address, await chief.get(address)]]), secrets).length, 0, 'its keeper finds it')
+  t.not(pagesWith(new Map([[path, await chief.get(path)]]), secrets).length, 0, 'its keeper finds it')
 })
 
 once('the governor finds no trace of a docket that concerns him, nor of the paper that goes past him', async (t) => {

@@ -55,7 +55,20 @@ test('an objection is late from the eighth day, unless he learnt of its ground l
 })
 
 test('on day 16 the member is out by itself, before any job, and the job tells nothing', async (t) => {
-  const {object, turnTo, members, next, send, sign, night, latest, meeting, officer, address, dossier} = await posted(t)
+  const {
+    object,
+    turnTo,
+    members,
+    next,
+    send,
+    sign,
+    night,
+    latest,
+    meeting,
+    officer,
+    address: path,
+    dossier,
+  } = await posted(t)
   const objection = await object('2027-03-22')
   await send('objection-decided', {objection, outcome: 'refused', words: 'ไม่มีหลักฐาน'})
   turnTo('2027-04-06')
@@ -63,7 +76,7 @@ test('on day 16 the member is out by itself, before any job, and the job tells n
   t.is((await members()).length, 3)
   turnTo('2027-04-07')
   t.deepEqual([(await members()).length, await next()], [2, ['members-changed']])
-  t.regex((await officer.get(address)).text, /หยุดรอคำสั่งเปลี่ยนแปลงกรรมการ[\s\S]*7 เม.ย. 2570: ไม่ได้สั่งคำคัดค้าน/)
+  t.regex((await officer.get(path)).text, /หยุดรอคำสั่งเปลี่ยนแปลงกรรมการ[\s\S]*7 เม.ย. 2570: ไม่ได้สั่งคำคัดค้าน/)
   t.is((await sign()).status, 409)
   t.is((await send('meeting', await meeting('questioning'))).status, 409)
   turnTo('2027-04-09')
@@ -122,9 +135,9 @@ test('a member whom the register shows to have left is not counted, and is out b
 
 test('when the only investigator is out, another is ordered', async (t) => {
   const {caseOf, lawyer, chair, officer} = await inquiryOffice(t)
-  const {take, next, opens, address} = await caseOf(null)
+  const {take, next, opens, address: path} = await caseOf(null)
   await take('fact-finding-ordered', {chair: lawyer.name})
-  const [{value: member}] = (await officer.getJson(`${address}/steps/new/member-out`)).json().form.fields.member.options
+  const [{value: member}] = (await officer.getJson(`${path}/steps/new/member-out`)).json().form.fields.member.options
   await take('member-out', {member, why: 'kin', words: 'เป็นลูกพี่ลูกน้อง'})
   t.deepEqual(await next(), ['fact-finding-ordered'])
   await take('fact-finding-ordered', {chair: chair.name})

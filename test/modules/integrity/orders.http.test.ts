@@ -1,7 +1,7 @@
 // What an order says is what was resolved and what the law allows, and its number is its own.
 import test, {type ExecutionContext} from 'ava'
 import {clockOn} from '#lib'
-import {newStepAddress, stepAddress} from '#modules/integrity/docket/docket.ts'
+import {newStepPath, stepPath} from '#modules/integrity/docket/docket.ts'
 import {postsHeldOn} from '#modules/personnel'
 import {act, cut, decidingOffice, reduction, reprimand, ruling} from '../../support/decided.ts'
 import {refusedAt} from '../../support/dockets.ts'
@@ -88,27 +88,26 @@ test('a section fits the gravity of the penalty, and the list of the office', as
   const administrator = await colleague('ดูแล ระบบดี', ['administrator'])
   const list = {value: '82 (2)\n85 (1)', reason: 'ตามพระราชบัญญัติ'}
   t.is((await administrator.postJson('/settings/integrity.offenceSections', list)).status, 200)
-  const form = (await officer.get(newStepAddress(slight.id, 'penalty-ordered'))).text
+  const form = (await officer.get(newStepPath(slight.id, 'penalty-ordered'))).text
   t.deepEqual([form.includes('value="82 (2)"'), form.includes('value="85 (1)"')], [true, false])
   t.deepEqual(refusedAt(await slight.send('penalty-ordered', {...cut, section: '28 (2)'})), ['section'])
   await slight.take('penalty-ordered', {...cut, section: 'มาตรา 82(2)'})
 })
 
 test('the note of a cut has its baht and months, and no clerk changes or removes it', async (t) => {
-  const {minor, colleague, notesAddress, head, officer} = await decidingOffice(t)
+  const {minor, colleague, notesAddress: notesPath, head, officer} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const clerk = await colleague('ธุรการ หน่วยงาน', ['agency-hr-clerk'])
-  const [note] = (await clerk.getJson(notesAddress)).json().items
+  const [note] = (await clerk.getJson(notesPath)).json().items
   t.regex(note.beside, /เดือนละ 1,130 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570 รวม 3,390 บาท/)
   t.deepEqual(note.verbs, [])
   const changed = {...note.values, penalty: 'ภาคทัณฑ์', validFrom: '15/1/2570', version: 1, reason: 'แก้'}
   for (const who of [clerk, officer, head]) {
-    t.is((await who.get(`${notesAddress}/${note.id}/correction`)).status, 409)
-    t.is((await who.postJson(`${notesAddress}/${note.id}/correction`, changed)).status, 409)
+    t.is((await who.get(`${notesPath}/${note.id}/correction`)).status, 409)
+    t.is((await who.postJson(`${notesPath}/${note.id}/correction`, changed)).status, 409)
   }
-  for (const who of [clerk, officer])
-    t.is((await who.postJson(`${notesAddress}/${note.id}/removal`, changed)).status, 409)
-  t.deepEqual((await clerk.getJson(notesAddress)).json().items, [note])
+  for (const who of [clerk, officer]) t.is((await who.postJson(`${notesPath}/${note.id}/removal`, changed)).status, 409)
+  t.deepEqual((await clerk.getJson(notesPath)).json().items, [note])
 })
 
 test('the payer is told of a cut and of its end, and the docket waits for that', async (t) => {
@@ -173,14 +172,14 @@ test('a cut that an appeal lowers gets no higher rate', async (t) => {
 })
 
 test('a cut whose rate is raised from above runs from the month of the new order', async (t) => {
-  const {minor, deps, head, notesAddress} = await decidingOffice(t)
+  const {minor, deps, head, notesAddress: notesPath} = await decidingOffice(t)
   const {take} = await minor()
   await take('penalty-ordered', {...cut, cutPercent: '2'})
   await take('reported-up', {to: 'ministry-subcommittee'})
   Object.assign(deps.clock, clockOn('2027-06-10'))
   await take('superior-answered', {letter: 'มท 1/2570', answer: 'penalty', penalty: cut.penalty})
   await take('penalty-ordered', cut)
-  t.regex((await head.getJson(notesAddress)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
+  t.regex((await head.getJson(notesPath)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
 })
 
 test('a typed number of an order is neither one that was given nor one that will be', async (t) => {
@@ -217,7 +216,7 @@ test('a numbered paper is not numbered again', async (t) => {
   const {id, take, page} = await minor()
   await take('penalty-ordered', cut)
   const [step] = (await page()).steps
-  t.is((await officer.postJson(`${stepAddress(id, step.id)}/number`, {letter: 'ลับ 7/2570'})).status, 409)
+  t.is((await officer.postJson(`${stepPath(id, step.id)}/number`, {letter: 'ลับ 7/2570'})).status, 409)
   t.is((await page()).steps[0].letter, '1/2570')
 })
 

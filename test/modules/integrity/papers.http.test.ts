@@ -16,7 +16,7 @@ const marks = (html: string) => html.match(/<p class="secrecy" data-label="ล�
 inLibreOffice(test)('every page of each form of paper is marked secret in Word, above and below', async (t) => {
   t.timeout(240_000)
   const {docket, bySystem, deps, officer} = await docketOffice(t)
-  const {id, address} = await docket()
+  const {id, address: path} = await docket()
   const files: Uint8Array[] = []
   for (const form of ['order', 'letter', 'memo', 'record'] as const) {
     const blocks = lines('ข้อความ\n'.repeat(60))
@@ -25,7 +25,7 @@ inLibreOffice(test)('every page of each form of paper is marked secret in Word, 
     const step = await bySystem(async (tx) =>
       writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
     )
-    files.push(await wordFile(readSheet((await officer.get(`${address}/steps/${step.id}/paper`)).text), form))
+    files.push(await wordFile(readSheet((await officer.get(`${path}/steps/${step.id}/paper`)).text), form))
   }
   for (const pages of pagesOf(files)) {
     t.true(pages.length > 1)
@@ -51,13 +51,13 @@ once('a paper is a draft without a day until it is signed, and secret on its way
 
 once('the cover sheet has the entry and an index of the steps, for those who may read the docket', async (t) => {
   const {docket, officer, accused} = await docketOffice(t)
-  const {address, take, reference} = await docket({anonymous: 1})
+  const {address: path, take, reference} = await docket({anonymous: 1})
   await take('note', {words: 'โทรนัดพยาน'})
-  const {text} = await officer.get(`${address}/cover`)
+  const {text} = await officer.get(`${path}/cover`)
   t.regex(text, new RegExp(`${reference}[\\s\\S]*ไม่ลงชื่อ[\\s\\S]*${accused.name}[\\s\\S]*บันทึกประจำวัน`))
   t.is(marks(text), 2)
   t.deepEqual(
-    [(await officer.get(`${address}/cover?as=word`)).status, (await accused.get(`${address}/cover`)).status],
+    [(await officer.get(`${path}/cover?as=word`)).status, (await accused.get(`${path}/cover`)).status],
     [200, 404],
   )
 })

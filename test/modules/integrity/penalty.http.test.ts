@@ -2,8 +2,8 @@ import test from 'ava'
 import {clockOn} from '#lib'
 import {lockDocket} from '#modules/integrity/docket/held.ts'
 import {caseFacts} from '#modules/integrity/judged/case-facts.ts'
-import {officialAddress} from '#modules/personnel'
-import {orderAddress, ordersAddress} from '#modules/personnel/order/order.ts'
+import {officialPath} from '#modules/personnel'
+import {orderPath, ordersPath} from '#modules/personnel/order/order.ts'
 import {act, cut, decidingOffice, reduction, reprimand, suspension} from '../../support/decided.ts'
 import {refusedAt} from '../../support/dockets.ts'
 
@@ -22,7 +22,7 @@ test('a cut is in the register only once it is signed, with one number, and leav
   t.like(order, {signedByName: 'นายเกรียง เมืองมั่น', issuer: 'จังหวัดมุกดาหาร'})
   t.is((await page()).steps[0].letter, '1/2570')
   t.regex(await paper(), /1\/2570.*มาตรา 82 \(2\).*28,455 บาท เป็นเงินเดือนละ 1,130 บาท รวม 3,390 บาท.*ก.พ.ค. ภายใน 30 วัน/)
-  t.regex((await head.get(orderAddress(order?.id ?? ''))).text, /1,130 บาท 3 เดือน รวม 3,390/)
+  t.regex((await head.get(orderPath(order?.id ?? ''))).text, /1,130 บาท 3 เดือน รวม 3,390/)
   t.like(await file(), {salary: 2_845_500, status: atWork})
   t.deepEqual(await notes(), ['ตัดเงินเดือน · ร้อยละ 4 เป็นเวลา 3 เดือน'])
   t.deepEqual(await nextSteps(), ['penalty-served', 'payer-told', 'reported-up'])
@@ -33,27 +33,27 @@ test('the register tells nothing of the case, and its pages cannot undo the orde
   const {take, reference, id} = await serious()
   await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
   const [other, orderId] = [await colleague('อื่น ไกลเรื่อง', ['hr-officer']), (await orders())[0]?.id ?? '']
-  const {text} = await other.get(orderAddress(orderId))
+  const {text} = await other.get(orderPath(orderId))
   t.regex(text, /ลงโทษไล่ออกจากราชการ[\s\S]*มาตรา 85 \(1\)/)
   for (const secret of [reference, id, 'เรียกรับเงิน']) t.false(text.includes(secret), secret)
-  t.is((await chief.get(orderAddress(orderId))).status, 404)
-  t.is((await other.get(`${orderAddress(orderId)}/print`)).status, 404)
+  t.is((await chief.get(orderPath(orderId))).status, 404)
+  t.is((await other.get(`${orderPath(orderId)}/print`)).status, 404)
   const heading = {subject: 'ยกเลิก', effectiveOn: '15/1/2570', correctsOrderId: orderId}
   for (const kind of ['cancel', 'correct'])
-    t.deepEqual(refusedAt(await other.postJson(ordersAddress, {...heading, kind})), ['correctsOrderId'])
-  t.deepEqual(refusedAt(await other.postJson(ordersAddress, {...heading, kind: 'punish'})), ['kind'])
+    t.deepEqual(refusedAt(await other.postJson(ordersPath, {...heading, kind})), ['correctsOrderId'])
+  t.deepEqual(refusedAt(await other.postJson(ordersPath, {...heading, kind: 'punish'})), ['kind'])
 })
 
 test('the note is read by those who read conduct and by the official, and is removed with a law', async (t) => {
-  const {minor, notes, notesAddress, head, governor, chief, accused, colleague} = await decidingOffice(t)
+  const {minor, notes, notesAddress: notesPath, head, governor, chief, accused, colleague} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', reprimand)
   for (const who of [governor, accused]) t.deepEqual(await notes(who), ['ภาคทัณฑ์'])
-  const file = officialAddress(accused.officialId)
+  const file = officialPath(accused.officialId)
   for (const who of [chief, await colleague('หน่วย หัวหน้า', ['unit-head'])]) {
-    t.is((await who.get(notesAddress)).status, 404)
+    t.is((await who.get(notesPath)).status, 404)
     t.notRegex((await who.get(file)).text, /ภาคทัณฑ์|ลงโทษ/)
   }
-  const removal = (await head.getJson(notesAddress)).json().items[0].verbs.at(-1).href
+  const removal = (await head.getJson(notesPath)).json().items[0].verbs.at(-1).href
   t.deepEqual(refusedAt(await head.postJson(removal, {version: 1})), ['reason'])
   await head.postJson(removal, {version: 1, reason: 'กฎหมายว่าด้วยการล้างมลทิน'})
   t.deepEqual(await notes(), [])
@@ -211,9 +211,8 @@ test('a docket writes nothing of an absence into the file, and asks for that onl
   const {docket, accused, deps, file, officer} = await decidingOffice(t)
   const absent = {absentSince: '2026-09-01', absenceExcused: 0}
   await deps.db.updateTable('official').set(absent).where('id', '=', accused.officialId).execute()
-  const {put, address, accusedIds} = await docket({category: 'absence'}, [accused])
-  const asks = async () =>
-    (await officer.get(address)).text.includes(`${officialAddress(accused.officialId)}/correction`)
+  const {put, address: path, accusedIds} = await docket({category: 'absence'}, [accused])
+  const asks = async () => (await officer.get(path)).text.includes(`${officialPath(accused.officialId)}/correction`)
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   t.false(await asks())
   await put('order-served', {way: 'hand', knownOn: '2026-11-01'}, '2026-11-01', accusedIds[0])

@@ -5,12 +5,12 @@ import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {type DocketPage, onDay, peopleOf, planGuard, wayTo} from '../../support/secrecy.ts'
 
 const reason = {reason: 'ตามบันทึกของกลุ่มงาน'}
-const statusOf = async (who: Client, address: string) => (await who.get(address)).status
+const statusOf = async (who: Client, path: string) => (await who.get(path)).status
 
 test('an accused is added from the register or from outside it, once', async (t) => {
   const {docket, officer, accused} = await docketOffice(t)
-  const {address, page} = await docket({}, [])
-  const add = (path: string, fields: object) => officer.postJson(`${address}/accused/${path}`, fields)
+  const {address: pagePath, page} = await docket({}, [])
+  const add = (path: string, fields: object) => officer.postJson(`${pagePath}/accused/${path}`, fields)
   t.deepEqual(refusedAt(await add('new', {official: 'ไม่มี คนนี้'})), ['official'])
   t.is((await add('new', {official: accused.name})).status, 200)
   t.deepEqual(refusedAt(await add('new', {official: accused.name})), ['official'])
@@ -39,51 +39,51 @@ test('every form of the panel opens in both languages, and only for who may use 
 
 test('who was accused by mistake is removed, and stays barred until the keeper lifts it', async (t) => {
   const {docket, head, chief, officer, accused} = await docketOffice(t)
-  const {address, page, put, accusedIds} = await docket({}, [head, accused])
+  const {address: path, page, put, accusedIds} = await docket({}, [head, accused])
   await put('accused-left', {how: 'resigned'}, undefined, accusedIds[1])
-  const remove = (at: number) => officer.postJson(`${address}/accused/${accusedIds[at]}/removal`, reason)
-  t.deepEqual([(await remove(1)).status, (await remove(0)).status, await statusOf(head, address)], [409, 200, 404])
+  const remove = (at: number) => officer.postJson(`${path}/accused/${accusedIds[at]}/removal`, reason)
+  t.deepEqual([(await remove(1)).status, (await remove(0)).status, await statusOf(head, path)], [409, 200, 404])
   const lifted = await chief.post(wayTo(await page(chief), 'lifting'), reason)
-  t.deepEqual([lifted.location, await statusOf(head, address), await statusOf(chief, address)], ['/', 200, 404])
+  t.deepEqual([lifted.location, await statusOf(head, path), await statusOf(chief, path)], ['/', 200, 404])
 })
 
 test('the bar of an accused is never lifted', async (t) => {
   const {docket, head, deps} = await docketOffice(t)
-  const {address} = await docket()
+  const {address: path} = await docket()
   const {id} = await deps.db.selectFrom('docketBar').select('id').executeTakeFirstOrThrow()
-  t.is((await head.postJson(`${address}/bars/${id}/lifting`, reason)).status, 409)
+  t.is((await head.postJson(`${path}/bars/${id}/lifting`, reason)).status, 409)
 })
 
 test('an officer is assigned unless the docket concerns him, and loses the docket with his duty', async (t) => {
   const {docket, head, officer, colleague, accused} = await docketOffice(t)
   const [second, named] = [await colleague('สอง รับเรื่อง', ['hr-officer']), await colleague('สาม รู้เห็น', ['hr-officer'])]
-  const {address, page} = await docket({witnesses: 'สาม รู้เห็น'})
-  const assign = (fields: object) => head.postJson(`${address}/duties/new`, fields)
+  const {address: path, page} = await docket({witnesses: 'สาม รู้เห็น'})
+  const assign = (fields: object) => head.postJson(`${path}/duties/new`, fields)
   for (const account of ['', named.accountId, officer.accountId])
     t.deepEqual(refusedAt(await assign({account})), ['account'])
   t.deepEqual(refusedAt(await assign({official: accused.name})), ['official'])
   await assign({account: second.accountId})
   await head.postJson(wayTo(await page(), 'ending'), reason)
-  t.deepEqual([await statusOf(second, address), await statusOf(officer, address)], [200, 404])
+  t.deepEqual([await statusOf(second, path), await statusOf(officer, path)], [200, 404])
 })
 
 test('a reader by order reads, changes nothing, and is out after his last day', async (t) => {
   const office = await docketOffice(t)
   const {docket, head, colleague, deps} = office
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
-  const {address, send, page} = await docket()
-  const admit = (fields: object) => head.postJson(`${address}/readers/new`, {account: auditor.accountId, ...fields})
+  const {address: path, send, page} = await docket()
+  const admit = (fields: object) => head.postJson(`${path}/readers/new`, {account: auditor.accountId, ...fields})
   for (const untilOn of ['14/1/2570', '16/1/2571'])
     t.deepEqual(refusedAt(await admit({untilOn})), ['letter', 'untilOn'])
   await admit({letter: '12/2570', untilOn: '15/1/2570'})
-  t.deepEqual([await statusOf(auditor, address), (await send('note', {words: 'อ่านแล้ว'}, auditor)).status], [200, 403])
+  t.deepEqual([await statusOf(auditor, path), (await send('note', {words: 'อ่านแล้ว'}, auditor)).status], [200, 403])
   await head.postJson(`${(await docket()).address}/readers/new`, {
     account: auditor.accountId,
     letter: '13',
     untilOn: '1/2/2570',
   })
   onDay(deps, '2027-01-16')
-  t.is(await statusOf(auditor, address), 404, 'before any job has run')
+  t.is(await statusOf(auditor, path), 404, 'before any job has run')
   t.is(peopleOf(await page()).duties.length, 1)
   await planGuard(deps)
   await runJobs(deps)
@@ -104,27 +104,27 @@ test('whoever steps back, or is barred by what he does, is led away and told', a
 
 test('the last who could keep a docket does not leave it to nobody', async (t) => {
   const {docket, head, chief, governor, officer} = await docketOffice(t)
-  const {address} = await docket({}, [head, chief])
-  await governor.postJson(`${address}/bars/new`, {account: officer.accountId, why: 'named', ...reason})
-  t.is(await statusOf(officer, address), 404)
-  t.is((await governor.postJson(`${address}/recusal`, reason)).status, 409)
+  const {address: path} = await docket({}, [head, chief])
+  await governor.postJson(`${path}/bars/new`, {account: officer.accountId, why: 'named', ...reason})
+  t.is(await statusOf(officer, path), 404)
+  t.is((await governor.postJson(`${path}/recusal`, reason)).status, 409)
 })
 
 test('a paper whose proposer has stepped back is recalled by the keeper', async (t) => {
   const {docket, head, officer} = await docketOffice(t)
-  const {address, put, send, page} = await docket()
+  const {address: path, put, send, page} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await send('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'})
-  await officer.postJson(`${address}/recusal`, reason)
+  await officer.postJson(`${path}/recusal`, reason)
   t.is((await head.postJson(`${(await page()).waiting[0].decision}/recall`, {...reason, version: 1})).status, 200)
   t.deepEqual((await page()).waiting, [])
 })
 
 test('subject and category are corrected with a reason, and the second of two is told', async (t) => {
   const {docket, officer, head} = await docketOffice(t)
-  const {address, page} = await docket()
-  const {version} = (await officer.getJson(`${address}/correction`)).json().form
-  const correct = (who: Client, fields: object) => who.postJson(`${address}/correction`, {version, ...fields})
+  const {address: path, page} = await docket()
+  const {version} = (await officer.getJson(`${path}/correction`)).json().form
+  const correct = (who: Client, fields: object) => who.postJson(`${path}/correction`, {version, ...fields})
   t.deepEqual(refusedAt(await correct(officer, {title: 'เรียกรับเงินจากผู้รับจ้าง', category: 'corruption'})), [
     'reason',
     'title',

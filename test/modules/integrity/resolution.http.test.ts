@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {newStepAddress} from '#modules/integrity/docket/docket.ts'
+import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {committeeIn} from '../../support/committees.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {send} from '../../support/meetings.ts'
@@ -133,7 +133,7 @@ test('the resolution of a department is recorded from its letter, with the scan'
     t.true(refusedAt(await step('resolved', wrong as never)).includes('penalty'))
   const scan = {field: 'files', name: 'มติ.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}
   const fields = {...dismissal, onDay: '20/12/2569', letter: 'กค 0401/9'}
-  t.is((await officer.upload(newStepAddress(id, 'resolved'), fields, scan)).status, 303)
+  t.is((await officer.upload(newStepPath(id, 'resolved'), fields, scan)).status, 303)
   t.like(await page(), {state: 'resolved', steps: [{onDay: '2026-12-20', files: [{name: 'มติ.pdf'}]}]})
   t.deepEqual(await deps.db.selectFrom('agendaOffer').select('id').execute(), [])
 })

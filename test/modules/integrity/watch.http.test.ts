@@ -12,7 +12,7 @@ import {visitor, withProvider} from '../../support/provider.ts'
 import {onDay, planGuard, takeOver, wayTo} from '../../support/secrecy.ts'
 
 const reason = {reason: 'โทรสอบถามเจ้าตัวแล้ว'}
-const statusOf = async (who: Client, address: string) => (await who.get(address)).status
+const statusOf = async (who: Client, path: string) => (await who.get(path)).status
 
 async function changing(t: ExecutionContext) {
   const office = await docketOffice(t)
@@ -129,7 +129,7 @@ test('whoever sets a new password by a link finds no docket and no paper, until 
   const {docket, head, admin, colleague} = await changing(t)
   const member = await colleague('สอบ สวนดี')
   const both = [await docket(), await docket()]
-  for (const {address} of both) await head.postJson(`${address}/duties/new`, {official: member.name})
+  for (const {address: path} of both) await head.postJson(`${path}/duties/new`, {official: member.name})
   const [{put, send, page, address}, other] = both as [(typeof both)[0], (typeof both)[0]]
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await send('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'}, member)
@@ -147,68 +147,68 @@ test('whoever sets a new password by a link finds no docket and no paper, until 
 test('whoever signs on by the national id of an assigned official opens nothing until a keeper admits him', async (t) => {
   const {docket, head, colleague, deps, nobody} = await changing(t)
   const member = await colleague('สอบ สวนดี')
-  const {address, page} = await docket()
-  await head.postJson(`${address}/duties/new`, {official: member.name})
+  const {address: path, page} = await docket()
+  await head.postJson(`${path}/duties/new`, {official: member.name})
   const file = deps.db.selectFrom('official').selectAll().where('id', '=', member.officialId)
   const provider = await withProvider(t, deps, nobody.url)
   provider.people.him = {pid: readableNationalId(deps.keys, await file.executeTakeFirstOrThrow())}
   const his = visitor(nobody.url)
   await his.signOn('him')
-  t.is((await his.go(address)).status, 404)
+  t.is((await his.go(path)).status, 404)
   await head.postJson(wayTo(await page(), 'admission'), reason)
-  t.is((await his.go(address)).status, 200)
+  t.is((await his.go(path)).status, 200)
 })
 
 test('an account tied to an assigned official later opens nothing until a keeper admits it', async (t) => {
   const {docket, head, admin, colleague, deps, nobody} = await changing(t)
   const member = await colleague('สอบ สวนดี')
   await admin.post(`/accounts/${member.accountId}/person`, {officialId: ''})
-  const {address, page} = await docket()
-  await head.postJson(`${address}/duties/new`, {official: member.name})
+  const {address: path, page} = await docket()
+  await head.postJson(`${path}/duties/new`, {official: member.name})
   t.is(wayTo(await page(), 'admission'), '')
   const made = await person(deps)
   t.is((await admin.post(`/accounts/${made.accountId}/person`, {officialId: member.officialId})).status, 303)
-  t.is(await statusOf(nobody.as(made.cookie), address), 404)
+  t.is(await statusOf(nobody.as(made.cookie), path), 404)
   await head.postJson(wayTo(await page(), 'admission'), reason)
-  t.is(await statusOf(nobody.as(made.cookie), address), 200)
+  t.is(await statusOf(nobody.as(made.cookie), path), 200)
 })
 
 test('an officer does not take a docket out of the HR group, nor anybody out of the service', async (t) => {
   const {docket, head, officer, dismiss, colleague, deps} = await changing(t)
   const left = await colleague('เกษียณ ไปแล้ว')
-  const {address} = await docket()
-  await head.postJson(`${address}/duties/new`, {official: left.name})
+  const {address: path} = await docket()
+  await head.postJson(`${path}/duties/new`, {official: left.name})
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
   await dismiss(officer)
-  t.is(await statusOf(officer, address), 404)
+  t.is(await statusOf(officer, path), 404)
   await planGuard(deps)
   await runJobs(deps)
-  t.is(await statusOf(left, address), 404)
+  t.is(await statusOf(left, path), 404)
 })
 
 test('an officer whose role in the HR group ran out yesterday finds no docket, until he is assigned anew', async (t) => {
   const {docket, head, officer, deps} = await changing(t)
-  const {address} = await docket()
+  const {address: path} = await docket()
   await deps.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', officer.accountId).execute()
-  t.is(await statusOf(officer, address), 200)
+  t.is(await statusOf(officer, path), 200)
   onDay(deps, '2027-01-16')
-  t.is(await statusOf(officer, address), 404, 'before any job has run')
+  t.is(await statusOf(officer, path), 404, 'before any job has run')
   await planGuard(deps)
   await runJobs(deps)
-  await head.postJson(`${address}/duties/new`, {official: officer.name})
+  await head.postJson(`${path}/duties/new`, {official: officer.name})
   await deps.db.updateTable('docketDuty').set({recordedAt: '2027-01-16T03:00:00.000Z'}).execute()
-  t.is(await statusOf(officer, address), 200)
+  t.is(await statusOf(officer, path), 200)
 })
 
 test('who left the service yesterday finds no docket, also before any job has run', async (t) => {
   const {docket, head, colleague, deps} = await changing(t)
   const left = await colleague('เกษียณ ไปแล้ว')
-  const {address} = await docket()
-  await head.postJson(`${address}/duties/new`, {official: left.name})
-  t.is(await statusOf(left, address), 200)
+  const {address: path} = await docket()
+  await head.postJson(`${path}/duties/new`, {official: left.name})
+  t.is(await statusOf(left, path), 200)
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
   onDay(deps, '2027-01-16')
-  t.is(await statusOf(left, address), 404)
+  t.is(await statusOf(left, path), 404)
 })
 
 test('who signed a paper of a docket does not take it with him out of his office', async (t) => {

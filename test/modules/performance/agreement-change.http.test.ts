@@ -18,9 +18,9 @@ const midYear = (framework: string): void => {
 test('a report stays as it was sent, also after it was reopened and sent again', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head, clerk, deps} = office
-  const address = await office.signed()
-  const report = `${address}/reports/6`
-  for (const [at, {href}] of (await pageOf(hr, address)).indicators.entries())
+  const path = await office.signed()
+  const report = `${path}/reports/6`
+  for (const [at, {href}] of (await pageOf(hr, path)).indicators.entries())
     await sent(t, clerk.client, `${href}/results/6`, {value: ['82', '2.5', 'yes'][at] ?? '', version: '0'})
   await sent(t, head.client, `${report}/edit`, {achievements: 'ตามแผน', version: '1'})
   await sent(t, head.client, `${report}/sending`, {version: '2'})
@@ -41,35 +41,35 @@ test('a report stays as it was sent, also after it was reopened and sent again',
 test('a framework changed in mid-period is shown, and takes effect when both sides have signed', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head, clerk, governor, deps} = office
-  const address = await office.signed()
-  const [first, second, third] = (await pageOf(hr, address)).indicators.map(({href}: {href: string}) => href)
+  const pagePath = await office.signed()
+  const [first, second, third] = (await pageOf(hr, pagePath)).indicators.map(({href}: {href: string}) => href)
   await sent(t, clerk.client, `${first}/results/6`, {value: '82', version: '0'})
   await sent(t, clerk.client, `${second}/results/6`, {value: '2.5', version: '0'})
   await sent(t, clerk.client, `${third}/results/6`, {value: 'yes', version: '0'})
-  await sent(t, head.client, `${address}/reports/6/edit`, {achievements: 'ตามแผน', version: '1'})
-  await sent(t, head.client, `${address}/reports/6/sending`, {version: '2'})
-  t.is((await pageOf(hr, address)).news, null)
+  await sent(t, head.client, `${pagePath}/reports/6/edit`, {achievements: 'ตามแผน', version: '1'})
+  await sent(t, head.client, `${pagePath}/reports/6/sending`, {version: '2'})
+  t.is((await pageOf(hr, pagePath)).news, null)
   midYear('governor')
   deps.clock.today = () => '2027-05-03'
-  t.regex((await hr.client.get(address)).text, /กรอบการประเมินเปลี่ยนตั้งแต่วันที่ 1 พฤษภาคม พ\.ศ\. 2570/)
-  const version = async () => String((await office.pageVersion(address)).version)
-  await sent(t, hr.client, `${address}/change`, {reason: 'กรอบการประเมินเปลี่ยน', version: await version()})
-  const form = await pageOf(hr, `${address}/terms`)
+  t.regex((await hr.client.get(pagePath)).text, /กรอบการประเมินเปลี่ยนตั้งแต่วันที่ 1 พฤษภาคม พ\.ศ\. 2570/)
+  const version = async () => String((await office.pageVersion(pagePath)).version)
+  await sent(t, hr.client, `${pagePath}/change`, {reason: 'กรอบการประเมินเปลี่ยน', version: await version()})
+  const form = await pageOf(hr, `${pagePath}/terms`)
   t.deepEqual(
     form.form.list.map(({name}: {name: string}) => name),
     ['scale', 'periods'],
     'the parties stay',
   )
-  await sent(t, hr.client, `${address}/terms`, {
+  await sent(t, hr.client, `${pagePath}/terms`, {
     scale: '50-75-100',
     periods: ['12'],
     version: String(form.version ?? 1),
   })
-  t.is((await pageOf(governor, address)).indicators[0].targets, '70 / 75 / 80 / 85 / 90', 'what is signed holds')
-  const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+  t.is((await pageOf(governor, pagePath)).indicators[0].targets, '70 / 75 / 80 / 85 / 90', 'what is signed holds')
+  const paper = await sent(t, hr.client, `${pagePath}/proposal`, {version: await version()})
   t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
   t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
-  const page = await pageOf(governor, address)
+  const page = await pageOf(governor, pagePath)
   t.is(page.indicators[0].targets, '70 / 80 / 90')
   t.is(page.indicators[0].score, '80.0000', '82 lies a fifth of the way from 75 to 100')
   t.is(page.news, null)
@@ -81,11 +81,11 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
     ],
     'what was reported stays as it was sent, nine months are no longer asked for',
   )
-  const report = await pageOf(governor, `${address}/reports/6`)
+  const report = await pageOf(governor, `${pagePath}/reports/6`)
   t.is(report.items[0].targets, '70 / 75 / 80 / 85 / 90')
   t.is(report.items[0].score, '3.4000')
-  t.regex((await governor.client.get(`${address}/reports/6/print`)).text, /3\.8275 จาก 5 คะแนน/)
-  for (const path of [address, `${address}/reports/6`])
+  t.regex((await governor.client.get(`${pagePath}/reports/6/print`)).text, /3\.8275 จาก 5 คะแนน/)
+  for (const path of [pagePath, `${pagePath}/reports/6`])
     t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
   t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
@@ -93,25 +93,25 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
 test('a change of the province’s agreement holds once the ministry has signed it too', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, governor, id} = office
-  const address = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
-  await sent(t, hr.client, `${address}/indicators`, {...indicators[0], weight: '100'})
-  const version = async () => String((await office.pageVersion(address)).version)
+  const path = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
+  await sent(t, hr.client, `${path}/indicators`, {...indicators[0], weight: '100'})
+  const version = async () => String((await office.pageVersion(path)).version)
   const signedByBoth = async () => {
-    const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+    const paper = await sent(t, hr.client, `${path}/proposal`, {version: await version()})
     t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
-    const before = await pageOf(hr, address)
+    const before = await pageOf(hr, path)
     const signature = {receiverName: 'นายปลัด กระทรวง', signedOn: '5/4/2570', version: await version()}
     await sent(t, hr.client, before.outside, signature)
     return before
   }
   t.is((await signedByBoth()).badge.label, 'รออีกฝ่ายลงนาม')
-  await sent(t, hr.client, `${address}/change`, {reason: 'เป้าหมายต่ำเกินไป', version: await version()})
-  const [{href}] = (await pageOf(hr, address)).indicators
+  await sent(t, hr.client, `${path}/change`, {reason: 'เป้าหมายต่ำเกินไป', version: await version()})
+  const [{href}] = (await pageOf(hr, path)).indicators
   await sent(t, hr.client, href, {...indicators[0], weight: '100', target5: '95', version: '1'})
   const before = await signedByBoth()
   t.is(before.indicators[0].targets, '70 / 75 / 80 / 85 / 90', 'one signature is not enough')
   t.regex(before.change.title, /รออีกฝ่ายลงนาม/)
-  const after = await pageOf(hr, address)
+  const after = await pageOf(hr, path)
   t.is(after.indicators[0].targets, '70 / 75 / 80 / 85 / 95')
   t.is(after.facts.at(-1).value, '2')
   t.is(after.outside, null)

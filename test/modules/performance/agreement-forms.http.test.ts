@@ -44,14 +44,14 @@ once('the tables of indicators that offices keep give their right results', asyn
 
 once('the filled templates give the same in every layout and mixture', async (t) => {
   const {hr, drafted, proposed, inputs} = await desk(t)
-  const address = await drafted()
-  for (const each of indicators) await sent(t, hr.client, `${address}/indicators`, each)
+  const pagePath = await drafted()
+  for (const each of indicators) await sent(t, hr.client, `${pagePath}/indicators`, each)
   for (const [what, columns] of [
     ['indicators', indicatorColumns('1-5')],
     ['6', resultColumns],
   ] as const) {
-    if (what === '6') await proposed(address)
-    const path = `${address}/imports/${what}`
+    if (what === '6') await proposed(pagePath)
+    const path = `${pagePath}/imports/${what}`
     const template = await fetch(`${hr.client.url}${path}/template.xlsx`, {headers: {cookie: hr.cookie}})
     const clean = await cleanTable(await template.bytes())
     if (what === '6') for (const [at, value] of [82, 2.5, 'ได้'].entries()) clean.rows[at]![2] = value
@@ -68,14 +68,14 @@ once('the filled templates give the same in every layout and mixture', async (t)
 
 test('a column that the file lacks leaves what is stored, and an empty cell says what it deletes', async (t) => {
   const {deps, hr, drafted, proposed, preview} = await desk(t)
-  const address = await drafted()
-  await sent(t, hr.client, `${address}/indicators`, {
+  const path = await drafted()
+  await sent(t, hr.client, `${path}/indicators`, {
     ...indicators[1],
     name: 'ก',
     dataSource: 'ทะเบียน',
     evidence: 'ฎีกา',
   })
-  const {items, apply} = await preview(`${address}/imports/indicators`, csv('ตัวชี้วัด,น้ำหนัก,หน่วยวัด,หลักฐาน', 'ก,100,วัน,'))
+  const {items, apply} = await preview(`${path}/imports/indicators`, csv('ตัวชี้วัด,น้ำหนัก,หน่วยวัด,หลักฐาน', 'ก,100,วัน,'))
   t.regex(items[0].emptied, /: หลักฐาน$/)
   t.is(apply.follows.length, 1)
   await sent(t, hr.client, apply.action)
@@ -88,8 +88,8 @@ test('a column that the file lacks leaves what is stored, and an empty cell says
       evidence: null,
     },
   ])
-  await proposed(address)
-  const results = (...lines: string[]) => preview(`${address}/imports/6`, csv(...lines))
+  await proposed(path)
+  const results = (...lines: string[]) => preview(`${path}/imports/6`, csv(...lines))
   await sent(t, hr.client, (await results('ตัวชี้วัด,ผล,หมายเหตุ', 'ก,3,ช้า')).apply.action)
   t.is((await results('ตัวชี้วัด,ผล', 'ก,3')).apply, null)
   t.regex((await results('ตัวชี้วัด,ผล,หมายเหตุ', 'ก,3,')).items[0].emptied, /: คำอธิบาย/)

@@ -16,8 +16,8 @@ const headings = ['ตัวชี้วัด', 'น้ำหนัก', 'ห�
 
 test('indicators come from a workbook: each is looked at first, and what is wrong is told at its column', async (t) => {
   const {hr, head, drafted} = await agreementOffice(t)
-  const address = await drafted()
-  await sent(t, hr.client, `${address}/indicators`, {...indicators[0], weight: '30'})
+  const path = await drafted()
+  await sent(t, hr.client, `${path}/indicators`, {...indicators[0], weight: '30'})
   const workbook = await file(headings, [
     [indicators[0]?.name ?? '', 40, 'ร้อยละ', 'ยิ่งมากยิ่งดี', 70, 75, 80, 85, 95],
     ['วันเฉลี่ยที่ใช้จ่ายเงิน', 35.5, 'วัน', 'ยิ่งน้อยยิ่งดี', 5, 4, 3, 2, 1],
@@ -25,7 +25,7 @@ test('indicators come from a workbook: each is looked at first, and what is wron
     ['เป้าหมายไม่เรียงกัน', 10, 'ร้อยละ', 'ยิ่งมากยิ่งดี', 70, 60, 80, 85, 95],
     ['น้ำหนักเกิน', 101, 'ร้อยละ', 'ยิ่งมากยิ่งดี', null, null, null, null, null],
   ])
-  const read = await hr.client.upload(`${address}/imports/indicators`, {}, workbook)
+  const read = await hr.client.upload(`${path}/imports/indicators`, {}, workbook)
   t.is(read.status, 303)
   const preview = await pageOf(hr, read.location ?? '')
   t.deepEqual(
@@ -33,10 +33,10 @@ test('indicators come from a workbook: each is looked at first, and what is wron
     ['ต้องแก้ไข', 'ต้องแก้ไข', 'แก้ไข', 'เพิ่ม', 'เพิ่ม'],
   )
   t.regex(preview.items[0].problems[0], /เป้าหมาย 2 คะแนน: ต้องมากกว่าเป้าหมายระดับก่อนหน้า \(70\)/)
-  t.is((await pageOf(hr, address)).total, '30', 'nothing has taken effect yet')
+  t.is((await pageOf(hr, path)).total, '30', 'nothing has taken effect yet')
   t.deepEqual(await htmlProblems((await hr.client.get(read.location ?? '')).text), [])
   await sent(t, head.client, preview.apply.action)
-  const after = await pageOf(hr, address)
+  const after = await pageOf(hr, path)
   t.is(after.total, '100')
   t.deepEqual(
     after.indicators.map(({targets}: {targets: string}) => targets),
@@ -47,8 +47,8 @@ test('indicators come from a workbook: each is looked at first, and what is wron
 
 test('results of a period come from a workbook, and leave alone what somebody reported meanwhile', async (t) => {
   const {head, clerk, governor, signed} = await agreementOffice(t, april)
-  const address = await signed()
-  const [first] = (await pageOf(clerk, address)).indicators
+  const pagePath = await signed()
+  const [first] = (await pageOf(clerk, pagePath)).indicators
   const rows = [
     [indicators[0]?.name ?? '', 82],
     [indicators[1]?.name ?? '', '2.5'],
@@ -56,12 +56,12 @@ test('results of a period come from a workbook, and leave alone what somebody re
     ['ไม่มีในคำรับรอง', 1],
   ]
   const workbook = await file(['ตัวชี้วัด', 'ผล'], rows)
-  const path = `${address}/imports/6`
+  const path = `${pagePath}/imports/6`
   const [early, late] = [await clerk.client.upload(path, {}, workbook), await clerk.client.upload(path, {}, workbook)]
   const preview = await pageOf(clerk, early.location ?? '')
   t.is(preview.items.filter(({problems}: {problems: string[]}) => problems.length > 0).length, 1)
   await sent(t, clerk.client, preview.apply.action)
-  t.is((await pageOf(governor, `${address}/reports/6`)).score, '3.8275')
+  t.is((await pageOf(governor, `${pagePath}/reports/6`)).score, '3.8275')
   await sent(t, head.client, `${first.href}/results/6`, {value: '90', version: '1'})
   const second = await pageOf(clerk, late.location ?? '')
   t.is((await clerk.client.post(second.apply.action)).status, 409)

@@ -7,18 +7,18 @@ import {sign} from '../../support/paper-office.ts'
 test('HR drafts the agreement of an agency; its head signs, then the governor, and it is in force', async (t) => {
   const office = await agreementOffice(t)
   const {hr, head, governor, deps} = office
-  const address = await office.drafted()
-  const draft = await pageOf(hr, address)
+  const pagePath = await office.drafted()
+  const draft = await pageOf(hr, pagePath)
   t.is(draft.facts[0].value, 'คลังจังหวัด หัวหน้าสำนักงานคลังจังหวัดมุกดาหาร')
   t.is(draft.facts[1].value, 'ผู้ว่า ผู้ว่าราชการจังหวัดมุกดาหาร')
-  for (const each of indicators) await sent(t, hr.client, `${address}/indicators`, each)
-  const {version} = await office.pageVersion(address)
-  const paper = await sent(t, hr.client, `${address}/proposal`, {version: String(version)})
+  for (const each of indicators) await sent(t, hr.client, `${pagePath}/indicators`, each)
+  const {version} = await office.pageVersion(pagePath)
+  const paper = await sent(t, hr.client, `${pagePath}/proposal`, {version: String(version)})
   t.is((await pageOf(governor, '/decisions')).total, 0, 'the head signs first')
   t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
-  t.is((await pageOf(head, address)).badge.label, 'รอลงนาม')
+  t.is((await pageOf(head, pagePath)).badge.label, 'รอลงนาม')
   t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
-  const page = await pageOf(head, address)
+  const page = await pageOf(head, pagePath)
   t.is(page.badge.label, 'ลงนามครบแล้ว')
   t.is(page.total, '100')
   t.is(page.reports.length, 3)
@@ -27,19 +27,19 @@ test('HR drafts the agreement of an agency; its head signs, then the governor, a
     ['40', '35.5', '24.5'],
   )
   t.is(
-    (await hr.client.post(`${address}/indicators`, indicators[0])).status,
+    (await hr.client.post(`${pagePath}/indicators`, indicators[0])).status,
     409,
     'what is signed is not changed by hand',
   )
-  for (const path of [address, '/agreements', '/agreements/new', paper])
+  for (const path of [pagePath, '/agreements', '/agreements/new', paper])
     t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
   t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('everything wrong with an indicator is told at once at its field, and what was typed stays', async (t) => {
   const {hr, drafted} = await agreementOffice(t)
-  const address = await drafted()
-  await sent(t, hr.client, `${address}/indicators`, {...indicators[0], weight: '60.01'})
+  const path = await drafted()
+  await sent(t, hr.client, `${path}/indicators`, {...indicators[0], weight: '60.01'})
   const wrong = {
     ...indicators[1],
     name: '',
@@ -48,7 +48,7 @@ test('everything wrong with an indicator is told at once at its field, and what 
     target4: 'สองวัน',
     owner: 'นายไม่มี ในทะเบียน',
   }
-  const answer = await hr.client.post(`${address}/indicators`, wrong)
+  const answer = await hr.client.post(`${path}/indicators`, wrong)
   t.is(answer.status, 422)
   t.regex(answer.text, /น้ำหนักรวมเป็น 100\.01 เกินไป 0\.01/)
   t.regex(answer.text, /ต้องน้อยกว่าเป้าหมายระดับก่อนหน้า \(5\)/)
@@ -56,75 +56,69 @@ test('everything wrong with an indicator is told at once at its field, and what 
   t.regex(answer.text, /ไม่พบ นายไม่มี ในทะเบียน ในทะเบียน/)
   t.regex(answer.text, /value="สองวัน"/)
   t.is((answer.text.match(/class="field-error/g) ?? []).length, 5)
-  const fields = (await hr.client.postJson(`${address}/indicators`, {...indicators[0], target3: ''})).json().error
-    .fields
+  const fields = (await hr.client.postJson(`${path}/indicators`, {...indicators[0], target3: ''})).json().error.fields
   t.deepEqual(Object.keys(fields).sort(), ['target3', 'weight'])
 })
 
 test('weights of 99.99, an indicator without targets or targets of another scale are not signed', async (t) => {
   const {hr, drafted, pageVersion} = await agreementOffice(t)
-  const address = await drafted()
-  const proposal = async () =>
-    hr.client.post(`${address}/proposal`, {version: String((await pageVersion(address)).version)})
+  const path = await drafted()
+  const proposal = async () => hr.client.post(`${path}/proposal`, {version: String((await pageVersion(path)).version)})
   t.regex((await proposal()).text, /ยังไม่มีตัวชี้วัด/)
-  await sent(t, hr.client, `${address}/indicators`, {...indicators[0], weight: '99.99'})
+  await sent(t, hr.client, `${path}/indicators`, {...indicators[0], weight: '99.99'})
   const answer = await proposal()
   t.is(answer.status, 422)
   t.regex(answer.text, /น้ำหนักรวมเป็น 99\.99 ต้องเป็น 100/)
-  await sent(t, hr.client, `${address}/indicators`, {name: 'ข', weight: '0.01', measure: 'ครั้ง', direction: 'rising'})
+  await sent(t, hr.client, `${path}/indicators`, {name: 'ข', weight: '0.01', measure: 'ครั้ง', direction: 'rising'})
   t.regex((await proposal()).text, /ตัวชี้วัดที่ 2 ยังไม่มีเป้าหมายครบตามเกณฑ์ 1-5/)
-  const terms = await hr.client.post(`${address}/terms`, {
+  const terms = await hr.client.post(`${path}/terms`, {
     makerName: 'ก',
     makerPost: 'ข',
     receiverName: 'ค',
     receiverPost: 'ง',
     scale: '50-75-100',
     periods: ['6', '12'],
-    version: String((await pageVersion(address)).version),
+    version: String((await pageVersion(path)).version),
   })
   t.is(terms.status, 303)
-  const [first, second] = (await pageOf(hr, address)).indicators
+  const [first, second] = (await pageOf(hr, path)).indicators
   t.is(first.targets, '70 / 80 / 90', 'the targets went along to the other scale')
   t.regex((await proposal()).text, /ตัวชี้วัดที่ 2 ยังไม่มีเป้าหมายครบตามเกณฑ์ 50-75-100/)
-  const weights = await hr.client.post(`${address}/weights`, {[`weight-${second.id}`]: '50'})
+  const weights = await hr.client.post(`${path}/weights`, {[`weight-${second.id}`]: '50'})
   t.is(weights.status, 422)
 })
 
 test('the weights of all are set together, and come to exactly 100', async (t) => {
   const {hr, drafted} = await agreementOffice(t)
-  const address = await drafted()
-  for (const each of indicators) await sent(t, hr.client, `${address}/indicators`, each)
-  const form = (await hr.client.getJson(`${address}/weights`)).json()
+  const path = await drafted()
+  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+  const form = (await hr.client.getJson(`${path}/weights`)).json()
   const [seen] = form.hidden
   const names = form.form.list.map(({name}: {name: string}) => name)
   const set = (...weights: string[]) => ({
     ...Object.fromEntries(names.map((name: string, at: number) => [name, weights[at]])),
     seen: seen.value,
   })
-  const short = await hr.client.post(`${address}/weights`, set('33.33', '33.33', '33.33'))
+  const short = await hr.client.post(`${path}/weights`, set('33.33', '33.33', '33.33'))
   t.is(short.status, 422)
   t.regex(short.text, /น้ำหนักรวมเป็น 99\.99 ขาดอีก 0\.01/)
-  await sent(t, hr.client, `${address}/weights`, set('33.33', '33.33', '33.34'))
-  t.is((await pageOf(hr, address)).total, '100')
-  t.is(
-    (await hr.client.post(`${address}/weights`, set('50', '25', '25'))).status,
-    409,
-    'seen before the others were set',
-  )
+  await sent(t, hr.client, `${path}/weights`, set('33.33', '33.33', '33.34'))
+  t.is((await pageOf(hr, path)).total, '100')
+  t.is((await hr.client.post(`${path}/weights`, set('50', '25', '25'))).status, 409, 'seen before the others were set')
 })
 
 test('of two who change one indicator the second is told, and sees both', async (t) => {
   const {hr, head, drafted} = await agreementOffice(t)
-  const address = await drafted()
-  await sent(t, hr.client, `${address}/indicators`, indicators[0])
-  const [{href}] = (await pageOf(hr, address)).indicators
+  const path = await drafted()
+  await sent(t, hr.client, `${path}/indicators`, indicators[0])
+  const [{href}] = (await pageOf(hr, path)).indicators
   await sent(t, hr.client, href, {...indicators[0], name: 'ชื่อใหม่', version: '1'})
   const late = await head.client.post(href, {...indicators[0], name: 'ชื่ออื่น', version: '1'})
   t.is(late.status, 409)
   t.regex(late.text, /ชื่อใหม่/)
   t.regex(late.text, /ชื่ออื่น/)
   await sent(t, head.client, `${href}/removal`, {version: '2'})
-  t.is((await pageOf(hr, address)).indicators.length, 0)
+  t.is((await pageOf(hr, path)).indicators.length, 0)
 })
 
 test('one side has one agreement a year and framework, and nobody drafts beyond his reach', async (t) => {
@@ -141,12 +135,12 @@ test('one side has one agreement a year and framework, and nobody drafts beyond 
 
 test('an agreement names its papers to everybody who reads it, and leads only those to them who may open them', async (t) => {
   const {hr, head, clerk, signed} = await agreementOffice(t)
-  const address = await signed()
+  const path = await signed()
   for (const reader of [hr, head]) {
-    const [paper] = (await pageOf(reader, address)).papers
+    const [paper] = (await pageOf(reader, path)).papers
     t.is((await reader.client.get(paper.href)).status, 200)
   }
-  const [paper] = (await pageOf(clerk, address)).papers
+  const [paper] = (await pageOf(clerk, path)).papers
   t.is(paper.href, null)
-  t.regex((await clerk.client.get(address)).text, new RegExp(`<div>${paper.title}`))
+  t.regex((await clerk.client.get(path)).text, new RegExp(`<div>${paper.title}`))
 })

@@ -17,48 +17,48 @@ test('a round goes from its announcement to the signature of the official', asyn
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official, colleague, clerk, admin} = office
   const round = await openRound(t, office)
-  const {address, share, form} = await formOf(deps, official.id)
+  const {address: pagePath, share, form} = await formOf(deps, official.id)
   t.is(form.assessorId, head.id)
   t.is(form.reviewerOffice, 'governor')
 
   await sendNow(t, official.client, `${share()}/indicators`, indicators)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, official.client, `${share()}/self-assessment`, {...levels('5'), comment: 'เบิกจ่ายได้ตามแผน'})
-  t.is((await head.client.getJson(address)).json().shares[0].badge.label, 'ประเมินตนเองแล้ว')
+  t.is((await head.client.getJson(pagePath)).json().shares[0].badge.label, 'ประเมินตนเองแล้ว')
   await sendNow(t, head.client, `${share()}/scores`, {...levels('4'), result1: '4.5', result1Note: 'เบิกจ่ายร้อยละ 97'})
 
-  const hidden = (await official.client.getJson(address)).json()
+  const hidden = (await official.client.getJson(pagePath)).json()
   t.is(hidden.result, null)
   t.is(hidden.shares[0].results[0].score, null)
-  for (const path of [address, `${address}/print`, share(), '/trail', '/']) {
+  for (const path of [pagePath, `${pagePath}/print`, share(), '/trail', '/']) {
     const {text} = await official.client.get(path)
     t.notRegex(text.replaceAll(/<option.*?<\/option>/g, ''), /86\.|>86|ดีมาก/, path)
   }
 
-  const seen = (await governor.getJson(address)).json()
+  const seen = (await governor.getJson(pagePath)).json()
   // (4.5 x 60 + 4 x 40) / 5 = 86; 80; 86 x 0.7 + 80 x 0.3 = 84.2
   t.deepEqual(
     seen.result.tiles.map((tile: {value: string}) => tile.value),
     ['86.00', '80.00', '84.20'],
   )
   t.is(seen.result.grade, 'ดีมาก')
-  t.is((await governor.post(`${address}/review`, {agrees: 'no'})).status, 422)
-  await sendNow(t, governor, `${address}/review`, {agrees: 'no', reason: 'งานเร่งด่วนช่วงปลายปีควรได้มากกว่านี้'})
+  t.is((await governor.post(`${pagePath}/review`, {agrees: 'no'})).status, 422)
+  await sendNow(t, governor, `${pagePath}/review`, {agrees: 'no', reason: 'งานเร่งด่วนช่วงปลายปีควรได้มากกว่านี้'})
 
   const {tell, papers} = (await hr.getJson(round)).json()
   t.regex(tell.follows[0], /คณะกรรมการกลั่นกรองยังไม่ได้ให้ความเห็น/)
   t.regex(tell.follows[1], /อีก \d+ คน/)
   t.regex(papers[0].title, /หลักเกณฑ์และวิธีการประเมินผลการปฏิบัติราชการ/)
   await send(t, hr, `${round}/results`)
-  const told = (await official.client.getJson(address)).json()
+  const told = (await official.client.getJson(pagePath)).json()
   t.is(told.result.grade, 'ดีมาก')
   t.is(told.reviews[0].reason, 'งานเร่งด่วนช่วงปลายปีควรได้มากกว่านี้')
-  t.regex((await official.client.get(`${address}/print`)).text, /84\.20[\s\S]*ดีมาก[\s\S]*มีความเห็นต่าง/)
-  await send(t, official.client, `${address}/acknowledgement`, {version: told.acknowledge.form.version.toString()})
+  t.regex((await official.client.get(`${pagePath}/print`)).text, /84\.20[\s\S]*ดีมาก[\s\S]*มีความเห็นต่าง/)
+  await send(t, official.client, `${pagePath}/acknowledgement`, {version: told.acknowledge.form.version.toString()})
   t.is((await formOf(deps, official.id)).form.state, 'acknowledged')
 
   for (const other of [colleague.client, clerk, admin, office.otherHead.client])
-    t.is((await other.get(address)).status, 404)
+    t.is((await other.get(pagePath)).status, 404)
   t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
@@ -131,7 +131,7 @@ test('whoever moved in mid-round is scored by both heads, each for his days and 
   const {deps, head, otherHead, official, hr, id} = office
   await moved(deps, official.id, id('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'), '2027-01-01')
   await openRound(t, office)
-  const {address, share, shares, form} = await formOf(deps, official.id)
+  const {address: path, share, shares, form} = await formOf(deps, official.id)
   t.deepEqual(
     shares.map(({days, assessorId, startsOn, endsOn}) => [assessorId, startsOn, endsOn, days]),
     [
@@ -140,7 +140,7 @@ test('whoever moved in mid-round is scored by both heads, each for his days and 
     ],
   )
   t.is(form.assessorId, otherHead.id)
-  t.is((await head.client.get(address)).status, 404)
+  t.is((await head.client.get(path)).status, 404)
   t.is((await head.client.get(share(1))).status, 404)
   t.is((await head.client.get(share(0))).status, 200)
   for (const [at, {client}, level] of [
@@ -152,7 +152,7 @@ test('whoever moved in mid-round is scored by both heads, each for his days and 
   }
   // 100 for 92 days and 60 for 90
   t.is((await formOf(deps, official.id)).form.score, Math.round(((100 * 92 + 60 * 90) / 182) * 100))
-  t.regex((await hr.get(address)).text, /92 วัน/)
+  t.regex((await hr.get(path)).text, /92 วัน/)
 })
 
 test('HR names another assessor, never the official himself nor one whom he assesses', async (t) => {
@@ -204,25 +204,25 @@ test('an official who will not sign has a witness, and his grievance is hidden f
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(deps, official.id)
+  const {address: path, share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  t.is((await head.client.get(`${address}/paper`)).status, 403)
+  t.is((await head.client.get(`${path}/paper`)).status, 403)
   await sendNow(t, head.client, `${share()}/scores`, levels('2'))
   t.is((await hr.post(`${round}/results`)).status, 409)
-  await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
+  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
   await send(t, hr, `${round}/results`)
   const refused = {signed: 'no', on: '5/4/2570'}
-  const unseen = await head.client.post(`${address}/paper`, {...refused, version: '1'})
+  const unseen = await head.client.post(`${path}/paper`, {...refused, version: '1'})
   t.is(unseen.status, 422)
   t.regex(unseen.text, /ระบุพยาน/)
-  await sendNow(t, head.client, `${address}/paper`, {...refused, witness: 'นางสาวมาลี รักไทย'})
+  await sendNow(t, head.client, `${path}/paper`, {...refused, witness: 'นางสาวมาลี รักไทย'})
   const grievance = {reason: 'ไม่ได้นำงานที่ได้รับมอบหมายเพิ่มมาคิดคะแนน', filedWith: 'ผู้ว่าราชการจังหวัด', filedOn: '5/4/2570'}
-  await send(t, official.client, `${address}/grievances`, grievance)
-  t.regex((await official.client.get(address)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
-  t.notRegex((await head.client.get(address)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
-  const {grievances} = (await hr.getJson(address)).json()
+  await send(t, official.client, `${path}/grievances`, grievance)
+  t.regex((await official.client.get(path)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
+  t.notRegex((await head.client.get(path)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
+  const {grievances} = (await hr.getJson(path)).json()
   await sendNow(t, hr, grievances[0].decide, {outcome: 'ยกคำร้อง', decidedOn: '5/4/2570'})
-  t.regex((await official.client.get(address)).text, /ยกคำร้อง/)
+  t.regex((await official.client.get(path)).text, /ยกคำร้อง/)
   t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
@@ -230,42 +230,42 @@ test('HR records who signed the printed form, for an official without an account
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(deps, official.id)
+  const {address: path, share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, head.client, `${share()}/scores`, levels('4'))
-  await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
+  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
   await send(t, hr, `${round}/results`)
-  t.is((await official.client.get(`${address}/paper`)).status, 403)
-  await sendNow(t, hr, `${address}/paper`, {signed: 'yes', on: '5/4/2570'})
+  t.is((await official.client.get(`${path}/paper`)).status, 403)
+  await sendNow(t, hr, `${path}/paper`, {signed: 'yes', on: '5/4/2570'})
   const {form} = await formOf(deps, official.id)
   t.like(form, {state: 'acknowledged', acknowledgedOn: '2027-04-05', refusalWitness: null})
-  t.regex((await hr.get(address)).text, /บันทึกการลงนามรับทราบบนกระดาษ/)
+  t.regex((await hr.get(path)).text, /บันทึกการลงนามรับทราบบนกระดาษ/)
 })
 
 test('what superiors signed on paper is written down by HR, and the page says who signed and who recorded', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, head, official, colleague, clerk} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(deps, official.id)
+  const {address: path, share} = await formOf(deps, official.id)
   t.is((await clerk.get(`${share()}/scores`)).status, 404)
   await sendNow(t, hr, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, hr, `${share()}/scores`, levels('3'))
   await send(t, hr, `${share()}/reopening`)
   await sendNow(t, hr, `${share()}/scores`, levels('4'))
-  t.is((await head.client.get(`${address}/review/paper`)).status, 403)
-  t.is((await official.client.get(`${address}/review/paper`)).status, 403)
+  t.is((await head.client.get(`${path}/review/paper`)).status, 403)
+  t.is((await official.client.get(`${path}/review/paper`)).status, 403)
 
-  const onPaper = `${address}/review/paper`
+  const onPaper = `${path}/review/paper`
   const version = String((await hr.getJson(onPaper)).json().form.version)
   for (const wrong of [{on: '6/4/2570'}, {on: '30/3/2570'}, {on: '5/4/2570', agrees: 'no'}])
     t.is((await hr.post(onPaper, {agrees: 'yes', ...wrong, version})).status, 422, JSON.stringify(wrong))
   await sendNow(t, hr, onPaper, {agrees: 'no', on: '2/4/2570', reason: 'ควรได้มากกว่านี้'})
-  const [review] = (await hr.getJson(address)).json().reviews
+  const [review] = (await hr.getJson(path)).json().reviews
   t.like(review, {who: 'ผู้ว่าราชการจังหวัด', on: '2027-04-02', reason: 'ควรได้มากกว่านี้'})
   t.regex(review.note, /ลงนามบนกระดาษ บันทึกโดย/)
-  t.regex((await hr.getJson(address)).json().shares[0].recorded, /ลงนามบนกระดาษ บันทึกโดย/)
-  t.regex((await hr.get(address)).text, /บันทึกคะแนนจากกระดาษ[\s\S]*บันทึกตัวชี้วัดที่ตกลงบนกระดาษ/)
-  t.regex((await hr.get(`${address}/print`)).text, /ผู้ว่าราชการจังหวัด มีความเห็นต่าง 2 เมษายน/)
+  t.regex((await hr.getJson(path)).json().shares[0].recorded, /ลงนามบนกระดาษ บันทึกโดย/)
+  t.regex((await hr.get(path)).text, /บันทึกคะแนนจากกระดาษ[\s\S]*บันทึกตัวชี้วัดที่ตกลงบนกระดาษ/)
+  t.regex((await hr.get(`${path}/print`)).text, /ผู้ว่าราชการจังหวัด มีความเห็นต่าง 2 เมษายน/)
 
   const other = await formOf(deps, colleague.id)
   await sendNow(t, head.client, `${other.share()}/indicators`, {...indicators, agreed: 'yes'})
@@ -290,10 +290,10 @@ test('who of a list signed the printed form is recorded at once, and the others 
   const {deps, hr, governor, head, official, colleague} = office
   const round = await openRound(t, office)
   for (const {id} of [official, colleague]) {
-    const {address, share} = await formOf(deps, id)
+    const {address: path, share} = await formOf(deps, id)
     await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
     await sendNow(t, head.client, `${share()}/scores`, levels('4'))
-    await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
+    await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
   }
   await send(t, hr, `${round}/results`)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', colleague.id).execute()
@@ -317,14 +317,14 @@ test('what waits stands on the page of each, and every page is valid HTML', asyn
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(deps, official.id)
+  const {address: path, share} = await formOf(deps, official.id)
   t.regex((await head.client.get('/')).text, /ตกลงตัวชี้วัดกับผู้ที่ท่านประเมิน/)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   t.regex((await official.client.get('/')).text, /ประเมินตนเอง/)
   t.regex((await head.client.get('/')).text, /ให้คะแนนการประเมิน/)
   t.regex((await head.client.get('/appraisals/to-assess')).text, /รอท่านให้คะแนน ภายใน 10 เม\.ย\. 2570/)
   const plan = {need: 'การวิเคราะห์ข้อมูล', way: 'อบรม', period: 'พ.ค. 2570'}
-  await send(t, official.client, `${address}/development`, plan)
+  await send(t, official.client, `${path}/development`, plan)
   const pages: [typeof hr, string][] = [
     [hr, '/appraisal'],
     [official.client, '/appraisal'],
@@ -338,13 +338,13 @@ test('what waits stands on the page of each, and every page is valid HTML', asyn
     [head.client, '/appraisals/to-assess'],
     [head.client, '/appraisals/to-assess?show=done'],
     [governor, '/appraisals/to-review'],
-    [head.client, address],
-    [head.client, `${address}/print`],
+    [head.client, path],
+    [head.client, `${path}/print`],
     [head.client, share()],
     [head.client, `${share()}/indicators`],
     [head.client, `${share()}/scores`],
     [official.client, `${share()}/self-assessment`],
-    [official.client, `${address}/development/new`],
+    [official.client, `${path}/development/new`],
   ]
   for (const [client, path] of pages)
     for (const lang of ['th', 'en']) {
@@ -376,9 +376,9 @@ test('one person has one appraisal for one period, and a round that was never us
   const forms = await deps.db.selectFrom('appraisal').select('roundId').where('officialId', '=', official.id).execute()
   t.deepEqual(forms, [{roundId: round.split('/').at(-1) ?? ''}])
 
-  const address = `/appraisal/rounds/${unused?.id}`
-  t.deepEqual(await htmlProblems((await hr.get(address)).text), [])
+  const path = `/appraisal/rounds/${unused?.id}`
+  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
   t.is((await hr.post(`${round}/removal`, {version: '0'})).status, 409, 'it is used')
-  await send(t, hr, `${address}/removal`, {version: String(unused?.version)})
-  t.is((await hr.get(address)).status, 404)
+  await send(t, hr, `${path}/removal`, {version: String(unused?.version)})
+  t.is((await hr.get(path)).status, 404)
 })

@@ -70,8 +70,8 @@ test('the governor sees how each indicator stands, what endangers the score most
       ['สำนักงานคลังจังหวัดมุกดาหาร', false, '3.0000'],
     ],
   )
-  for (const address of ['/agreements/dashboard', '/agreements/dashboard?lang=en']) {
-    const {status, text} = await governor.get(address)
+  for (const path of ['/agreements/dashboard', '/agreements/dashboard?lang=en']) {
+    const {status, text} = await governor.get(path)
     t.is(status, 200)
     t.deepEqual(await htmlProblems(text), [])
   }

@@ -36,11 +36,11 @@ async function toldRound(t: ExecutionContext) {
   const {deps, nobody, id, hr, head, official, governor} = office
   const round = await openRound(t, office)
   await send(t, hr, `${round}/reminders/agree`)
-  const {address, share} = await formOf(deps, official.id)
+  const {address: path, share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, name0: word, target0: word, agreed: 'yes'})
-  await send(t, official.client, `${address}/development`, {need: 'การเขียนหนังสือ', way: 'อบรม', period: 'ต้นปี'})
+  await send(t, official.client, `${path}/development`, {need: 'การเขียนหนังสือ', way: 'อบรม', period: 'ต้นปี'})
   await sendNow(t, head.client, `${share()}/scores`, {...levels('5'), comment: word, result1Note: word})
-  await sendNow(t, governor, `${address}/review`, {agrees: 'no', reason: word})
+  await sendNow(t, governor, `${path}/review`, {agrees: 'no', reason: word})
   await deps.db
     .updateTable('appraisal')
     .set({scoredAt: '2027-04-01T03:00:00.000Z'})
@@ -48,11 +48,11 @@ async function toldRound(t: ExecutionContext) {
     .execute()
   const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
   await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
-  await send(t, secretary, `${round}/opinions`, {meetingId, form: idOf(address), agrees: 'yes', opinion: word})
+  await send(t, secretary, `${round}/opinions`, {meetingId, form: idOf(path), agrees: 'yes', opinion: word})
   await deps.db.updateTable('appraisal').set({state: 'reviewed'}).execute()
   await deps.db.updateTable('appraisalRound').set({method: word}).where('id', '=', idOf(round)).execute()
   await send(t, hr, `${round}/results`)
-  await sendNow(t, hr, `${address}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น', reason: word})
+  await sendNow(t, hr, `${path}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น', reason: word})
   await send(t, hr, `${round}/honours`, {publishedOn: day, number: word, percent0: '3.5', percent1: '3', version: '0'})
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
     nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
@@ -61,15 +61,15 @@ async function toldRound(t: ExecutionContext) {
     ...office,
     ...steps,
     round,
-    address,
+    address: path,
     dpo: await as('privacy-officer'),
     on: (today: string) => Object.assign(deps.clock, {today: () => today}),
     offered: () => steps.offered(hr, 'appraisal'),
     object: () => send(t, secretary, `${round}/opinions`, {meetingId, agrees: 'no', opinion: word}),
-    grieve: () => send(t, official.client, `${address}/grievances`, {reason: word, filedOn: day, filedWith: word}),
+    grieve: () => send(t, official.client, `${path}/grievances`, {reason: word, filedOn: day, filedWith: word}),
     async decide(decidedOn: string) {
       const {id} = await deps.db.selectFrom('appraisalGrievance').select('id').executeTakeFirstOrThrow()
-      await sendNow(t, hr, `${address}/grievances/${id}`, {outcome: word, decidedOn})
+      await sendNow(t, hr, `${path}/grievances/${id}`, {outcome: word, decidedOn})
     },
     /** Opens the second round of the year, without its way through the governor. */
     async openNext() {

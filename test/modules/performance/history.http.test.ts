@@ -17,12 +17,12 @@ async function toldIn(deps: Deps, subject: string) {
 
 test('the history of an agreement names a changed indicator, with what changed and nothing else', async (t) => {
   const {deps, hr, drafted} = await agreementOffice(t)
-  const address = await drafted()
+  const path = await drafted()
   const [first = {}] = indicators
-  await sent(t, hr.client, `${address}/indicators`, first)
+  await sent(t, hr.client, `${path}/indicators`, first)
   const {id} = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
   const changed = {...first, weight: '30', dataSource: 'ระบบ New GFMIS Thai', version: '1'}
-  await sent(t, hr.client, `${address}/indicators/${id}`, changed)
+  await sent(t, hr.client, `${path}/indicators/${id}`, changed)
   const {before, after} = (await toldIn(deps, 'Agreement')).at(-1) ?? {}
   t.deepEqual(before, {weight: '40', dataSource: null})
   t.deepEqual(after, {indicator: first.name, weight: '30', dataSource: changed.dataSource})

@@ -12,13 +12,13 @@ const april = {today: '2027-04-05'}
 test('progress is reported with evidence, scored between the levels, and sent as a self-assessment', async (t) => {
   const office = await agreementOffice(t, april)
   const {head, clerk, hr, governor, deps} = office
-  const address = await office.signed()
+  const path = await office.signed()
   t.regex((await clerk.client.get('/')).text, /รายงานคำรับรองที่ครบรอบแล้ว ยังไม่ส่ง/)
-  const [first, second, third] = (await pageOf(clerk, address)).indicators.map(({href}: {href: string}) => href)
+  const [first, second, third] = (await pageOf(clerk, path)).indicators.map(({href}: {href: string}) => href)
   const file = {field: 'evidence', name: 'รายงาน GFMIS.pdf', bytes: samples.pdf}
   t.is((await clerk.client.upload(`${first}/results/6`, {value: '82', note: '', version: '0'}, file)).status, 303)
   await sent(t, clerk.client, `${second}/results/6`, {value: '2.5', note: '', version: '0'})
-  const report = `${address}/reports/6`
+  const report = `${path}/reports/6`
   const partly = await pageOf(head, report)
   t.is(partly.score, '3.4470', '(40 x 3.4 + 35.5 x 3.5) / 75.5')
   t.regex(partly.partly, /75\.5/)
@@ -64,18 +64,18 @@ test('whoever answers for an indicator reports it, and finds nothing else of the
   const {hr, staff, deps, unitId} = office
   const officialId = await officialIn(deps, unitId, {firstName: 'ห้า', surname: 'รับผิดชอบ'})
   const owner = await staff(null, 'นายห้า', {officialId})
-  const address = await office.drafted()
-  await sent(t, hr.client, `${address}/indicators`, {...indicators[0], owner: 'ห้า รับผิดชอบ', weight: '50'})
-  await sent(t, hr.client, `${address}/indicators`, {...indicators[1], weight: '50'})
-  await office.proposed(address)
-  const [own, other] = (await pageOf(hr, address)).indicators
+  const pagePath = await office.drafted()
+  await sent(t, hr.client, `${pagePath}/indicators`, {...indicators[0], owner: 'ห้า รับผิดชอบ', weight: '50'})
+  await sent(t, hr.client, `${pagePath}/indicators`, {...indicators[1], weight: '50'})
+  await office.proposed(pagePath)
+  const [own, other] = (await pageOf(hr, pagePath)).indicators
   const mine = await pageOf(owner, '/indicators')
   t.is(mine.total, 1)
   t.is(mine.items[0].href, own.href)
   t.regex((await owner.client.get('/')).text, /ตัวชี้วัดของท่านที่ยังไม่รายงานผล/)
   await sent(t, owner.client, `${own.href}/results/6`, {value: '75', version: '0'})
   t.is((await pageOf(owner, own.href)).periods[0].score, '2.0000')
-  for (const path of [address, other.href, `${address}/reports/6`, `${other.href}/results/6`])
+  for (const path of [pagePath, other.href, `${pagePath}/reports/6`, `${other.href}/results/6`])
     t.is((await owner.client.get(path)).status, 404, path)
   t.is((await owner.client.post(`${other.href}/results/6`, {value: '1', version: '0'})).status, 404)
 })
@@ -83,26 +83,26 @@ test('whoever answers for an indicator reports it, and finds nothing else of the
 test('a change in mid-period leaves what is signed alone until both sides signed it', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head, governor} = office
-  const address = await office.signed()
-  const [first, , third] = (await pageOf(hr, address)).indicators
+  const path = await office.signed()
+  const [first, , third] = (await pageOf(hr, path)).indicators
   await sent(t, hr.client, `${first.href}/results/6`, {value: '82', version: '0'})
   await sent(t, hr.client, `${third.href}/results/6`, {value: 'no', note: 'ช้าสองเดือน', version: '0'})
-  const version = async () => String((await office.pageVersion(address)).version)
-  await sent(t, head.client, `${address}/change`, {reason: 'งบลงทุนถูกโอนกลับ', version: await version()})
-  const nothing = await hr.client.post(`${address}/proposal`, {version: await version()})
+  const version = async () => String((await office.pageVersion(path)).version)
+  await sent(t, head.client, `${path}/change`, {reason: 'งบลงทุนถูกโอนกลับ', version: await version()})
+  const nothing = await hr.client.post(`${path}/proposal`, {version: await version()})
   t.is(nothing.status, 409, 'there is nothing to sign yet')
-  const drafted = (await pageOf(hr, address)).indicators
+  const drafted = (await pageOf(hr, path)).indicators
   await sent(t, hr.client, `${drafted[2].href}/removal`, {version: '1'})
   await sent(t, hr.client, drafted[0].href, {...indicators[0], weight: '64.5', target5: '95', version: '1'})
-  const governs = await pageOf(governor, address)
+  const governs = await pageOf(governor, path)
   t.is(governs.indicators.length, 3, 'the former edition holds')
   t.is(governs.change.differences.length, 2)
-  const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+  const paper = await sent(t, hr.client, `${path}/proposal`, {version: await version()})
   t.regex(JSON.stringify((await read(governor, paper)).document), /70 \/ 75 \/ 80 \/ 85 \/ 95/)
   t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
-  t.is((await pageOf(governor, address)).indicators.length, 3)
+  t.is((await pageOf(governor, path)).indicators.length, 3)
   t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
-  const after = await pageOf(governor, address)
+  const after = await pageOf(governor, path)
   t.deepEqual(
     after.indicators.map(({weight}: {weight: string}) => weight),
     ['64.5', '35.5'],
@@ -113,24 +113,24 @@ test('a change in mid-period leaves what is signed alone until both sides signed
     [third.href],
   )
   t.is((await pageOf(governor, third.href)).periods[0].note, 'ช้าสองเดือน', 'its results stay')
-  t.is((await pageOf(governor, `${address}/reports/6`)).items.length, 2)
+  t.is((await pageOf(governor, `${path}/reports/6`)).items.length, 2)
 })
 
 test('a change that one side does not sign can be put right or given up', async (t) => {
   const office = await agreementOffice(t, april)
   const {hr, head} = office
-  const address = await office.signed()
-  const version = async () => String((await office.pageVersion(address)).version)
-  await sent(t, hr.client, `${address}/change`, {reason: 'ปรับเป้าหมาย', version: await version()})
-  t.is((await hr.client.post(`${address}/change`, {reason: 'อีกเรื่อง', version: await version()})).status, 409)
-  const [{href}] = (await pageOf(hr, address)).indicators
+  const path = await office.signed()
+  const version = async () => String((await office.pageVersion(path)).version)
+  await sent(t, hr.client, `${path}/change`, {reason: 'ปรับเป้าหมาย', version: await version()})
+  t.is((await hr.client.post(`${path}/change`, {reason: 'อีกเรื่อง', version: await version()})).status, 409)
+  const [{href}] = (await pageOf(hr, path)).indicators
   await sent(t, hr.client, href, {...indicators[0], target5: '95', version: '1'})
-  const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+  const paper = await sent(t, hr.client, `${path}/proposal`, {version: await version()})
   t.is((await hr.client.post(href, {...indicators[0], version: '2'})).status, 409, 'it is frozen while it is up')
   t.is((await sign(office, head, paper, {outcome: 'decline', words: 'สูงเกินไป'})).status, 303)
-  const page = await pageOf(hr, address)
+  const page = await pageOf(hr, path)
   t.is(page.returned.title, 'มีฝ่ายไม่ลงนาม')
   await sent(t, hr.client, page.change.withdrawal.action, {version: String(page.change.withdrawal.form.version)})
-  t.is((await pageOf(hr, address)).change, null)
-  t.is((await pageOf(hr, address)).badge.label, 'ลงนามครบแล้ว')
+  t.is((await pageOf(hr, path)).change, null)
+  t.is((await pageOf(hr, path)).badge.label, 'ลงนามครบแล้ว')
 })

@@ -26,7 +26,7 @@ async function house(t: ExecutionContext) {
 }
 
 const waiting = async (client: Client) => (await client.getJson(list)).json().items
-const formAt = async (client: Client, address: string) => asShown((await client.getJson(address)).json().form)
+const formAt = async (client: Client, path: string) => asShown((await client.getJson(path)).json().form)
 
 test('an official asks for a certificate with his salary, HR issues it with a number, and it stays as it was', async (t) => {
   const {deps, official, owner, hr, auditor, base} = await house(t)

@@ -8,7 +8,7 @@ import {office} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
-const address = '/personnel/officials/contracts'
+const path = '/personnel/officials/contracts'
 const employee = {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''}
 
 const thai = (day: string) => {
@@ -51,13 +51,13 @@ test('contracts run out by their last day: six months ahead to the day, and thos
   await employed('พอดี', addMonths(testDay, 6))
   await employed('ถัดไป', '2027-07-16')
   await employed('ไม่มี', null)
-  const due = (await hr.getJson(address)).json()
+  const due = (await hr.getJson(path)).json()
   t.deepEqual(names(due), ['เกินแล้ว', 'พอดี'])
   t.regex(due.items[0].left, /เกินกำหนด 1 วัน/)
   t.is(due.total, 2)
-  t.deepEqual(names((await hr.getJson(`${address}?tab=later`)).json()), ['ถัดไป'])
-  t.deepEqual(names((await hr.getJson(`${address}?tab=none`)).json()), ['ไม่มี'])
-  t.regex((await hr.get(address)).text, /1\/2566/)
+  t.deepEqual(names((await hr.getJson(`${path}?tab=later`)).json()), ['ถัดไป'])
+  t.deepEqual(names((await hr.getJson(`${path}?tab=none`)).json()), ['ไม่มี'])
+  t.regex((await hr.get(path)).text, /1\/2566/)
   t.regex((await hr.get('/')).text, /สัญญาจ้างใกล้หรือครบกำหนด/)
 })
 
@@ -75,7 +75,7 @@ test('a later contract is the renewal; an order on its way is named', async (t) 
   const {location} = await hr.post('/personnel/orders', {kind: 'renew', subject: 'ต่อสัญญา', effectiveOn: '1/4/2570'})
   const order = location?.split('?')[0] ?? ''
   t.is((await hr.post(`${order}/lines`, {officialId: waiting.id, untilOn: '31/3/2574'})).status, 303)
-  const page = (await hr.getJson(address)).json()
+  const page = (await hr.getJson(path)).json()
   t.deepEqual(names(page), ['รอ'])
   t.deepEqual(page.items[0].renewal, {label: 'ร่าง', href: order})
 })
@@ -84,12 +84,12 @@ test('who may not know of contracts finds nobody by them; the workbook is the re
   const {as, employed, unitId} = await house(t)
   await employed('เกินแล้ว', '2027-01-14')
   const auditor = await as('auditor')
-  t.deepEqual(names((await auditor.getJson(address)).json()), [])
+  t.deepEqual(names((await auditor.getJson(path)).json()), [])
   const clerk = await as('agency-hr-clerk', unitId)
-  t.deepEqual(names((await clerk.getJson(address)).json()), ['เกินแล้ว'])
-  t.is((await clerk.get(`${address}/export.xlsx`)).status, 200)
+  t.deepEqual(names((await clerk.getJson(path)).json()), ['เกินแล้ว'])
+  t.is((await clerk.get(`${path}/export.xlsx`)).status, 200)
   const governor = await as('governor')
-  t.is((await governor.get(`${address}/export.xlsx`)).status, 404)
+  t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
 })
 
 test('the list asks the same number of questions however many contracts there are', async (t) => {
@@ -98,7 +98,7 @@ test('the list asks the same number of questions however many contracts there ar
   const queries = countQueries(deps)
   const asked = async () => {
     queries.reset()
-    await hr.getJson(address)
+    await hr.getJson(path)
     return queries.count()
   }
   await asked()
@@ -113,7 +113,7 @@ test('the first page counts the contracts that are due in the reader’s units, 
   const officer = await as('hr-officer', unitId)
   const counted = async (client: typeof hr) => {
     const {tiles} = (await client.getJson('/')).json() as {tiles: {href: string; value: string}[]}
-    return tiles.find(({href}) => href === address)?.value
+    return tiles.find(({href}) => href === path)?.value
   }
   t.is(await counted(hr), undefined)
   await employed('ครบ', '2027-03-31')

@@ -30,7 +30,7 @@ async function house(t: ExecutionContext) {
 }
 
 const requestsOf = async (client: Client) => (await client.getJson(inbox)).json().items
-const formAt = async (client: Client, address: string) => asShown((await client.getJson(address)).json().form)
+const formAt = async (client: Client, path: string) => asShown((await client.getJson(path)).json().form)
 
 test('an official asks for another value of an entry; HR finds it filled in, and saving it answers him', async (t) => {
   const {owner, stranger, hr, base} = await house(t)
@@ -39,15 +39,15 @@ test('an official asks for another value of an entry; HR finds it filled in, and
   t.deepEqual(await htmlProblems(parts.text), [])
   t.is((await stranger.get(`${base}/correction-requests/new`)).status, 404)
   t.is((await hr.get(`${base}/correction-requests/new`)).status, 403)
-  const address = /[^"]*correction-requests\/education\/\w{26}/.exec(parts.text)?.[0] ?? ''
-  const shown = await formAt(owner, address)
+  const path = /[^"]*correction-requests\/education\/\w{26}/.exec(parts.text)?.[0] ?? ''
+  const shown = await formAt(owner, path)
   t.is(shown.degree, degree.degree)
 
-  const refused = await owner.post(address, {...shown, degree: '', validFrom: '31/2/2560'})
+  const refused = await owner.post(path, {...shown, degree: '', validFrom: '31/2/2560'})
   t.is(refused.status, 422)
   for (const field of ['degree', 'validFrom', 'request']) t.true(refused.text.includes(`href="#f-${field}"`), field)
 
-  const asked = await owner.post(address, {...shown, major: 'กฎหมายมหาชน', request: 'สาขาตามปริญญาบัตร'})
+  const asked = await owner.post(path, {...shown, major: 'กฎหมายมหาชน', request: 'สาขาตามปริญญาบัตร'})
   t.is(asked.location, `${base}/owner`)
   t.true((await hr.get('/')).text.includes(inbox))
   const [request] = await requestsOf(hr)
@@ -64,7 +64,7 @@ test('an official asks for another value of an entry; HR finds it filled in, and
   t.is((await hr.post(request.ways.correction, filled)).status, 303)
 
   t.is((await owner.getJson(`${base}/entries/education`)).json().items[0].values.major, 'กฎหมายมหาชน')
-  for (const address of ['/', base]) t.true((await owner.get(address)).text.includes('คำขอของท่าน'), address)
+  for (const path of ['/', base]) t.true((await owner.get(path)).text.includes('คำขอของท่าน'), path)
   const mine = (await owner.getJson(`${base}/owner`)).json().requests[0]
   t.is(mine.state.label, 'แก้ไขแล้ว')
   t.is(mine.answer, 'แก้ไขตามคำขอของเจ้าของแฟ้ม')

@@ -12,18 +12,18 @@ const master = {educationLevel: 'master', degree: 'รป.ม.', institution: '�
 
 async function graduate(t: ExecutionContext) {
   const desk = await hrDesk(t)
-  const address = `/personnel/officials/${desk.official.id}`
-  t.is((await desk.hr.post(`${address}/entries/education`, master)).status, 303)
+  const path = `/personnel/officials/${desk.official.id}`
+  t.is((await desk.hr.post(`${path}/entries/education`, master)).status, 303)
   const {entryId} = await desk.deps.db.selectFrom('officialEntry').select('entryId').executeTakeFirstOrThrow()
   const caller = await consoleCaller(desk.deps)
   const exported = async () => (await exportOfficials(desk.deps, caller, {asOf: testDay})).bytes
   async function assertEducation(expected: string) {
-    const {person, values} = await desk.page(address)
+    const {person, values} = await desk.page(path)
     t.deepEqual([person[0].value, values.education], [expected, expected])
     t.true(JSON.stringify(await parseSheet(await exported())).includes(`"${expected}"`))
     t.is((await correctionForm(desk.hr, desk.official.id)).education, expected)
   }
-  return {...desk, address, entry: `${address}/entries/education/${entryId}`, caller, exported, assertEducation}
+  return {...desk, address: path, entry: `${path}/entries/education/${entryId}`, caller, exported, assertEducation}
 }
 
 test('a new degree is the education in file and export, and follows when it is corrected or removed', async (t) => {

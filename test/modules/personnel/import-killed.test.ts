@@ -6,7 +6,7 @@ import {type Deps, openDatabase, transact} from '#core'
 import {planImport} from '#modules/personnel/import/import.actions.ts'
 import {runJobs} from '#services/jobs'
 import {depsOn, serve} from '../../support/app.ts'
-import {freshAddress} from '../../support/database.ts'
+import {freshDatabaseUrl} from '../../support/database.ts'
 import {person as account} from '../../support/people.ts'
 import {fileOf, office, person} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
@@ -15,8 +15,8 @@ const many = 1100
 
 /** A register with a file to import, in a database that another process can open. */
 async function sent(t: ExecutionContext) {
-  const address = await freshAddress()
-  const db = openDatabase(address)
+  const url = await freshDatabaseUrl()
+  const db = openDatabase(url)
   t.teardown(() => db.destroy())
   const deps = depsOn(db)
   const {id} = await province(deps)
@@ -24,7 +24,7 @@ async function sent(t: ExecutionContext) {
   const bytes = await fileOf(Array.from({length: many}, (_, at) => person(at)))
   const client = (await serve(t, deps)).as(cookie)
   const {location} = await client.upload('/personnel/imports', {}, {field: 'file', name: 'บุคลากร.xlsx', bytes})
-  return {address, deps, caller, importId: location?.split('/').at(-1) ?? ''}
+  return {address: url, deps, caller, importId: location?.split('/').at(-1) ?? ''}
 }
 
 /** Another process takes the job and is killed in the middle of it. */

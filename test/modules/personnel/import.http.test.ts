@@ -39,11 +39,11 @@ async function previewed({deps, client}: Office, people: Person[], fields = allF
 const download = async ({client, cookie}: Office, path: string) =>
   new Uint8Array(await (await fetch(client.url + path, {headers: {cookie}})).arrayBuffer())
 
-const page = async ({client}: Office, address: string) => (await client.getJson(address)).json()
+const page = async ({client}: Office, path: string) => (await client.getJson(path)).json()
 
-const press = async (at: Office, address: string, noun: string) => {
-  const {version} = await page(at, address)
-  const answer = await at.client.post(`${address}/${noun}`, {version: String(version)})
+const press = async (at: Office, path: string, noun: string) => {
+  const {version} = await page(at, path)
+  const answer = await at.client.post(`${path}/${noun}`, {version: String(version)})
   await runJobs(at.deps)
   return answer
 }
@@ -58,42 +58,42 @@ test('a file is sent, previewed, applied and taken back', async (t) => {
     await fileOf([person(1, {salary: 30_000}), person(2), person(3), person(4, {salary: 'ตามวุฒิ'})]),
   )
   t.is(sent.status, 303)
-  const address = sent.location ?? ''
-  const waiting = await page(at, address)
+  const path = sent.location ?? ''
+  const waiting = await page(at, path)
   t.like(waiting, {state: {word: 'reading'}, underWay: true, items: []})
-  t.regex((await at.client.get(address)).text, /hx-trigger="every 1s"/)
+  t.regex((await at.client.get(path)).text, /hx-trigger="every 1s"/)
   await runJobs(at.deps)
-  const before = await page(at, address)
+  const before = await page(at, path)
   t.like(before, {
     state: {word: 'previewed'},
     counts: {read: 4, created: 1, changed: 1, unchanged: 1, refused: 1, warned: 0},
     can: {apply: true, preview: true, reverse: false, remove: true, refusedBook: true},
   })
   t.is((await officials(at)).length, 2, 'a preview changes nothing')
-  t.is((await press(at, address, 'application')).status, 303)
-  t.like(await page(at, address), {state: {word: 'applied'}, can: {apply: false, reverse: true}})
+  t.is((await press(at, path, 'application')).status, 303)
+  t.like(await page(at, path), {state: {word: 'applied'}, can: {apply: false, reverse: true}})
   const applied = await officials(at)
   t.deepEqual(applied.map(({salary}) => salary).sort(), [2547000, 2547000, 3000000])
-  await press(at, address, 'reversal')
-  t.like(await page(at, address), {state: {word: 'reversed'}, can: {apply: false, reverse: false, remove: true}})
+  await press(at, path, 'reversal')
+  t.like(await page(at, path), {state: {word: 'reversed'}, can: {apply: false, reverse: false, remove: true}})
   const reversed = await officials(at)
   t.deepEqual(
     reversed.map(({salary}) => salary),
     [2547000, 2547000],
   )
-  t.is((await at.client.get(address)).status, 200)
+  t.is((await at.client.get(path)).status, 200)
 })
 
 test('the preview shows each row with what becomes of it, and no national id', async (t) => {
   const at = await hrOffice(t)
   await at.register([person(1), person(2)])
-  const address = await previewed(at, [
+  const path = await previewed(at, [
     person(1, {salary: 30_000, positionSince: '1 ต.ค. 2569', positionLevel: 'ชำนาญการพิเศษ'}),
     person(2),
     person(3),
     person(4, {birthDate: '31/4/2530', salary: 'ตามวุฒิ'}),
   ])
-  const {items} = await page(at, `${address}?view=all`)
+  const {items} = await page(at, `${path}?view=all`)
   t.like(items, [
     {
       row: 2,
@@ -108,7 +108,7 @@ test('the preview shows each row with what becomes of it, and no national id', a
     {row: 4, outcome: {word: 'created'}, facts: ['นักวิชาการเงินและบัญชี', 'ชำนาญการ', office]},
     {row: 5, outcome: {word: 'refused'}, problems: [{column: 'วันเกิด', value: '31/4/2530'}, {column: 'เงินเดือน'}]},
   ])
-  const html = (await at.client.get(`${address}?view=all`)).text
+  const html = (await at.client.get(`${path}?view=all`)).text
   for (const text of [JSON.stringify(items), html])
     for (const number of [1, 2, 3, 4]) {
       t.false(text.includes(idOf(number)))
@@ -120,14 +120,14 @@ test('rows are found by outcome, by column and by their number, a page at a time
   const at = await hrOffice(t)
   await at.register([person(1), person(2)])
   const many = Array.from({length: 120}, (_, each) => person(100 + each))
-  const address = await previewed(at, [
+  const path = await previewed(at, [
     person(1, {salary: 30_000}),
     person(2, {phone: '042-999-999'}),
     ...many,
     person(3, {salary: 'x'}),
     person(4, {birthDate: 'x', positionNumber: '1100'}),
   ])
-  const rows = async (query: string) => (await page(at, `${address}?${query}`)).items.map(({row}: {row: number}) => row)
+  const rows = async (query: string) => (await page(at, `${path}?${query}`)).items.map(({row}: {row: number}) => row)
   t.deepEqual(await rows('view=changed'), [2, 3])
   t.deepEqual(await rows('view=changed&column=salary'), [2])
   t.deepEqual(await rows('view=refused'), [124, 125])
@@ -135,7 +135,7 @@ test('rows are found by outcome, by column and by their number, a page at a time
   t.deepEqual((await rows('q=60')).slice(0, 2), [60, 61])
   t.deepEqual(await rows('view=warned'), [])
   const seen: number[] = []
-  let next: string | null = `${address}?view=created`
+  let next: string | null = `${path}?view=created`
   while (next) {
     const read = await page(at, next)
     t.true(read.items.length <= 50)
@@ -147,7 +147,7 @@ test('rows are found by outcome, by column and by their number, a page at a time
     Array.from({length: 120}, (_, each) => each + 4),
   )
   t.deepEqual(
-    (await page(at, address)).tabs.tabs.map(({label}: {label: string}) => label),
+    (await page(at, path)).tabs.tabs.map(({label}: {label: string}) => label),
     ['ใหม่และเปลี่ยนแปลง 122', 'ใหม่ 120', 'เปลี่ยนแปลง 2', 'ไม่รับ 2', 'ทั้งหมด 124'],
   )
 })
@@ -199,15 +199,15 @@ test('two people importing the same rows at once: the second is told, and nobody
   const mine = await previewed(at, people)
   const other = await account(at.deps, {roles: ['hr-officer'], unitId: at.unitId})
   const theirs = {...at, client: at.client.as(other.cookie)}
-  const address = await previewed(theirs, people)
+  const path = await previewed(theirs, people)
   await press(at, mine, 'application')
-  await press(theirs, address, 'application')
+  await press(theirs, path, 'application')
   t.like(await page(at, mine), {state: {word: 'applied'}})
-  const held = await page(theirs, address)
+  const held = await page(theirs, path)
   t.like(held, {state: {word: 'previewed'}})
   t.is(held.touched.items.length, 2)
   t.is((await officials(at)).length, 2)
-  t.is((await at.client.get(address)).status, 404, 'an import is its sender’s own')
+  t.is((await at.client.get(path)).status, 404, 'an import is its sender’s own')
 })
 
 test('an import is not taken back over what somebody did later, and says what', async (t) => {
@@ -237,8 +237,8 @@ test('an import whose officials have accounts is not taken back', async (t) => {
 test('the refused rows come back with their cells and the reasons beside them', async (t) => {
   const at = await hrOffice(t)
   const bad = [person(1, {salary: 'ตามวุฒิ'}), person(2), person(3, {surname: null, education: '=1+1'})]
-  const address = await previewed(at, bad)
-  const {rows} = await parseSheet(await download(at, `${address}/refused.xlsx`))
+  const path = await previewed(at, bad)
+  const {rows} = await parseSheet(await download(at, `${path}/refused.xlsx`))
   const [headings, first, second] = rows.map(({cells}) => cells)
   t.is(rows.length, 3)
   const cell = (row: readonly Cell[] | undefined, heading: string) => row?.[headings?.indexOf(heading) ?? -1] ?? null
@@ -261,23 +261,23 @@ test('the same form sent twice has one effect', async (t) => {
   const [first, second] = [await send(), await send()]
   t.is(first.location, second.location)
   await runJobs(at.deps)
-  const address = first.location ?? ''
-  const {version, apply} = await page(at, address)
+  const path = first.location ?? ''
+  const {version, apply} = await page(at, path)
   const fields = {version: String(version), submission: apply.form.submission}
   const presses = [
-    await at.client.post(`${address}/application`, fields),
-    await at.client.post(`${address}/application`, fields),
+    await at.client.post(`${path}/application`, fields),
+    await at.client.post(`${path}/application`, fields),
   ]
   t.deepEqual(
     presses.map(({status, location}) => [status, location]),
     [
-      [303, address],
-      [303, address],
+      [303, path],
+      [303, path],
     ],
   )
   await runJobs(at.deps)
   t.is((await officials(at)).length, 1)
-  const again = await at.client.post(`${address}/application`, {version: String(version)})
+  const again = await at.client.post(`${path}/application`, {version: String(version)})
   t.is(again.status, 409)
 })
 
@@ -300,28 +300,28 @@ test('what is no workbook is told so in the form, and nothing of it is kept', as
 
 test('a workbook without a required heading is refused whole, on its page', async (t) => {
   const at = await hrOffice(t)
-  const address = await previewed(
+  const path = await previewed(
     at,
     [person(1)],
     allFields.filter((field) => field !== 'unit'),
   )
-  t.like(await page(at, address), {state: {word: 'unreadable'}, tabs: null, can: {apply: false, remove: true}})
-  const html = (await at.client.get(address)).text
+  t.like(await page(at, path), {state: {word: 'unreadable'}, tabs: null, can: {apply: false, remove: true}})
+  const html = (await at.client.get(path)).text
   t.regex(html, /ไม่พบหัวคอลัมน์ “หน่วยงาน”/)
 })
 
 test('who may not keep the register sees no imports, and another’s is not there', async (t) => {
   const at = await hrOffice(t)
-  const address = await previewed(at, [person(1)])
+  const path = await previewed(at, [person(1)])
   const head = await account(at.deps, {roles: ['unit-head'], unitId: at.unitId})
   const client = at.client.as(head.cookie)
   t.is((await client.get('/personnel/imports')).status, 403)
-  t.is((await client.get(address)).status, 404)
+  t.is((await client.get(path)).status, 404)
   t.is((await sendBytes(client, await fileOf([person(1)]))).status, 403)
-  t.is((await client.post(`${address}/application`, {version: '2'})).status, 404)
+  t.is((await client.post(`${path}/application`, {version: '2'})).status, 404)
   const chief = await account(at.deps, {roles: ['hr-head'], unitId: at.unitId})
-  t.is((await client.as(chief.cookie).get(address)).status, 200, 'the head of HR sees those of his units')
-  t.is((await client.as(chief.cookie).post(`${address}/application`, {version: '2'})).status, 403)
+  t.is((await client.as(chief.cookie).get(path)).status, 200, 'the head of HR sees those of his units')
+  t.is((await client.as(chief.cookie).post(`${path}/application`, {version: '2'})).status, 403)
 })
 
 test('an import is deleted with its file at once when asked, else when its time is over', async (t) => {
@@ -358,11 +358,11 @@ test('nothing of a preview stands readable in the database', async (t) => {
 
 test('signing out meanwhile does not stop what was asked for', async (t) => {
   const at = await hrOffice(t)
-  const address = await previewed(at, [person(1)])
-  const {version} = await page(at, address)
-  await at.client.post(`${address}/application`, {version: String(version)})
+  const path = await previewed(at, [person(1)])
+  const {version} = await page(at, path)
+  await at.client.post(`${path}/application`, {version: String(version)})
   await at.client.post('/sign-out')
-  t.is((await at.client.get(address)).status, 303)
+  t.is((await at.client.get(path)).status, 303)
   await runJobs(at.deps)
   t.is((await officials(at)).length, 1)
 })

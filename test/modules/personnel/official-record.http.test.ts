@@ -43,52 +43,52 @@ async function house(t: ExecutionContext) {
 }
 
 test('the record names posts and pay by day with their orders, says what it does not hold and that it is no register', async (t) => {
-  const {hr, address, pay} = await house(t)
+  const {hr, address: path, pay} = await house(t)
   await pay('2027-01-10', 2_600_000, {number: '4521'})
-  const {text} = await hr.get(address)
+  const {text} = await hr.get(path)
   t.regex(text, /ไม่ใช่ทะเบียนประวัติข้าราชการ \(ก\.พ\.7\)/)
   t.regex(text, /ไม่ได้เก็บวันลา และมีเฉพาะโทษทางวินัยที่บันทึกไว้/)
   t.regex(text, /10 ม\.ค\. 2570<\/td><td[^>]*><\/td><td[^>]*>26,000<\/td><td[^>]*>4521\/2570/)
   t.regex(text, /นักวิชาการเงินและบัญชีชำนาญการ/)
   t.notRegex(text, /9\d{12}/, 'the national id is masked')
-  t.is((await hr.get(`${address}?as=word`)).headers.get('content-type'), wordType)
+  t.is((await hr.get(`${path}?as=word`)).headers.get('content-type'), wordType)
 })
 
 test('as of a day it says what was true then', async (t) => {
-  const {hr, address, pay} = await house(t)
+  const {hr, address: path, pay} = await house(t)
   await pay('2027-01-10', 2_600_000, {number: '4521'})
-  const {text} = await hr.get(`${address}?asOf=2027-01-09`)
+  const {text} = await hr.get(`${path}?asOf=2027-01-09`)
   t.notRegex(text, /26,000|4521/)
   t.regex(text, /9 มกราคม พ\.ศ\. 2570/)
-  t.is((await hr.get(`${address}?asOf=31 เม.ย. 2570`)).status, 200)
+  t.is((await hr.get(`${path}?asOf=31 เม.ย. 2570`)).status, 200)
 })
 
 test('a secret order is named only to who reads orders', async (t) => {
-  const {hr, as, address, official, pay} = await house(t)
+  const {hr, as, address: path, official, pay} = await house(t)
   await pay('2027-01-10', 2_600_000, {number: '4521', secret: true})
-  t.regex((await hr.get(address)).text, /4521/)
+  t.regex((await hr.get(path)).text, /4521/)
   const own = await as(null, '', official.id)
-  const {status, text} = await own.get(address)
+  const {status, text} = await own.get(path)
   t.is(status, 200)
   t.regex(text, /26,000/)
   t.notRegex(text, /4521/)
 })
 
 test('who may not read all of a file has no record of it to print', async (t) => {
-  const {as, address, unitId} = await house(t)
+  const {as, address: path, unitId} = await house(t)
   for (const role of ['unit-head', 'auditor', 'committee-secretary'] as const) {
     const client = await as(role, unitId)
-    t.is((await client.get(address)).status, 404, role)
+    t.is((await client.get(path)).status, 404, role)
   }
   const clerk = await as('agency-hr-clerk', unitId)
-  t.is((await clerk.get(address)).status, 200)
-  t.is((await (await as(null)).get(address)).status, 404)
+  t.is((await clerk.get(path)).status, 200)
+  t.is((await (await as(null)).get(path)).status, 404)
 })
 
 type Told = {on: string; what: string; note: string | null; quiet: string | null}
 
-const storyOf = async (client: Client, address: string): Promise<Told[]> =>
-  (await client.getJson(address)).json().timeline.flatMap(({items}: {items: Told[]}) => items)
+const storyOf = async (client: Client, path: string): Promise<Told[]> =>
+  (await client.getJson(path)).json().timeline.flatMap(({items}: {items: Told[]}) => items)
 
 test('the story of a file says by which order something came, and tells of orders that wrote nothing there', async (t) => {
   const {hr, as, official, pay, unitId} = await house(t)

@@ -59,14 +59,14 @@ test('posts of a workbook are looked at, accepted and added once, and their hold
   const official = await officialIn(deps, named(treasury).id, {positionNumber: '2', positionTitle: 'นักวิชาการคลัง'})
   const sent = await send(await workbook([post(), post({number: '2'}), post({number: '3', unitId: health})]))
   t.is(sent.status, 303)
-  const address = sent.location ?? ''
-  t.true((await client.get(address)).text.includes('นำเข้าได้ 3 ตำแหน่ง'))
+  const path = sent.location ?? ''
+  t.true((await client.get(path)).text.includes('นำเข้าได้ 3 ตำแหน่ง'))
   t.deepEqual(await numbers(), [])
-  t.is((await client.post(`${address}/application`, {})).status, 303)
-  t.true((await client.get(address)).text.includes('กำลังบันทึกตำแหน่ง'))
+  t.is((await client.post(`${path}/application`, {})).status, 303)
+  t.true((await client.get(path)).text.includes('กำลังบันทึกตำแหน่ง'))
   await runJobs(deps)
   t.deepEqual(await numbers(), ['1', '2', '3'])
-  const again = await client.post(`${address}/application`, {})
+  const again = await client.post(`${path}/application`, {})
   t.is(again.status, 409)
   await runJobs(deps)
   t.is((await numbers()).length, 3)
@@ -76,7 +76,7 @@ test('posts of a workbook are looked at, accepted and added once, and their hold
     .where('id', '=', official)
     .executeTakeFirstOrThrow()
   t.true((await client.get(`/personnel/positions/${positionId}`)).text.includes('1 ต.ค. 2566'))
-  t.true((await client.get(address)).text.includes('นำเข้าแล้ว 3 ตำแหน่ง'))
+  t.true((await client.get(path)).text.includes('นำเข้าแล้ว 3 ตำแหน่ง'))
 })
 
 test('each bad row is told with what to do, and the good ones can be added', async (t) => {
@@ -134,8 +134,8 @@ test('where a number was taken after the look, nothing is added and that is told
   const {deps, client, send, numbers} = await office(t)
   const first = (await send(await workbook([post({number: '1'}), post({number: '2'})]))).location ?? ''
   const second = (await send(await workbook([post({number: '2'})]))).location ?? ''
-  for (const address of [second, first]) {
-    await client.post(`${address}/application`, {})
+  for (const path of [second, first]) {
+    await client.post(`${path}/application`, {})
     await runJobs(deps)
   }
   t.deepEqual(await numbers(), ['2'])

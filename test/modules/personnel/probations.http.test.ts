@@ -10,7 +10,7 @@ import {province} from '../../support/province.ts'
 import {countQueries} from '../../support/queries.ts'
 import {parseSheet} from '../../support/sheet.ts'
 
-const address = '/personnel/officials/probations'
+const path = '/personnel/officials/probations'
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
 
 async function house(t: ExecutionContext) {
@@ -51,7 +51,7 @@ test('evaluations are due after 3 and 6 months, 9 when extended; the last day is
   await deps.db.updateTable('official').set({probationExtended: 1}).where('id', '=', id).execute()
   await begun('ครบ', '2026-07-01', 2)
   await begun('ลูกจ้าง', '2026-07-01', 0, {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''})
-  const {items, total} = (await hr.getJson(address)).json()
+  const {items, total} = (await hr.getJson(path)).json()
   t.is(total, 5)
   t.deepEqual(
     items.map(({name, part, badge}: Item) => [name.replace('นาย', '').split(' ')[0], part, badge.label]),
@@ -63,8 +63,8 @@ test('evaluations are due after 3 and 6 months, 9 when extended; the last day is
       ['ครบ', 'ประเมินครบ รอคำสั่ง', 'รอคำสั่งผลการทดลอง'],
     ],
   )
-  t.deepEqual(names((await hr.getJson(`${address}?tab=overdue`)).json()), ['เกินวัน'])
-  const {text} = await hr.get(address)
+  t.deepEqual(names((await hr.getJson(`${path}?tab=overdue`)).json()), ['เกินวัน'])
+  const {text} = await hr.get(path)
   t.regex(text, /ยังไม่ได้ตรวจสอบกับตัวบทกฎหมาย/)
   t.deepEqual(await htmlProblems(text), [])
   t.regex((await hr.get('/')).text, /เกินกำหนดประเมินผลการทดลอง/)
@@ -77,7 +77,7 @@ test('each extension has its own evaluation, and a probation that is never decid
     t.is((await correct(hr, id, typed)).status, 303)
     await runJobs(deps)
     const [{outcome}] = (await hr.getJson('/compliance/results?rule=civil-service/probation-evaluated')).json().items
-    const [{last}] = (await hr.getJson(address)).json().items
+    const [{last}] = (await hr.getJson(path)).json().items
     return [outcome, last.dueOn, last.done]
   }
   t.deepEqual(await after({probationExtended: 'yes'}), ['breached', '2026-12-15', false])
@@ -94,11 +94,11 @@ test('each extension has its own evaluation, and a probation that is never decid
 test('a number the office set moves the day, as it does in the results of the rule', async (t) => {
   const {hr, begun} = await house(t)
   await begun('ช้า', '2027-01-15')
-  t.is((await hr.getJson(address)).json().items[0].last.dueOn, '2027-07-15')
+  t.is((await hr.getJson(path)).json().items[0].last.dueOn, '2027-07-15')
   const rule = '/compliance/rules/civil-service/probation-evaluated/parameters/months'
   const said = await hr.post(rule, {value: '4', from: '15/1/2570', to: '', reason: 'มติ อ.ก.พ.', version: '0'})
   t.is(said.status, 303)
-  const [item] = (await hr.getJson(address)).json().items
+  const [item] = (await hr.getJson(path)).json().items
   t.is(item.last.dueOn, '2027-05-15')
 })
 
@@ -107,7 +107,7 @@ test('each unit has its own count, the calendar is narrowed to one, and the work
   await begun('คลัง', '2026-10-01')
   await begun('แรงงาน', '2026-12-01', 0, {}, labour)
   const {client, cookie} = await as('hr-officer')
-  const {units} = (await client.getJson(address)).json()
+  const {units} = (await client.getJson(path)).json()
   t.deepEqual(
     units.map(({name, people, overdue}: {name: string; people: number; overdue: number}) => [name, people, overdue]),
     [
@@ -115,9 +115,9 @@ test('each unit has its own count, the calendar is narrowed to one, and the work
       [labour, 1, 0],
     ],
   )
-  const narrowed = `${address}?unit=${id(labour)}`
+  const narrowed = `${path}?unit=${id(labour)}`
   t.deepEqual(names((await client.getJson(narrowed)).json()), ['แรงงาน'])
-  const file = await fetch(`${client.url}${address}/export.xlsx?unit=${id(labour)}`, {headers: {cookie}})
+  const file = await fetch(`${client.url}${path}/export.xlsx?unit=${id(labour)}`, {headers: {cookie}})
   const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
   t.is(rows.length, 2)
   t.is(rows[1]?.cells[0], 'นายแรงงาน ใจดี')
@@ -126,7 +126,7 @@ test('each unit has its own count, the calendar is narrowed to one, and the work
 test('who was evaluated gets the order on his result from the calendar, with his name in it; passed, he leaves it', async (t) => {
   const {deps, hr, begun} = await house(t)
   const official = await begun('ครบ', '2026-07-01', 2)
-  const [item] = (await hr.getJson(address)).json().items
+  const [item] = (await hr.getJson(path)).json().items
   const start: string = item.results[0].href
   const form = (await hr.getJson(start)).json()
   t.regex(form.form.fields.subject.value, /นายครบ ใจดี/)
@@ -134,7 +134,7 @@ test('who was evaluated gets the order on his result from the calendar, with his
   const typed = {kind: 'probation-passed', subject: 'พ้นการทดลอง', effectiveOn: '15/1/2570', official: official.id}
   const {location} = await hr.post('/personnel/orders', typed)
   t.is((await hr.getJson(location ?? '')).json().lines[0].name, 'นายครบ ใจดี')
-  const [waiting] = (await hr.getJson(address)).json().items
+  const [waiting] = (await hr.getJson(path)).json().items
   t.is(waiting.order.href, location)
   t.deepEqual(waiting.results, [])
   const paper = {issuer: 'กรมบัญชีกลาง', number: '1', numberYear: '2570', orderedOn: '10/1/2570'}
@@ -142,7 +142,7 @@ test('who was evaluated gets the order on his result from the calendar, with his
   const recorded = await hr.post('/personnel/orders/recorded', {...typed, ...paper, ...signed})
   await hr.post(`${recorded.location}/enforcement`, {version: '1'})
   await runJobs(deps)
-  t.deepEqual(names((await hr.getJson(address)).json()), [])
+  t.deepEqual(names((await hr.getJson(path)).json()), [])
 })
 
 test('an order that says more than a name is begun with the form that asks for the rest', async (t) => {
@@ -162,11 +162,11 @@ test('an order that says more than a name is begun with the form that asks for t
 test('who may not know of somebody’s probation does not find him here', async (t) => {
   const {as, begun, id} = await house(t)
   await begun('คลัง', '2026-10-01')
-  t.deepEqual(names((await (await as('auditor')).client.getJson(address)).json()), [])
-  t.deepEqual(names((await (await as('unit-head', id(office))).client.getJson(address)).json()), [])
+  t.deepEqual(names((await (await as('auditor')).client.getJson(path)).json()), [])
+  t.deepEqual(names((await (await as('unit-head', id(office))).client.getJson(path)).json()), [])
   const governor = (await as('governor')).client
-  t.deepEqual(names((await governor.getJson(address)).json()), ['คลัง'])
-  t.is((await governor.get(`${address}/export.xlsx`)).status, 404)
+  t.deepEqual(names((await governor.getJson(path)).json()), ['คลัง'])
+  t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
 })
 
 test('the calendar asks the same number of questions however many there are', async (t) => {
@@ -175,7 +175,7 @@ test('the calendar asks the same number of questions however many there are', as
   const queries = countQueries(deps)
   const asked = async () => {
     queries.reset()
-    await hr.getJson(address)
+    await hr.getJson(path)
     return queries.count()
   }
   await asked()

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {retirementsAddress} from '#modules/personnel/retirement/retirement-filter.ts'
+import {retirementsPath} from '#modules/personnel/retirement/retirement-filter.ts'
 import {hrDesk} from '../../support/hr-desk.ts'
 import {officialIn} from '../../support/official-form.ts'
 
@@ -10,16 +10,16 @@ test('the list of retirements says who has an order, to those who read orders', 
   const {id} = await officialIn(deps, 2, treasury, {...born, firstName: 'กมล'})
   await officialIn(deps, 3, treasury, born)
   const href = await inForce({kind: 'retire', effectiveOn: '1/10/2570'}, {officialId: id})
-  t.like(await page(retirementsAddress), {
+  t.like(await page(retirementsPath), {
     ordered: 'มีชื่อในคำสั่งแล้ว 1 คน ยังไม่มีคำสั่ง 1 คน',
     items: [{order: {href, label: '77/2570'}}, {order: null}],
   })
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
-  t.like((await clerk.getJson(retirementsAddress)).json(), {ordered: null, items: [{order: null}]})
+  t.like((await clerk.getJson(retirementsPath)).json(), {ordered: null, items: [{order: null}]})
 })
 
 test('each cell of the notice names its column, for a phone', async (t) => {
   const {deps, treasury, hr} = await hrDesk(t)
   await officialIn(deps, 2, treasury, born)
-  t.regex((await hr.get(`${retirementsAddress}/notice`)).text, /<td data-label="ตำแหน่ง">นักวิชาการเงินและบัญชีชำนาญการ</)
+  t.regex((await hr.get(`${retirementsPath}/notice`)).text, /<td data-label="ตำแหน่ง">นักวิชาการเงินและบัญชีชำนาญการ</)
 })

@@ -104,15 +104,15 @@ test('ten years lie side by side, by kind, rank and unit, and lead to the names 
 test('filters narrow list, chart, paper and workbook alike; only registrars take the workbook away', async (t) => {
   const {sign, deps} = await register(t)
   const head = await sign(['hr-head'])
-  const address = '/personnel/officials/retirements'
+  const path = '/personnel/officials/retirements'
   const asked = new URLSearchParams({kind: 'ลูกจ้างประจำ'})
-  const none = (await head.getJson(`${address}?${asked}`)).json()
+  const none = (await head.getJson(`${path}?${asked}`)).json()
   t.is(none.total, 0)
   t.is(none.chart.total, 0)
-  t.is(none.empty.action.href, address)
-  t.regex((await head.get(`${address}/print?from=2571&to=2571`)).text, /นายสอง ใจดี/)
-  t.notRegex((await head.get(`${address}/print?from=2571&to=2571`)).text, /นายหนึ่ง ใจดี/)
-  t.is((await head.get(`${address}/export.xlsx?to=2570`)).status, 200)
+  t.is(none.empty.action.href, path)
+  t.regex((await head.get(`${path}/print?from=2571&to=2571`)).text, /นายสอง ใจดี/)
+  t.notRegex((await head.get(`${path}/print?from=2571&to=2571`)).text, /นายหนึ่ง ใจดี/)
+  t.is((await head.get(`${path}/export.xlsx?to=2570`)).status, 200)
   const told = await deps.db
     .selectFrom('event')
     .select('type')
@@ -120,9 +120,9 @@ test('filters narrow list, chart, paper and workbook alike; only registrars take
     .execute()
   t.is(told.length, 1)
   const governor = await sign(['governor'])
-  t.is((await governor.getJson(address)).json().export, null)
-  t.is((await governor.get(`${address}/export.xlsx`)).status, 404)
-  t.regex((await head.get(`${address}/filters?kind=${encodeURIComponent('ข้าราชการ')}`)).text, /ตั้งแต่ปีงบประมาณ/)
+  t.is((await governor.getJson(path)).json().export, null)
+  t.is((await governor.get(`${path}/export.xlsx`)).status, 404)
+  t.regex((await head.get(`${path}/filters?kind=${encodeURIComponent('ข้าราชการ')}`)).text, /ตั้งแต่ปีงบประมาณ/)
 })
 
 test('whoever is born on 1 October or before leaves with his fiscal year, the next day’s child a year later', (t) => {

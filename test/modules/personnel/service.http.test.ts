@@ -13,22 +13,22 @@ async function veteran(t: ExecutionContext, more: Fields = {}) {
   const desk = await hrDesk(t)
   const since = {birthDate: '5/3/2520', enteredOn: '1/1/2550', positionSince: '1/1/2560', ...more}
   const {id} = await officialIn(desk.deps, 2, desk.treasury, since)
-  const address = `/personnel/officials/${id}`
+  const path = `/personnel/officials/${id}`
   async function becomes(status: string, statusSince: string) {
     t.is((await correct(desk.hr, id, {status, statusSince, statusManner: 'change'})).status, 303)
   }
   async function certificate(): Promise<string> {
-    const {location} = await desk.hr.post(`${address}/certificates`, {})
+    const {location} = await desk.hr.post(`${path}/certificates`, {})
     return (await desk.page(location ?? '')).text[0]
   }
   const years = async (query = '') =>
-    (await desk.page(address + query)).days.slice(1, 3).map(({note}: {note: string | null}) => note)
+    (await desk.page(path + query)).days.slice(1, 3).map(({note}: {note: string | null}) => note)
   async function career(): Promise<Career> {
     const careers = await careersFor(desk.deps.db, (await consoleCaller(desk.deps)).ability)
     return careers.find((each) => each.id === id) as Career
   }
   async function leavingDays(): Promise<string[]> {
-    const [{days}, {facts}] = await Promise.all([desk.page(address), desk.page(`${address}/record`)])
+    const [{days}, {facts}] = await Promise.all([desk.page(path), desk.page(`${path}/record`)])
     return [days.at(-1).value, facts.at(-1).value]
   }
   return {becomes, certificate, years, career, leavingDays}

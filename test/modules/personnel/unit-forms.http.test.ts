@@ -7,7 +7,7 @@ import {cleanTable, formFile, layouts} from '../../support/table-forms.ts'
 
 const once = onceOf(test)
 const list = '/personnel/units'
-const address = `${list}/import`
+const path = `${list}/import`
 const control = () => cleanTable(formFile('90-units-control.csv'))
 
 for (const name of [
@@ -19,7 +19,7 @@ for (const name of [
 ])
   once(`${name} adds two agencies to the province`, async (t) => {
     const {deps, upload, id} = await sendingOffice(t, 'administrator')
-    t.is((await upload(address, formFile(name))).location, list)
+    t.is((await upload(path, formFile(name))).location, list)
     const units = await allUnits(deps.db)
     const agency = {kind: 'agency', parentId: id('จังหวัดมุกดาหาร'), provinceId: id('จังหวัดมุกดาหาร')}
     t.is(units.length, 53)
@@ -39,17 +39,17 @@ once('an office in its everyday writing is the one that the register has', async
     'กระทรวงการคลัง',
     'agency',
   ])
-  t.is((await upload(address, fileIn({...(await control()), rows}))).location, list)
+  t.is((await upload(path, fileIn({...(await control()), rows}))).location, list)
   t.is((await allUnits(deps.db)).length, 51)
 })
 
 once('the example gives the same units in every layout and in their mixtures', async (t) => {
   const {deps, upload, page, answer, download} = await sendingOffice(t, 'administrator')
-  const clean = await download(`${address}/example.csv`)
+  const clean = await download(`${path}/example.csv`)
   for (const layout of layouts) {
     // another province each time
     const rows = clean.rows.map((cells) => cells.map((cell, at) => (cell && at < 4 ? `${cell} ${layout}` : cell)))
-    const {location} = await upload(address, fileIn({...clean, rows}, layout))
+    const {location} = await upload(path, fileIn({...clean, rows}, layout))
     if (location !== list) await answer(await page(location), '')
     t.is((await allUnits(deps.db)).filter(({name}) => name.endsWith(` ${layout}`)).length, 51, layout)
   }
@@ -59,21 +59,21 @@ once('the example gives the same units in every layout and in their mixtures', a
 test('no unit is added until an unknown heading and an unknown kind are answered, which are remembered', async (t) => {
   const {deps, send, answered} = await sendingOffice(t, 'administrator')
   const file = fileIn(reworded(await control(), {parent: 'หน่วยเหนือ', agency: 'ภูมิภาค'}))
-  const first = await send(address, file)
+  const first = await send(path, file)
   t.deepEqual(askedOn(first), ['หน่วยเหนือ'])
   const second = await answered(first, 'parent')
   t.deepEqual(askedOn(second), ['ภูมิภาค'])
   t.is((await allUnits(deps.db)).length, 51)
   t.is((await answered(second, 'agency')).at, list)
   t.is((await allUnits(deps.db)).length, 53)
-  t.deepEqual(askedOn(await send(address, file)), [])
+  t.deepEqual(askedOn(await send(path, file)), [])
 })
 
 test('a wrong row is named with its sheet, and a missing column beside the field', async (t) => {
   const {send, upload, answer} = await sendingOffice(t, 'administrator')
-  const sent = await send(address, fileIn(reworded(await control(), {กระทรวงแรงงาน: '#N/A'}), 'sheets'))
+  const sent = await send(path, fileIn(reworded(await control(), {กระทรวงแรงงาน: '#N/A'}), 'sheets'))
   const {status, text} = await answer(sent, '')
   t.is(status, 422)
   t.true(text.includes('แถวที่ 2 “ชุด 2”: ช่องกระทรวง'))
-  t.true((await upload(address, Buffer.from('name,kind\nก,province\n'))).text.includes('อยู่ภายใต้, กระทรวง'))
+  t.true((await upload(path, Buffer.from('name,kind\nก,province\n'))).text.includes('อยู่ภายใต้, กระทรวง'))
 })

@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {placeOfTable, pointsToPerson} from '#modules/privacy/activity/activity.tables.ts'
 import {processingRecord} from '#modules/privacy/live.store.ts'
 import {refusedAt} from '../../support/dockets.ts'
-import {addressOf, privacyOffice, sheetOf} from '../../support/privacy.ts'
+import {pathOf, privacyOffice, sheetOf} from '../../support/privacy.ts'
 
 const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
@@ -47,10 +47,10 @@ test('the officer completes what the program wrote and adds what lies outside; e
   t.regex(second.text, /อีกแท็บ/)
 
   const outside = {...completed, name: 'กล้องวงจรปิด', whom: 'ผู้มาติดต่อ', held: 'ภาพ'}
-  const address = addressOf(await guardian.postJson(`${at}/new`, outside))
+  const path = pathOf(await guardian.postJson(`${at}/new`, outside))
   t.regex(sheetOf(await accused.get(`${at}/print`)), /จัดทำทะเบียน &lt;b&gt;.*กล้องวงจรปิด/s)
   t.is((await accused.get(`${at}/print?as=word`)).status, 200)
-  await guardian.postJson(`${address}/edit`, {...outside, ended: 'yes', version: 1})
+  await guardian.postJson(`${path}/edit`, {...outside, ended: 'yes', version: 1})
   t.regex(JSON.stringify(await live()), /จัดทำทะเบียน/)
   t.notRegex(JSON.stringify(await live()), /กล้องวงจรปิด/)
 })

@@ -41,27 +41,27 @@ async function office(t: ExecutionContext) {
     on: (today: string) => Object.assign(deps.clock, {today: () => today}),
     offered: () => steps.offered(dpo, 'data-breach'),
     record: (fields: Record<string, string>) => send(t, dpo, `${breachesAt}/new`, fields),
-    notify: (address: string, word: string) =>
-      send(t, dpo, `${address}/notice`, {notifiedOn: '9/1/2570', notifiedTime: '9.00', letter: word, lateReason: word}),
-    tell: (address: string, word: string) =>
-      send(t, dpo, `${address}/telling`, {toldOn: '15/1/2570', toldHow: word, remedy: word}),
+    notify: (path: string, word: string) =>
+      send(t, dpo, `${path}/notice`, {notifiedOn: '9/1/2570', notifiedTime: '9.00', letter: word, lateReason: word}),
+    tell: (path: string, word: string) =>
+      send(t, dpo, `${path}/telling`, {toldOn: '15/1/2570', toldHow: word, remedy: word}),
   }
 }
 
 test('a breach goes with its notices, evidence and results; the figures of its year and the next one stay', async (t) => {
   const {deps, id, dpo, hr, clerk, on, record, notify, tell, listed, hold} = await office(t)
   async function whole(word: string) {
-    const address = await record(factsWith(word))
+    const path = await record(factsWith(word))
     await doJobs(t, deps)
-    await notify(address, word)
-    await send(t, dpo, `${address}/supplement`, {lastSentOn: '10/1/2570', letter: word})
-    await tell(address, word)
+    await notify(path, word)
+    await send(t, dpo, `${path}/supplement`, {lastSentOn: '10/1/2570', letter: word})
+    await tell(path, word)
     const file = {field: 'files', name: `${word}.png`, bytes: samples.png}
-    t.is((await hr.upload(`${address}/attach`, {}, file)).status, 303)
-    return address
+    t.is((await hr.upload(`${path}/attach`, {}, file)).status, 303)
+    return path
   }
   const word = 'ควายเผือก'
-  const [address, other] = [await whole(word), await whole('ช้างน้ำ')]
+  const [path, other] = [await whole(word), await whole('ช้างน้ำ')]
   await checkAll(deps, {asOf: '2027-01-12'})
   // evidence is attached on the real day
   on('2100-01-01')
@@ -80,7 +80,7 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   await checkAll(deps, {full: true})
   const after = await rowsWith(deps)
   t.deepEqual(tablesAmong(after, [word]), [])
-  t.deepEqual(tablesAmong(after, [idOf(address)]), ['data_breach', 'disposal_line', 'event'])
+  t.deepEqual(tablesAmong(after, [idOf(path)]), ['data_breach', 'disposal_line', 'event'])
   t.is(after.filter((line) => /^file(_chunk)? /.test(line)).length, 2)
   const changed = before.filter((line) => !after.includes(line))
   t.deepEqual(tablesAmong(changed, [idOf(other), 'ช้างน้ำ']), [])
@@ -88,14 +88,14 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   t.deepEqual((await verifyTrail(deps.db)).problems, [])
 
   for (const who of [dpo, hr]) {
-    const {text} = await who.get(address)
+    const {text} = await who.get(path)
     t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติ/)
     t.deepEqual(await htmlProblems(text), [])
   }
-  t.is((await clerk.get(address)).status, 404)
+  t.is((await clerk.get(path)).status, 404)
   for (const page of ['papers/notice', 'papers/telling', 'facts', 'extract'])
-    t.is((await dpo.get(`${address}/${page}`)).status, 404, page)
-  t.is((await dpo.postJson(`${address}/facts`, factsWith(word))).status, 404)
+    t.is((await dpo.get(`${path}/${page}`)).status, 404, page)
+  t.is((await dpo.postJson(`${path}/facts`, factsWith(word))).status, 404)
   t.regex((await dpo.get(breachesAt)).text, /\(ทำลายแล้ว\)/)
   for (const page of ['/', '/trail', at]) t.is((await dpo.get(page)).status, 200, page)
 })

@@ -5,7 +5,7 @@ import {runJobs} from '#services/jobs'
 import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {refusedAt} from '../../support/dockets.ts'
-import {addressOf, breachesAt, privacyOffice, sheetOf} from '../../support/privacy.ts'
+import {breachesAt, pathOf, privacyOffice, sheetOf} from '../../support/privacy.ts'
 import {partOf} from '../../support/word.ts'
 
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '4/1/2570', knownTime: '๑๔.๓๐ น.', kinds: 'confidentiality', risk: 'some'}
@@ -35,73 +35,72 @@ test('a breach is notified in time with what is known, supplemented, and told to
     'knownTime',
     'riskReason',
   ])
-  const address = addressOf(await guardian.postJson(`${breachesAt}/new`, {...known, risk: 'high'}))
+  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...known, risk: 'high'}))
   const outcome = async () => {
     await runJobs(deps)
     const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'data-breach')
     return (await results.executeTakeFirstOrThrow()).outcome
   }
   t.regex((await guardian.get('/')).text, /ภายใน 7 ม\.ค\. 2570 14:30/)
-  t.is((await officer.get(address)).status, 404)
-  t.is((await head.postJson(`${address}/facts`, whole)).status, 403)
+  t.is((await officer.get(path)).status, 404)
+  t.is((await head.postJson(`${path}/facts`, whole)).status, 403)
 
-  t.is((await guardian.postJson(`${address}/notice`, {notifiedOn: '7/1/2570', notifiedTime: '14.30'})).status, 200)
-  t.is((await guardian.postJson(`${address}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '14.30'})).status, 409)
+  t.is((await guardian.postJson(`${path}/notice`, {notifiedOn: '7/1/2570', notifiedTime: '14.30'})).status, 200)
+  t.is((await guardian.postJson(`${path}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '14.30'})).status, 409)
   t.is(await outcome(), 'breached')
-  const {ways} = (await guardian.getJson(address)).json()
+  const {ways} = (await guardian.getJson(path)).json()
   t.deepEqual(
     ways.flatMap(({next, href}: {next: boolean; href: string}) => (next ? href : [])),
-    [`${address}/telling`, `${address}/facts`],
+    [`${path}/telling`, `${path}/facts`],
   )
-  t.is((await guardian.postJson(`${address}/facts`, {...whole, version: 1})).status, 409)
-  const changed = await guardian.postJson(`${address}/facts`, {...whole, risk: 'high', knownOn: '6/1/2570', version: 2})
+  t.is((await guardian.postJson(`${path}/facts`, {...whole, version: 1})).status, 409)
+  const changed = await guardian.postJson(`${path}/facts`, {...whole, risk: 'high', knownOn: '6/1/2570', version: 2})
   t.is(changed.json().cards[0].facts[0].value, '4 ม.ค. 2570 14:30 น.')
   t.regex(changed.json().callout.items[0].text, /ครบแล้ว โปรดแจ้งเพิ่มเติม/)
-  const first = sheetOf(await guardian.get(`${address}/papers/notice`))
+  const first = sheetOf(await guardian.get(`${path}/papers/notice`))
   t.notRegex(first, /เรียกคืนแล้ว|ตามที่จังหวัดได้แจ้ง/)
-  await guardian.postJson(`${address}/supplement`, {lastSentOn: '9/1/2570'})
+  await guardian.postJson(`${path}/supplement`, {lastSentOn: '9/1/2570'})
   t.regex(
-    sheetOf(await guardian.get(`${address}/papers/notice`)),
+    sheetOf(await guardian.get(`${path}/papers/notice`)),
     /\(เพิ่มเติม\).*ตามที่จังหวัดได้แจ้ง.*7 ม\.ค\. 2570.*1\. .*18 คน.*2\. .*โทร 042.*3\. .*แอบอ้าง.*4\. .*เรียกคืนแล้ว/s,
   )
-  t.is(sheetOf(await guardian.get(`${address}/papers/notice?edition=1`)), first)
+  t.is(sheetOf(await guardian.get(`${path}/papers/notice?edition=1`)), first)
   t.is(await outcome(), 'breached')
-  await guardian.postJson(`${address}/telling`, {toldOn: '9/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'})
-  t.regex(sheetOf(await guardian.get(`${address}/papers/telling`)), /เฝ้าระวังบัญชี/)
+  await guardian.postJson(`${path}/telling`, {toldOn: '9/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'})
+  t.regex(sheetOf(await guardian.get(`${path}/papers/telling`)), /เฝ้าระวังบัญชี/)
   t.is(await outcome(), 'met')
-  t.notRegex((await guardian.get('/')).text, new RegExp(address))
+  t.notRegex((await guardian.get('/')).text, new RegExp(path))
 })
 
 test('where only the number of persons is unknown, the page asks for that', async (t) => {
   const {guardian} = await privacyOffice(t)
-  const address = addressOf(await guardian.postJson(`${breachesAt}/new`, {...whole, persons: ''}))
-  t.regex((await guardian.get(address)).text, /ยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
+  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...whole, persons: ''}))
+  t.regex((await guardian.get(path)).text, /ยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
 })
 
 test('a notice one minute late needs its reasons, which stand in the paper', async (t) => {
   const {guardian} = await privacyOffice(t)
-  const address = addressOf(await guardian.postJson(`${breachesAt}/new`, whole))
-  t.regex((await guardian.get(address)).text, /อย่างช้าภายใน 19 ม\.ค\. 2570/)
-  await guardian.postJson(`${address}/facts`, {...whole, lateReason: 'รอผลตรวจ'})
-  t.regex(sheetOf(await guardian.get(`${address}/papers/notice`)), /รอผลตรวจ/, 'the draft that is signed has them')
+  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
+  t.regex((await guardian.get(path)).text, /อย่างช้าภายใน 19 ม\.ค\. 2570/)
+  await guardian.postJson(`${path}/facts`, {...whole, lateReason: 'รอผลตรวจ'})
+  t.regex(sheetOf(await guardian.get(`${path}/papers/notice`)), /รอผลตรวจ/, 'the draft that is signed has them')
   const late = {notifiedOn: '7/1/2570', notifiedTime: '14.31'}
-  t.deepEqual(refusedAt(await guardian.postJson(`${address}/notice`, late)), ['lateReason'])
-  t.deepEqual(
-    refusedAt(await guardian.postJson(`${address}/notice`, {notifiedOn: '4/1/2570', notifiedTime: '14.29'})),
-    ['notifiedTime'],
-  )
-  await guardian.postJson(`${address}/notice`, {...late, lateReason: 'ไฟฟ้าดับ'})
-  t.regex(sheetOf(await guardian.get(`${address}/papers/notice`)), /5\. เหตุจำเป็น.*ไฟฟ้าดับ/s)
+  t.deepEqual(refusedAt(await guardian.postJson(`${path}/notice`, late)), ['lateReason'])
+  t.deepEqual(refusedAt(await guardian.postJson(`${path}/notice`, {notifiedOn: '4/1/2570', notifiedTime: '14.29'})), [
+    'notifiedTime',
+  ])
+  await guardian.postJson(`${path}/notice`, {...late, lateReason: 'ไฟฟ้าดับ'})
+  t.regex(sheetOf(await guardian.get(`${path}/papers/notice`)), /5\. เหตุจำเป็น.*ไฟฟ้าดับ/s)
 })
 
 test('an extract of the trail holds what its maker may read, and nothing of dockets or of the files themselves', async (t) => {
   const {guardian, head, officer, accused, docket, deps} = await privacyOffice(t)
-  const address = addressOf(await guardian.postJson(`${breachesAt}/new`, known))
+  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, known))
   const day = (days: number) => formatDay(addDays(bangkokDay(deps.clock.now()), days), 'th', 'numeric')
   const period = {from: day(-1), to: day(0)}
   deps.clock = {...deps.clock, today: () => addDays(bangkokDay(deps.clock.now()), 1)}
   async function extractBy(who: Client): Promise<string> {
-    const {files} = (await who.postJson(`${address}/extract`, period)).json()
+    const {files} = (await who.postJson(`${path}/extract`, period)).json()
     const file = await fetch(guardian.url + files.at(-1).href, {headers: {cookie: guardian.cookie ?? ''}})
     return partOf(await file.bytes(), 'xl/worksheets/sheet1.xml')
   }
@@ -112,5 +111,5 @@ test('an extract of the trail holds what its maker may read, and nothing of dock
   t.notRegex(await extractBy(guardian), /อุทัย รับเรื่อง/)
   await docket()
   t.is(await extractBy(head), before)
-  t.deepEqual(refusedAt(await head.postJson(`${address}/extract`, {from: '1/1/2560', to: '2/1/2560'})), ['from'])
+  t.deepEqual(refusedAt(await head.postJson(`${path}/extract`, {from: '1/1/2560', to: '2/1/2560'})), ['from'])
 })

@@ -52,13 +52,13 @@ async function office(t: ExecutionContext) {
     const neighbour = async () => (await rowsWith(deps, other)).filter((row) => !row.startsWith('rule_result'))
     const before = await neighbour()
     t.true(before.length > 0 && (await tablesWith(deps, word)).length > 0)
-    for (const address of await lists.destroyed(kind)) {
-      const {text} = await head.get(address)
+    for (const path of await lists.destroyed(kind)) {
+      const {text} = await head.get(path)
       t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติ/)
       t.notRegex(text, /ตรงดี/)
       t.deepEqual(await htmlProblems(text), [])
-      for (const reader of [who, chief]) t.is((await reader.get(address)).status, 404)
-      const left = (await tablesWith(deps, idOf(address))).filter((table) => !['event', 'legal_hold'].includes(table))
+      for (const reader of [who, chief]) t.is((await reader.get(path)).status, 404)
+      const left = (await tablesWith(deps, idOf(path))).filter((table) => !['event', 'legal_hold'].includes(table))
       t.deepEqual(left, ['deleted_record', 'disposal_line'])
     }
     t.deepEqual([await tablesWith(deps, word), await neighbour()], [[], before])
@@ -76,13 +76,13 @@ const gift = (words: string) => ({
 test('a closed gift goes with its file and what the rules found; its year still counts it', async (t) => {
   const {deps, who, governor, send, on, offered, offers, goes, live} = await office(t)
   const file = {field: 'files', name: `${word}.png`, bytes: samples.png}
-  const address = (await who.upload('/integrity/gifts/new', gift(word), file)).location ?? ''
+  const path = (await who.upload('/integrity/gifts/new', gift(word), file)).location ?? ''
   const waiting = await send(who, '/integrity/gifts/new', gift(other))
   await runJobs(deps)
   await checkAll(deps, {asOf: '2027-01-20'})
-  for (const each of [address, waiting]) await send(governor, `${each}/decision`, {ruling: 'returned', version: '1'})
+  for (const each of [path, waiting]) await send(governor, `${each}/decision`, {ruling: 'returned', version: '1'})
   on('2027-01-25')
-  await send(who, `${address}/settlement`, {
+  await send(who, `${path}/settlement`, {
     outcome: 'returned',
     settledOn: '20/1/2570',
     settledWords: word,
@@ -93,7 +93,7 @@ test('a closed gift goes with its file and what the rules found; its year still 
   on('2037-01-20')
   t.deepEqual(await offered('gift'), [])
   on('2037-01-21')
-  await offers('gift', [idOf(address)])
+  await offers('gift', [idOf(path)])
   await goes('gift')
   t.deepEqual(await deps.db.selectFrom('fileChunk').selectAll().execute(), [])
   t.regex(await live('gift-report'), /ของกำนัล 2 ครั้ง.*ถูกทำลาย.* 1 ฉบับ/)

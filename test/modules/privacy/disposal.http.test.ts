@@ -103,8 +103,8 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   const verified = await verifyTrail(deps.db)
   t.true(verified.ok && verified.disposed > 5)
 
-  for (const address of [one.address, joined.address]) {
-    const {text} = await head.get(address)
+  for (const path of [one.address, joined.address]) {
+    const {text} = await head.get(path)
     t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580[\s\S]*ทำลายตามบัญชีที่อนุมัติ/)
     t.deepEqual(await htmlProblems(text), [])
   }
@@ -252,11 +252,11 @@ test('a request about personal data is held by its code, and goes with its lette
   const word = 'ควายเผือก'
   const asked = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
   const scan = {field: 'files', name: `${word}.png`, bytes: samples.png}
-  const address = (await dpo.upload(`${at}/requests/new`, {...asked, receivedOn: '15/1/2570'}, scan)).location ?? ''
-  t.is((await dpo.post(`${address}/answer`, {state: 'granted', answer: word, answeredOn: '15/1/2570'})).status, 303)
+  const path = (await dpo.upload(`${at}/requests/new`, {...asked, receivedOn: '15/1/2570'}, scan)).location ?? ''
+  t.is((await dpo.post(`${path}/answer`, {state: 'granted', answer: word, answeredOn: '15/1/2570'})).status, 303)
   on(runOut)
-  t.regex((await dpo.get(address)).text, new RegExp(`>${address.slice(-8)}<`))
-  const held = await hold(dpo, 'record', {kind: 'data-request', reference: address.slice(-8).toLowerCase()})
+  t.regex((await dpo.get(path)).text, new RegExp(`>${path.slice(-8)}<`))
+  const held = await hold(dpo, 'record', {kind: 'data-request', reference: path.slice(-8).toLowerCase()})
   t.deepEqual(await offered(dpo, 'data-request'), [])
   await held.release()
   const list = await listed(dpo, 'data-request')
@@ -264,8 +264,8 @@ test('a request about personal data is held by its code, and goes with its lette
   t.deepEqual(await list.destroy(), ['destroyed'])
   t.deepEqual(await tablesWith(deps, word), [])
   t.deepEqual(await deps.db.selectFrom('file').selectAll().execute(), [])
-  t.is((await dpo.getJson(address)).json().destroyedOn, runOut)
-  t.deepEqual([(await dpo.get(`${address}/letter`)).status, (await dpo.get(`${at}/requests`)).status], [404, 200])
+  t.is((await dpo.getJson(path)).json().destroyedOn, runOut)
+  t.deepEqual([(await dpo.get(`${path}/letter`)).status, (await dpo.get(`${at}/requests`)).status], [404, 200])
 })
 
 test('uploaded tables outlast their days while their kind is held', async (t) => {

@@ -6,7 +6,7 @@ import {storeFile} from '#services/files'
 import {serve} from '../../support/app.ts'
 import {refusedAt} from '../../support/dockets.ts'
 import {samples} from '../../support/files.ts'
-import {addressOf, privacyOffice, requestsAt, sheetOf} from '../../support/privacy.ts'
+import {pathOf, privacyOffice, requestsAt, sheetOf} from '../../support/privacy.ts'
 import {partOf} from '../../support/word.ts'
 
 const letter = {
@@ -36,21 +36,21 @@ test('an official asks for his data and takes the copy, with his files; the offi
   t.is((await head.post(`/personnel/officials/${he.officialId}/entries/family`, kin)).status, 303)
   t.regex((await he.get(`/personnel/officials/${he.officialId}`)).text, /privacy\/requests\/own/)
 
-  const address = addressOf(await he.postJson(`${requestsAt}/own`, {}))
+  const pagePath = pathOf(await he.postJson(`${requestsAt}/own`, {}))
   t.is((await he.postJson(`${requestsAt}/own`, {})).status, 409)
-  t.regex((await guardian.get('/')).text, new RegExp(address))
-  t.regex((await he.get(address)).text, /14 ก\.พ\. 2570/)
-  t.is((await he.get(`${address}/copy`)).status, 409)
-  t.is((await grant(address)).status, 200)
-  t.is((await grant(address)).status, 409)
+  t.regex((await guardian.get('/')).text, new RegExp(pagePath))
+  t.regex((await he.get(pagePath)).text, /14 ก\.พ\. 2570/)
+  t.is((await he.get(`${pagePath}/copy`)).status, 409)
+  t.is((await grant(pagePath)).status, 200)
+  t.is((await grant(pagePath)).status, 409)
   for (const path of ['/copy', '/copy/zip'])
     t.deepEqual(
-      await Promise.all([guardian, head, officer].map(async (who) => (await who.get(address + path)).status)),
+      await Promise.all([guardian, head, officer].map(async (who) => (await who.get(pagePath + path)).status)),
       [403, 404, 404],
     )
 
-  t.regex((await he.get('/')).text, new RegExp(address))
-  const copy = sheetOf(await he.get(`${address}/copy`))
+  t.regex((await he.get('/')).text, new RegExp(pagePath))
+  const copy = sheetOf(await he.get(`${pagePath}/copy`))
   for (const own of [
     /จำเลย/,
     /เลขประจำตัวประชาชน.{1,60}\d{13}/s,
@@ -61,13 +61,13 @@ test('an official asks for his data and takes the copy, with his files; the offi
   ])
     t.regex(copy, own)
   t.notRegex(copy, /ของคนอื่น|หาญ|พิทักษ์|[0-9a-f]{40}|[0-9A-Z]{26}/)
-  t.notRegex((await he.get('/')).text, new RegExp(address))
-  const zip = await (await fetch(`${he.url}${address}/copy/zip`, {headers: {cookie: he.cookie ?? ''}})).bytes()
+  t.notRegex((await he.get('/')).text, new RegExp(pagePath))
+  const zip = await (await fetch(`${he.url}${pagePath}/copy/zip`, {headers: {cookie: he.cookie ?? ''}})).bytes()
   t.is(await partOf(zip, '1 ปริญญา.pdf'), samples.pdf.toString())
   t.regex(await partOf(zip, 'สำเนาข้อมูลส่วนบุคคล.docx'), /word\/document\.xml/)
 
   const later = (await serve(t, {...deps, clock: clockOn('2027-02-15')})).as(he.cookie)
-  t.is((await later.get(`${address}/copy`)).status, 409)
+  t.is((await later.get(`${pagePath}/copy`)).status, 409)
 })
 
 test('a proposal for a decoration stands in his copy and in that of its bearer, without HR’s reasons', async (t) => {
@@ -89,12 +89,10 @@ test('a proposal for a decoration stands in his copy and in that of its bearer, 
     .insertInto('decorationProposal')
     .values({...proposal, ...recorded, state: 'dropped', whyDropped: 'ถูกร้องเรียน'})
     .execute()
-  const address = addressOf(
-    await guardian.postJson(`${requestsAt}/new`, {...letter, from: 'official', applicant: he.name}),
-  )
-  await grant(address)
+  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, {...letter, from: 'official', applicant: he.name}))
+  await grant(path)
   for (const who of [he, head]) {
-    const copy = sheetOf(await who.get(`${address}/copy`))
+    const copy = sheetOf(await who.get(`${path}/copy`))
     t.regex(copy, /ตริตาภรณ์มงกุฎไทย.*ถอนหรือไม่ได้รับ|ถอนหรือไม่ได้รับ.*ตริตาภรณ์มงกุฎไทย/s)
     t.notRegex(copy, /ถูกร้องเรียน/)
   }
@@ -102,9 +100,9 @@ test('a proposal for a decoration stands in his copy and in that of its bearer, 
 
 test('the copy is the same whether or not there is a docket about him', async (t) => {
   const {accused: he, docket, grant, deps} = await privacyOffice(t)
-  const address = addressOf(await he.postJson(`${requestsAt}/own`, {}))
-  await grant(address)
-  const copy = async () => sheetOf(await he.get(`${address}/copy`)).replace(/\d\d:\d\d/g, '')
+  const path = pathOf(await he.postJson(`${requestsAt}/own`, {}))
+  await grant(path)
+  const copy = async () => sheetOf(await he.get(`${path}/copy`)).replace(/\d\d:\d\d/g, '')
   const before = await copy()
   const {put, take, accusedIds} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
@@ -128,13 +126,13 @@ test('for an official who wrote a letter the head of HR takes the copy, as far a
     ).sort(),
     ['applicant', 'contact', 'receivedOn'],
   )
-  const address = addressOf(await guardian.postJson(`${requestsAt}/new`, his))
-  await grant(address)
-  t.is((await guardian.get(`${address}/copy`)).status, 403)
-  const handed = sheetOf(await head.get(`${address}/copy`))
+  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, his))
+  await grant(path)
+  t.is((await guardian.get(`${path}/copy`)).status, 403)
+  const handed = sheetOf(await head.get(`${path}/copy`))
   t.regex(handed, /ผู้อื่นจัดทำแทน.*วันเกิด/s)
   t.notRegex(handed, /ชื่อผู้ใช้|อุปกรณ์ที่เข้าสู่ระบบ/)
-  t.regex(sheetOf(await he.get(`${address}/copy`)), /อุปกรณ์ที่เข้าสู่ระบบ/)
+  t.regex(sheetOf(await he.get(`${path}/copy`)), /อุปกรณ์ที่เข้าสู่ระบบ/)
   const looks = deps.db.selectFrom('event').select('subjectId').where('type', '=', 'personnel.official.viewed')
   t.deepEqual(await looks.execute(), [{subjectId: he.officialId}])
   await colleague('จำเลย สมมุติ')
@@ -145,19 +143,19 @@ test('for an official who wrote a letter the head of HR takes the copy, as far a
 
 test('a refusal needs its reason, nobody answers himself, and the year counts corrections of files too', async (t) => {
   const {accused: he, guardian, chief, head, grant, deps} = await privacyOffice(t)
-  const address = addressOf(await guardian.postJson(`${requestsAt}/new`, letter))
-  t.is((await guardian.getJson(address)).json().badge.tone, 'danger')
-  t.is((await head.get(address)).status, 404)
+  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
+  t.is((await guardian.getJson(path)).json().badge.tone, 'danger')
+  t.is((await head.get(path)).status, 404)
   const refusal = {state: 'refused', answeredOn: '15/1/2570'}
-  t.deepEqual(refusedAt(await guardian.postJson(`${address}/answer`, {...refusal, answeredOn: '9/12/2569'})), [
+  t.deepEqual(refusedAt(await guardian.postJson(`${path}/answer`, {...refusal, answeredOn: '9/12/2569'})), [
     'answer',
     'answeredOn',
   ])
-  t.deepEqual(refusedAt(await grant(address)), ['answer'])
-  await guardian.postJson(`${address}/answer`, {...refusal, answer: 'กระทบสิทธิของผู้อื่น'})
-  t.regex(sheetOf(await guardian.get(`${address}/letter`)), /นางบัว ริมโขง.*ไม่อาจดำเนินการ.*กระทบสิทธิของผู้อื่น/s)
+  t.deepEqual(refusedAt(await grant(path)), ['answer'])
+  await guardian.postJson(`${path}/answer`, {...refusal, answer: 'กระทบสิทธิของผู้อื่น'})
+  t.regex(sheetOf(await guardian.get(`${path}/letter`)), /นางบัว ริมโขง.*ไม่อาจดำเนินการ.*กระทบสิทธิของผู้อื่น/s)
 
-  const own = addressOf(await guardian.postJson(`${requestsAt}/own`, {}))
+  const own = pathOf(await guardian.postJson(`${requestsAt}/own`, {}))
   t.is((await grant(own)).status, 403)
   t.is((await chief.postJson(`${own}/answer`, {state: 'granted', answeredOn: '15/1/2570'})).status, 200)
 
@@ -186,19 +184,19 @@ test('a refusal needs its reason, nobody answers himself, and the year counts co
 
 test("a letter's mistyped day is put right until it is answered, and its 30 days follow", async (t) => {
   const {guardian, accused: he} = await privacyOffice(t)
-  const address = addressOf(await guardian.postJson(`${requestsAt}/new`, letter))
+  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
   const correct = (at: string, receivedOn: string, reason = 'พิมพ์ผิด') =>
     guardian.post(`${at}/receipt`, {receivedOn, reason})
-  t.regex((await guardian.get(address)).text, /\/receipt"/)
-  const wrong = await correct(address, '16/1/2570', '')
+  t.regex((await guardian.get(path)).text, /\/receipt"/)
+  const wrong = await correct(path, '16/1/2570', '')
   t.deepEqual(new Set(wrong.text.match(/(?<=href="#f-)\w+/g)), new Set(['receivedOn', 'reason']))
-  t.is((await correct(address, '10/1/2570')).status, 303)
-  const page = (await guardian.getJson(address)).json()
+  t.is((await correct(path, '10/1/2570')).status, 303)
+  const page = (await guardian.getJson(path)).json()
   t.is(page.callout.text, 'ต้องตอบภายใน 9 ก.พ. 2570')
   t.regex(page.history[0].note, /พิมพ์ผิด.*10 ธันวาคม พ\.ศ\. 2569 → 10 มกราคม พ\.ศ\. 2570/)
 
-  const own = addressOf(await he.postJson(`${requestsAt}/own`, {}))
+  const own = pathOf(await he.postJson(`${requestsAt}/own`, {}))
   t.is((await correct(own, '10/1/2570')).status, 403, 'the program itself noted that day')
-  await guardian.post(`${address}/answer`, {state: 'granted', answeredOn: '15/1/2570', answer: 'ส่งมอบแล้ว'})
-  t.is((await correct(address, '11/1/2570')).status, 409)
+  await guardian.post(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570', answer: 'ส่งมอบแล้ว'})
+  t.is((await correct(path, '11/1/2570')).status, 409)
 })

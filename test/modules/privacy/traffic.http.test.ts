@@ -35,13 +35,13 @@ async function office(t: ExecutionContext) {
 
 test('the log says who opened which page, and nothing that was typed or that tells of a complaint', async (t) => {
   const {deps, admin, nobody, officer, as, matter, send, kept} = await office(t)
-  const [{address}, hr] = [await matter(), await as('hr-head')]
+  const [{address: path}, hr] = [await matter(), await as('hr-head')]
   await admin.get('/accounts?q=secret')
   await admin.get('/no/such/secret')
   await admin.get(`/files/${newId()}`)
   await admin.post('/links/secret')
   await nobody.post('/sign-in', {accountName: 'secret', password: 'secret'})
-  await officer.get(`${address}/handover`)
+  await officer.get(`${path}/handover`)
   for (const path of ['/report', '/tell', '/integrity', '/Integrity/dockets/x']) await hr.get(path)
   for (const path of ['/', '/sign-in', '/report']) await nobody.get(path)
   await send()

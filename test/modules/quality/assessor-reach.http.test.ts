@@ -1,7 +1,7 @@
 import test from 'ava'
 import {type Action, can, type Subject} from '#core'
 import {newId} from '#lib'
-import {ledgerAddress} from '#modules/audit/ledger/ledger.ts'
+import {ledgerPath} from '#modules/audit/ledger/ledger.ts'
 import {actorOfAccount, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import {addresses} from '../../support/addresses.ts'
@@ -78,7 +78,7 @@ onceOf(test)('he reads the ledgers on which the papers of his sample rest, and n
   const statuses = []
   for (const id of [sampled[0] ?? '', others[0] ?? '']) {
     const ledger = await ledgerOf(deps, {id, unitId: unit}, 'payments', [{day: '2026-10-05', amount: 100}])
-    for (const page of ['', '/tests']) statuses.push((await outsider.client.get(ledgerAddress(ledger) + page)).status)
+    for (const page of ['', '/tests']) statuses.push((await outsider.client.get(ledgerPath(ledger) + page)).status)
   }
   t.deepEqual(statuses, [200, 200, 404, 404])
 })
@@ -171,9 +171,9 @@ test('the day after his time is over the open page answers no more, and says who
     agent: 'test',
   })
   const then = client.as(`${sessionCookie}=${token}`)
-  for (const address of [assessment, `${assessment}/notes`, `/audit/engagements/${sampled[0]}`]) {
-    const answer = await then.get(address)
-    t.is(answer.status, 403, address)
+  for (const path of [assessment, `${assessment}/notes`, `/audit/engagements/${sampled[0]}`]) {
+    const answer = await then.get(path)
+    t.is(answer.status, 403, path)
     t.regex(answer.text, /สิ้นสุดเมื่อ 30 มิ\.ย\. 2570/)
   }
   t.is((await then.post(`${assessment}/notes`, {words: 'พิมพ์ค้างไว้', version: '0'})).status, 403)

@@ -16,8 +16,8 @@ test('an assessor is registered once with everything that ties him, and only the
   t.is((await auditor.client.post(assessors, assessor())).status, 403)
   for (const role of ['hr-head', 'administrator', 'unit-head', 'head-of-office'] as const) {
     const stranger = await staff(role, 'คนอื่น')
-    for (const address of [assessors, `${assessors}/${id}`, `${assessors}/new`])
-      t.is((await stranger.client.get(address)).status, 404, `${role} ${address}`)
+    for (const path of [assessors, `${assessors}/${id}`, `${assessors}/new`])
+      t.is((await stranger.client.get(path)).status, 404, `${role} ${path}`)
   }
 })
 
@@ -134,8 +134,8 @@ test('notes are the assessor’s own: the unit finds neither them nor the page',
 
 test('the report names who assessed', async (t) => {
   const {chief, auditor, outsider, assessment} = await invited(t)
-  const named = async (address: string) =>
-    (await read(chief, `${address}/print`)).document.blocks[0].rows.filter(({label}: {label: string}) =>
+  const named = async (path: string) =>
+    (await read(chief, `${path}/print`)).document.blocks[0].rows.filter(({label}: {label: string}) =>
       label.includes('ผู้ประเมิน'),
     )
   await send(t, chief, `${assessment}/start`)

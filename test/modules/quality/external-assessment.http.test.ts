@@ -95,7 +95,7 @@ test('an assessor finds the assessment he was asked for, and nothing else of the
   )
   t.like(list, {cycle: null, begin: null, prepare: null, comparison: null})
   t.like(await read(assessor, assessment), {steps: null, actions: null, earlier: [], papers: []})
-  for (const address of [
+  for (const path of [
     own,
     `${own}/scores`,
     '/audit/quality/assessments/comparison',
@@ -105,7 +105,7 @@ test('an assessor finds the assessment he was asked for, and nothing else of the
     // no engagement has been sampled yet
     '/audit/engagements',
   ])
-    t.true([403, 404].includes((await assessor.client.get(address)).status), address)
+    t.true([403, 404].includes((await assessor.client.get(path)).status), path)
   t.is((await assessor.client.post(`${assessment}/start`, {})).status, 403)
   t.is((await governor.client.get(`${assessment}/scores`)).status, 403)
 })
@@ -120,7 +120,7 @@ test('to everybody else there are no assessments', async (t) => {
     await staff('administrator', 'ผู้ดูแล'),
   ]
   for (const {client} of strangers)
-    for (const address of [
+    for (const path of [
       assessment,
       `${assessment}/scores`,
       `${assessment}/print`,
@@ -130,7 +130,7 @@ test('to everybody else there are no assessments', async (t) => {
       `${externals}/new`,
       '/audit/quality/improvements',
     ])
-      t.is((await client.get(address)).status, 404, address)
+      t.is((await client.get(path)).status, 404, path)
 })
 
 test('where the assessors work on paper, the head of the unit enters what they found, with its day', async (t) => {

@@ -76,9 +76,9 @@ once("the example's lists answer as they are described", async (t) => {
     const program = await programOf(await signedIn(deps, nobody, account), {access: 'read'})
     const {responses, parameters} = paths[path].get
     const {schema} = responses[200].content['application/json']
-    const read = async (address: string) => {
-      const page = (await program.get(address)).json()
-      t.deepEqual(faults(schema, page), [], address)
+    const read = async (path: string) => {
+      const page = (await program.get(path)).json()
+      t.deepEqual(faults(schema, page), [], path)
       return page
     }
     const first = await read(path)

@@ -32,7 +32,7 @@ async function office(t: ExecutionContext) {
   return {deps, province, nobody, as, hr: await as('hr-head'), admin: await as('administrator')}
 }
 
-const listOf = async (who: Client, address = '/account/tokens') => (await who.getJson(address)).json()
+const listOf = async (who: Client, path = '/account/tokens') => (await who.getJson(path)).json()
 const newUnit = (parentId: string) => ({name: 'กลุ่มงานทดสอบ', kind: 'group', parentId, submission: newId()})
 
 test('a token is shown once, is kept nowhere, and tells when it was last used', async (t) => {
@@ -137,9 +137,9 @@ test('no token reaches accounts, tokens, signatures, dockets or what is sealed, 
 
 test('the trail says which token acted, and a change shows no page beyond the token', async (t) => {
   const {deps, officer, matter} = await linkOffice(t)
-  const [program, {id, address}] = [await programOf(officer, {name: 'ตู้รับเรื่อง'}), await matter()]
+  const [program, {id, address: path}] = [await programOf(officer, {name: 'ตู้รับเรื่อง'}), await matter()]
   const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
-  const noted = await program.post(`${address}/noting`, {words: 'โทรแล้ว', version: String(version)})
+  const noted = await program.post(`${path}/noting`, {words: 'โทรแล้ว', version: String(version)})
   t.is(noted.status, 200, noted.text)
   const {items} = await listOf(officer, `/trail?subject=Matter&id=${id}`)
   t.true(items[0].who.endsWith(` (API: ตู้รับเรื่อง #${program.id.slice(-6)})`), items[0].who)
@@ -234,9 +234,9 @@ test("a docket's item in a meeting is closed to the tokens of those who read it"
 
 test("an agency's program reads its letter without the informant", async (t) => {
   const {sorted, contact} = await linkOffice(t)
-  const {address} = await (await sorted({mayShare: 1})).sent()
+  const {address: path} = await (await sorted({mayShare: 1})).sent()
   const program = await programOf(contact)
-  for (const page of [address, `${address}/print`]) {
+  for (const page of [path, `${path}/print`]) {
     t.true((await contact.getJson(page)).text.includes(villager.name ?? '?'), page)
     const {status, text} = await program.get(page)
     t.deepEqual([status, text.includes(villager.name ?? '')], [200, false], page)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {decisionAddress, stepsOf} from '#services/approvals'
+import {decisionPath, stepsOf} from '#services/approvals'
 import {currentStep, outcomesOf, readsTheSame} from '#services/approvals/decision.ts'
 import {entitled} from '#services/approvals/entitled.ts'
 import {serve} from '../../support/app.ts'
@@ -23,7 +23,7 @@ for (const format of formats)
         const account = db.selectFrom('account').where('id', '=', holder?.accountId ?? '')
         const {accountName} = await account.select('accountName').executeTakeFirstOrThrow()
         const signer = await signedIn(deps, nobody, accountName)
-        const {action, form} = (await signer.getJson(decisionAddress(id))).json().sign
+        const {action, form} = (await signer.getJson(decisionPath(id))).json().sign
         const answer = await signer.postJson(action, {...asShown(form), outcome: outcomesOf(step.kind)[0]})
         t.is(answer.status, 200, `${matter}: ${answer.text}`)
         step = currentStep(await stepsOf(db, id))

@@ -13,7 +13,7 @@ import {storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {emptyAddress, onceOf} from '../../support/database.ts'
+import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {person} from '../../support/people.ts'
@@ -26,8 +26,8 @@ function folderFor(t: ExecutionContext): string {
   return folder
 }
 
-function opened(t: ExecutionContext, address: string): Open {
-  const db = openDatabase(address)
+function opened(t: ExecutionContext, url: string): Open {
+  const db = openDatabase(url)
   t.teardown(() => db.destroy())
   return db
 }
@@ -70,7 +70,7 @@ test('an office moves to the other kind of database and back, and every row is a
   t.like(await restoreBackup(beside, keys, made.file), {records: made.records, attachments: made.attachments})
   t.deepEqual(await contentOf(beside), before)
 
-  const back = opened(t, await emptyAddress())
+  const back = opened(t, await emptyDatabaseUrl())
   const second = await makeBackup({db: beside, keys, clock}, join(folder, 'second.backup'))
   await restoreBackup(back, keys, second.file)
   t.deepEqual(await contentOf(back), before)
@@ -144,7 +144,7 @@ onceOf(test)('a damaged backup, or one of another key, is refused before anythin
   const folder = folderFor(t)
   const {file} = await makeBackup(deps, join(folder, 'whole.backup'))
   const whole = readFileSync(file)
-  const db = opened(t, await emptyAddress())
+  const db = opened(t, await emptyDatabaseUrl())
   const damaged = join(folder, 'damaged.backup')
   const changed = Buffer.from(whole)
   changed[whole.length - 40] = (changed[whole.length - 40] ?? 0) ^ 1

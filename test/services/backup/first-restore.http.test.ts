@@ -12,7 +12,7 @@ import {onServer} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {person} from '../../support/people.ts'
 
-const address = '/setup/restore'
+const path = '/setup/restore'
 
 const officialsIn = async ({db}: Deps): Promise<number> =>
   (await db.selectFrom('official').select('id').execute()).length
@@ -33,16 +33,16 @@ test('a backup takes the place of a new installation, and everybody signs in as 
   t.timeout(120_000)
   const {deps, client, file, officials, cookie} = await newBeside(t)
   t.regex((await client.get('/setup')).text, /href="\/setup\/restore"/)
-  t.is((await client.get(address)).status, 200)
+  t.is((await client.get(path)).status, 200)
   const code = (await firstRunCode(deps)) ?? ''
   let isRestoring = true
-  const restored = client.post(address, {code, file}).finally(() => {
+  const restored = client.post(path, {code, file}).finally(() => {
     isRestoring = false
   })
   // a second tab, or the same form sent twice
   const meanwhile: number[] = []
   while (isRestoring)
-    meanwhile.push((await client.get('/')).status, (await client.post(address, {code: 'A', file})).status)
+    meanwhile.push((await client.get('/')).status, (await client.post(path, {code: 'A', file})).status)
   t.deepEqual(
     meanwhile.filter((status) => status === 500),
     [],
@@ -52,8 +52,8 @@ test('a backup takes the place of a new installation, and everybody signs in as 
   t.true(officials > 100)
   t.is(await officialsIn(deps), officials)
   t.is((await client.as(cookie).get('/health')).status, 200)
-  t.is((await client.get(address)).status, 404)
-  t.is((await client.post(address, {code, file})).status, 404)
+  t.is((await client.get(path)).status, 404)
+  t.is((await client.post(path, {code, file})).status, 404)
 })
 
 test('a wrong code, or a file that cannot be used, leaves the new installation as it was', async (t) => {
@@ -69,7 +69,7 @@ test('a wrong code, or a file that cannot be used, leaves the new installation a
     [{code, file: folder}, /ไม่พบไฟล์/],
     [{code: '', file: ''}, /error/],
   ] as const) {
-    const answer = await client.post(address, given)
+    const answer = await client.post(path, given)
     t.is(answer.status, 422, JSON.stringify(given))
     t.regex(answer.text, said)
   }

@@ -5,7 +5,7 @@ import {type Deps, openDatabase, transact} from '#core'
 import {newId} from '#lib'
 import {type JobRunner, jobs, planJob, runJobs, startJobs} from '#services/jobs'
 import {depsOn, testDeps} from '../../support/app.ts'
-import {freshAddress} from '../../support/database.ts'
+import {freshDatabaseUrl} from '../../support/database.ts'
 
 const kind = 'test.work'
 
@@ -26,14 +26,14 @@ const inAnHour = (deps: Deps): Deps => ({
 
 /** Lets three programs on one database look for thirty jobs at once. @returns the jobs planned and those done */
 async function threePrograms(t: ExecutionContext, before: (db: Deps['db']) => Promise<unknown>) {
-  const address = await freshAddress()
+  const url = await freshDatabaseUrl()
   const done: string[] = []
   const run: JobRunner = async (_, {id}) => {
     done.push(id)
     return {}
   }
   const programs = [1, 2, 3].map(() => {
-    const db = openDatabase(address)
+    const db = openDatabase(url)
     t.teardown(() => db.destroy())
     return depsOn(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
   })
@@ -157,8 +157,8 @@ test('each night the work of the night waits once, however many programs there a
 })
 
 test('a program killed in the middle of a job leaves nothing half-written, and another does it again', async (t) => {
-  const address = await freshAddress()
-  const db = openDatabase(address)
+  const url = await freshDatabaseUrl()
+  const db = openDatabase(url)
   t.teardown(() => db.destroy())
   const run: JobRunner = async (p, {caller}) => {
     await transact(p, caller, async (tx) => tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'after'}))
@@ -166,7 +166,7 @@ test('a program killed in the middle of a job leaves nothing half-written, and a
   }
   const deps = depsOn(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
   const id = await planJob(db, {kind})
-  const child = spawn(process.execPath, ['test/support/killed-job.ts', address], {stdio: ['ignore', 'pipe', 'inherit']})
+  const child = spawn(process.execPath, ['test/support/killed-job.ts', url], {stdio: ['ignore', 'pipe', 'inherit']})
   await once(child.stdout, 'data')
   t.is((await jobRow(deps, id)).state, 'running')
   child.kill('SIGKILL')

@@ -13,7 +13,7 @@ import {forgetMailAbout, type Mail, mailAbout, queueMail, sendDue} from '#servic
 import {keepSending} from '#services/mail/keep-sending.ts'
 import {dueMail, holdMail} from '#services/mail/outbox.store.ts'
 import {depsOn, serve, testDeps} from '../../support/app.ts'
-import {emptyAddress, onceOf} from '../../support/database.ts'
+import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 import {giveAddress, minutesLater, withMail} from '../../support/smtp.ts'
 
@@ -222,7 +222,7 @@ test('a restored backup does not send what waited in it', async (t) => {
   t.teardown(() => rmSync(folder, {recursive: true}))
   await queue({})
   const {file} = await makeBackup(deps, join(folder, 'backup'))
-  const db = openDatabase(await emptyAddress())
+  const db = openDatabase(await emptyDatabaseUrl())
   t.teardown(() => db.destroy())
   await restoreBackup(db, deps.keys, file)
   const restored = depsOn(db, {keys: deps.keys})

@@ -27,17 +27,17 @@ test('an order recorded by the front office has no effect until a second person 
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const made = await front.client.post('/mandates', order(office, delegate))
   t.is(made.status, 303, made.text)
-  const address = made.location ?? ''
+  const path = made.location ?? ''
   const paper = await office.proposed()
-  t.is((await read(front, address)).badge.label, 'รอยืนยัน')
+  t.is((await read(front, path)).badge.label, 'รอยืนยัน')
   t.is((await read(delegate, '/decisions')).total, 0)
   t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 404)
-  t.is((await front.client.post(`${address}/confirmation`, {version: '1'})).status, 403, 'not by who recorded it')
-  t.is((await delegate.client.post(`${address}/confirmation`, {version: '1'})).status, 403, 'not for himself')
+  t.is((await front.client.post(`${path}/confirmation`, {version: '1'})).status, 403, 'not by who recorded it')
+  t.is((await delegate.client.post(`${path}/confirmation`, {version: '1'})).status, 403, 'not for himself')
   t.regex(JSON.stringify(await read(office.governor, '/')), /คำสั่งมอบอำนาจรอยืนยัน/)
-  t.is((await office.governor.client.post(`${address}/confirmation`, {version: '1'})).status, 303)
-  t.is((await read(delegate, address)).badge.label, 'มีผล')
-  t.is((await office.governor.client.post(`${address}/confirmation`, {version: '1'})).status, 409)
+  t.is((await office.governor.client.post(`${path}/confirmation`, {version: '1'})).status, 303)
+  t.is((await read(delegate, path)).badge.label, 'มีผล')
+  t.is((await office.governor.client.post(`${path}/confirmation`, {version: '1'})).status, 409)
   t.is((await read(delegate, '/decisions')).total, 1, 'from his next request on')
   t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 303)
 })
@@ -72,9 +72,9 @@ test('nobody records an order for himself, or confirms one', async (t) => {
   t.regex(own.text, /บันทึกอำนาจให้ตนเองไม่ได้/)
   t.false((await front.client.get('/mandates/new')).text.includes(`value="${front.accountId}"`))
   const made = await front.client.post('/mandates', order(office, deputy))
-  const address = made.location ?? ''
-  t.is((await read(deputy, address)).confirm, null)
-  t.is((await deputy.client.post(`${address}/confirmation`, {version: '1'})).status, 403)
+  const path = made.location ?? ''
+  t.is((await read(deputy, path)).confirm, null)
+  t.is((await deputy.client.post(`${path}/confirmation`, {version: '1'})).status, 403)
   const waits = (await office.deps.db.selectFrom('mandate').select('confirmedAt').execute()).map(
     (row) => row.confirmedAt,
   )
@@ -94,16 +94,16 @@ test('while the governor’s post is empty, the Chief of the Provincial Office c
 test('an order that was ended gives no power any more, and says so', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
-  const address = `/mandates/${await office.mandate(delegate)}`
+  const path = `/mandates/${await office.mandate(delegate)}`
   await office.proposed()
   t.is((await read(delegate, '/decisions')).total, 1)
-  t.is((await delegate.client.post(`${address}/end`, {version: '1'})).status, 403)
-  t.is((await office.governor.client.post(`${address}/end`, {version: '1', reason: 'ผู้ว่ากลับมาแล้ว'})).status, 303)
+  t.is((await delegate.client.post(`${path}/end`, {version: '1'})).status, 403)
+  t.is((await office.governor.client.post(`${path}/end`, {version: '1', reason: 'ผู้ว่ากลับมาแล้ว'})).status, 303)
   t.is((await read(delegate, '/decisions')).total, 0)
-  const page = await read(delegate, address)
+  const page = await read(delegate, path)
   t.is(page.badge.label, 'ยกเลิกแล้ว')
   t.is(page.end, null)
-  t.is((await office.governor.client.post(`${address}/end`, {version: '2'})).status, 409)
+  t.is((await office.governor.client.post(`${path}/end`, {version: '2'})).status, 409)
 })
 
 test('an order for several agencies, within the office only', async (t) => {
@@ -165,17 +165,17 @@ test('the order’s scan stands with it; an order with something else instead is
 test('an order is known to whom it concerns and to who keeps orders, and is not found by others', async (t) => {
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
-  const address = `/mandates/${await office.mandate(delegate)}`
+  const path = `/mandates/${await office.mandate(delegate)}`
   for (const role of ['administrator', 'hr-head', 'unit-head', 'agency-hr-clerk', 'chief-auditor'] as const) {
     const {client} = await office.staff(role, `ผู้อื่น ${role}`)
-    t.is((await client.get(address)).status, 404, role)
+    t.is((await client.get(path)).status, 404, role)
     t.is((await client.getJson('/mandates')).json().total, 0, role)
     t.is((await client.post('/mandates', order(office, delegate))).status, 403, role)
   }
   const front = await office.staff('front-office', 'หน้าห้อง')
   for (const who of [delegate, front, office.governor]) {
     t.is((await read(who, '/mandates')).total, 1)
-    const page = await who.client.get(address)
+    const page = await who.client.get(path)
     t.is(page.status, 200)
     t.deepEqual(await htmlProblems(page.text), [])
   }

@@ -169,9 +169,9 @@ test('choices are kept, wrong ones are refused at their field, and a second tab 
 })
 
 test('an agency is told of a request with its day and address, and no other agency is', async (t) => {
-  const {deps, auditor, contact, stranger, address} = await auditedAgency(t)
+  const {deps, auditor, contact, stranger, address: path} = await auditedAgency(t)
   const {soon} = await withNotices(t, deps)
-  await send(t, auditor, `${address}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+  await send(t, auditor, `${path}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   const mails = await soon()
   const [{href}] = (await read(contact, '/audits')).requests
   const [mail] = to(mails, contact)

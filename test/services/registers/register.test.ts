@@ -47,16 +47,16 @@ test('a reserved number is passed by, given to what it was kept for, or released
   const {client, take} = await house(t)
   await take('2027-01-04')
   const [register] = (await client.getJson('/registers')).json().items
-  const address = register.href as string
-  t.is((await client.post(`${address}/reservations`, {count: '2', label: 'แต่งตั้งกรรมการ'})).status, 303)
+  const path = register.href as string
+  t.is((await client.post(`${path}/reservations`, {count: '2', label: 'แต่งตั้งกรรมการ'})).status, 303)
   t.deepEqual(await take('2027-01-05'), {number: 4, year: 2570})
   t.deepEqual(await take('2027-01-05', {manner: 'reserved', number: 2, reason: null}), {number: 2, year: 2570})
   const late: WantedNumber = {manner: 'back-filled', number: 3, reason: 'ออกเลขข้าม'}
   t.is((await refusalOf(t, () => take('2027-01-05', late)))?.key, 'register.problem.reservedFor')
-  t.is((await client.post(`${address}/reservations/3/removal`)).status, 303)
+  t.is((await client.post(`${path}/reservations/3/removal`)).status, 303)
   t.deepEqual(await take('2027-01-05', late), {number: 3, year: 2570})
   t.is((await refusalOf(t, () => take('2027-01-05', late)))?.key, 'register.problem.usedBy')
-  const {items} = (await client.getJson(address)).json()
+  const {items} = (await client.getJson(path)).json()
   t.deepEqual(
     items.map((each: {number: string; reason: string | null}) => [each.number, each.reason]),
     [

@@ -1,9 +1,9 @@
 // Every answer of the search is compared with the records' own tables and with the pages that open for the reader.
 import test from 'ava'
 import type {Reader} from '#core'
-import {linkAddress} from '#modules/damrongtham/link/index.ts'
+import {linkPath} from '#modules/damrongtham/link/index.ts'
 import {certificatePrint} from '#modules/personnel/certificate/certificate.ts'
-import {letterAddress} from '#modules/personnel/liaison/liaison.ts'
+import {letterPath} from '#modules/personnel/liaison/liaison.ts'
 import {searchText} from '#thai'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -65,10 +65,10 @@ async function recordsIn(db: Reader): Promise<Known[]> {
     }
   for (const it of await all('certificate'))
     if (it.number) add('letters', [certificatePrint(it.id ?? '')], `${it.number}/${it.numberYear}`)
-  for (const it of await all('commissionLetter')) add('letters', [letterAddress(it.id ?? '')], it.number, it.title)
+  for (const it of await all('commissionLetter')) add('letters', [letterPath(it.id ?? '')], it.number, it.title)
   for (const it of await all('resolutionLetter'))
     if (it.letter) add('letters', [`/resolutions/${it.resolutionId}/letters/${it.id}/print`], it.letter)
-  for (const it of await all('link')) if (it.letter) add('letters', [linkAddress(it.id ?? '')], it.letter)
+  for (const it of await all('link')) if (it.letter) add('letters', [linkPath(it.id ?? '')], it.letter)
   for (const it of await all('oversightLetter'))
     add('letters', [`/oversight/${it.projectId}#letter-${it.id}`], it.letter, it.answerLetter)
   const torts = await byId('tortCase')

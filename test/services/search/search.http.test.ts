@@ -107,19 +107,16 @@ test('records come latest first, page by page and between two days, whether they
 
 test('a matter is found by its number, never by its petitioner; what is hidden leaves the index', async (t) => {
   const {deps, head, officer, contact, matter} = await centreOffice(t)
-  const {address, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
+  const {address: path, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
   await shelve(deps)
-  t.deepEqual(
-    [await found(officer, '๑ / ๒๕๗๐', {kind: 'matters'}), await found(officer, 'ฮฐฆฌ')],
-    [[address], [address]],
-  )
+  t.deepEqual([await found(officer, '๑ / ๒๕๗๐', {kind: 'matters'}), await found(officer, 'ฮฐฆฌ')], [[path], [path]])
   t.deepEqual([await found(head, 'บัวลา'), await found(contact, 'ฮฐฆฌ')], [[], []])
-  t.is((await head.post(`${address}/hiding`, {phrases: 'ฮฐฆฌ', reason: 'เจ้าตัวขอ'})).status, 303)
+  t.is((await head.post(`${path}/hiding`, {phrases: 'ฮฐฆฌ', reason: 'เจ้าตัวขอ'})).status, 303)
   t.deepEqual(await found(officer, 'ฮฐฆฌ'), [])
   const traces = async () => (await shelvesIn('searchTrigram', 10).find(deps.db, 'ฮฐฆ')).length
   t.is(await traces(), 1)
   await shelve(deps)
-  t.deepEqual([await traces(), await found(officer, 'ปิดทางน้ำ')], [0, [address]])
+  t.deepEqual([await traces(), await found(officer, 'ปิดทางน้ำ')], [0, [path]])
   await put({destroyedOn: '2027-01-15'})
   await shelve(deps)
   for (const table of ['searchEntry', 'searchTrigram'] as const)

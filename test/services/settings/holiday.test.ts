@@ -7,7 +7,7 @@ import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#servic
 import {holidayLines, readYear} from '#services/settings/holiday.ts'
 import {isWorkingDay, shippedCalendar, shippedHolidays} from '#thai'
 import {depsOn, testDeps} from '../../support/app.ts'
-import {freshAddress} from '../../support/database.ts'
+import {freshDatabaseUrl} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 
 const songkran = '2027-04-13'
@@ -40,8 +40,8 @@ test('a day the office adds is no working day, one it takes out is, and one it p
 })
 
 test('a program sees at once what another one’s office said of holidays', async (t) => {
-  const address = await freshAddress()
-  const [first, second] = [openDatabase(address), openDatabase(address)]
+  const url = await freshDatabaseUrl()
+  const [first, second] = [openDatabase(url), openDatabase(url)]
   t.teardown(() => Promise.all([first.destroy(), second.destroy()]))
   const deps = depsOn(first, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})

@@ -49,10 +49,10 @@ test('every file of rules is part of the one stylesheet', (t) => {
 })
 
 test('the same file comes as brotli, as gzip and as it is', async (t) => {
-  const address = assetUrl('mukda.css')
-  const plain = await get(address)
-  const brotli = await get(address, {'accept-encoding': 'gzip, br'})
-  const gzip = await get(address, {'accept-encoding': 'gzip'})
+  const path = assetUrl('mukda.css')
+  const plain = await get(path)
+  const brotli = await get(path, {'accept-encoding': 'gzip, br'})
+  const gzip = await get(path, {'accept-encoding': 'gzip'})
   t.deepEqual(
     [brotli, gzip, plain].map(({headers}) => headers['content-encoding']),
     ['br', 'gzip', undefined],

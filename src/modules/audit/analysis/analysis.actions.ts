@@ -7,15 +7,7 @@ import type {LedgerTable} from '../ledger/tables.ts'
 import {writtenEngagement} from '../paper/working-paper.actions.ts'
 import {requireTeam} from '../team/team.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
-import {
-  type Asked,
-  isSample,
-  resultAddress,
-  type SampleKind,
-  type TestKind,
-  testLedgerJob,
-  testsAddress,
-} from './analysis.ts'
+import {type Asked, isSample, resultPath, type SampleKind, type TestKind, testLedgerJob, testsPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
 import {type Outcome, outcomesOf} from './outcome.ts'
@@ -93,7 +85,7 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
     )
     const after = {analysisFound: lines.length > 0 ? lines : th('analysis.found.none')}
     results.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
-    const result = {location: testsAddress(ledger), said: {key: 'analysis.said.ended'}}
+    const result = {location: testsPath(ledger), said: {key: 'analysis.said.ended'}}
     await conclude(tx, result)
     return result
   })
@@ -110,7 +102,7 @@ export async function sampleLedger(
   asked: Asked<SampleKind>,
 ): Promise<string> {
   const [outcome] = (await outcomesOf(deps.db, ledger, [asked])) as [Outcome]
-  return transact(deps, caller, async (tx) => resultAddress(ledger, await keepResult(tx, ledger, asked, outcome)))
+  return transact(deps, caller, async (tx) => resultPath(ledger, await keepResult(tx, ledger, asked, outcome)))
 }
 
 /** Keeps a result that took no job. @returns its id @throws Refusal as `testedEngagement` */

@@ -14,7 +14,7 @@ import {
 } from '#web'
 import {readForm} from '#web/fields'
 import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
-import {isSample, resultAddress, testsAddress} from './analysis.ts'
+import {isSample, resultPath, testsPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
 import {type LedgerRead, ledgerRoute, readLedger, testedLedger} from './read-ledger.ts'
@@ -58,7 +58,7 @@ async function submitAll(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ledger} = await testedLedger(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await askAllTests(tx, ledger)
-    return testsAddress(ledger)
+    return testsPath(ledger)
   })
   return {location, created: true}
 }
@@ -92,7 +92,7 @@ async function submitTest(ctx: Ctx, deps: Deps): Promise<Done> {
   const parameters = {...defaults, ...readForm(termsInput(defaults), ctx.state.body)}
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const [id = ''] = await askTests(tx, read.ledger, [{kind, parameters}])
-    return resultAddress(read.ledger, id)
+    return resultPath(read.ledger, id)
   })
   return {location, created: true}
 }

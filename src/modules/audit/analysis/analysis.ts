@@ -1,7 +1,7 @@
 // Tests and samples over a whole ledger: their names, their parameters, and what they find (docs/ledger-tests.md).
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {type LedgerField, ledgerAddress} from '../ledger/ledger.ts'
+import {type LedgerField, ledgerPath} from '../ledger/ledger.ts'
 
 /** In the order in which they are shown. Words `analysis.group.<group>` and `analysis.kind.<kind>`. */
 export const testGroups = {
@@ -76,11 +76,11 @@ export type Found = Summary & {hits: Iterable<Hit>}
 export type KeptHit = Pick<Hit, 'note'> & {lines: number[]; count: number; amount: number}
 
 type OfLedger = {engagementId: string; id: string}
-export const testsAddress = (ledger: OfLedger): string => `${ledgerAddress(ledger)}/tests`
-export const samplesAddress = (ledger: OfLedger): string => `${ledgerAddress(ledger)}/samples`
-export const resultAddress = (ledger: OfLedger, id: string): string => `${ledgerAddress(ledger)}/results/${id}`
+export const testsPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/tests`
+export const samplesPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/samples`
+export const resultPath = (ledger: OfLedger, id: string): string => `${ledgerPath(ledger)}/results/${id}`
 
-export const toPaperAddress = (ledger: OfLedger): string => resultAddress(ledger, 'paper')
+export const toPaperPath = (ledger: OfLedger): string => resultPath(ledger, 'paper')
 
 export const testLedgerJob = 'audit.test-ledger'
 export const exportHitsJob = 'audit.export-hits'

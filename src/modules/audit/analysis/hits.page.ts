@@ -3,7 +3,7 @@ import type {Reader, Translate} from '#core'
 import {cell, figure} from '#services/approvals'
 import {formatBaht, formatInstant, grouped, type Lang} from '#thai'
 import {rowsAt} from '../ledger/ledger.store.ts'
-import {isTied, type LedgerField, ledgerAddress} from '../ledger/ledger.ts'
+import {isTied, type LedgerField, ledgerPath} from '../ledger/ledger.ts'
 import {rowColumns} from '../ledger/rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {isSample, type KeptHit, type Part, type ResultKind} from './analysis.ts'
@@ -146,7 +146,7 @@ export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Words) {
     note: null,
   })
   return [
-    fact('ledger', t('analysis.source.rows', {title: ledger.title, rows: ledger.rowCount ?? 0}), ledgerAddress(ledger)),
+    fact('ledger', t('analysis.source.rows', {title: ledger.title, rows: ledger.rowCount ?? 0}), ledgerPath(ledger)),
     fact('file', ledger.fileName),
     fact('tie', tieSaid(ledger, t)),
     fact('fileHash', inBlocks(ledger.fileHash)),

@@ -4,8 +4,8 @@ import {cell, figure, heading, type PaperBlock, text} from '#services/approvals'
 import {confirmButton, formPage, type Given} from '#web'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {WorkingPaperTable} from '../paper/tables.ts'
-import {paperAddress, resultsIn} from '../paper/working-paper.ts'
-import {isSample, resultAddress, testKinds, testsAddress, toPaperAddress} from './analysis.ts'
+import {paperPath, resultsIn} from '../paper/working-paper.ts'
+import {isSample, resultPath, testKinds, testsPath, toPaperPath} from './analysis.ts'
 import {
   firstHits,
   hitOfPage,
@@ -41,7 +41,7 @@ async function heldBy(
     const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
     held.push({
       id: result.id,
-      href: resultAddress(ledger, result.id),
+      href: resultPath(ledger, result.id),
       isSample: isSample(result.kind),
       name: nameOf(result.kind, words.t),
       does: sentenceOf(ledger, askedOf(result), words.t),
@@ -66,7 +66,7 @@ export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: 
     removal: writes
       ? confirmButton(
           {
-            action: `${paperAddress(paper)}/results/${held.id}/removal`,
+            action: `${paperPath(paper)}/results/${held.id}/removal`,
             label: t('analysis.paper.remove'),
             what: t('analysis.paper.removeWhat', {name: held.name}),
           },
@@ -136,7 +136,7 @@ export function toPaperForm(read: LedgerRead, {results, papers, one}: Choices, g
   const ended = results.filter(({hitCount}) => hitCount !== null)
   const asked = ended.filter(({id}) => id === one)
   const offered = asked.length > 0 ? asked : testKinds.flatMap((kind) => ended.find((each) => each.kind === kind) ?? [])
-  const back = asked[0] ? resultAddress(ledger, asked[0].id) : testsAddress(ledger)
+  const back = asked[0] ? resultPath(ledger, asked[0].id) : testsPath(ledger)
   return formPage(
     {
       title: t('analysis.paper.put'),
@@ -146,7 +146,7 @@ export function toPaperForm(read: LedgerRead, {results, papers, one}: Choices, g
       ],
       lead: t('analysis.paper.lead'),
       verb: t('analysis.paper.put'),
-      action: toPaperAddress(ledger),
+      action: toPaperPath(ledger),
       back,
       hidden: asked.map(({id}) => ({name: 'result', value: id})),
     },

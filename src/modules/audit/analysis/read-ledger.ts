@@ -2,15 +2,15 @@
 import {can, type Deps, type Translate} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
 import type {Ctx, Given} from '#web'
-import {engagementAddress, engagementsAddress} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {ledgerAddress, ledgersAddress} from '../ledger/ledger.ts'
+import {ledgerPath, ledgersPath} from '../ledger/ledger.ts'
 import {paperFileOf} from '../paper/read-paper.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
 import {isBarred} from '../team/unimpaired.ts'
 import {resultsById} from './result.store.ts'
 
-export const ledgerRoute = `${engagementsAddress}/:id/ledgers/:ledgerId`
+export const ledgerRoute = `${engagementsPath}/:id/ledgers/:ledgerId`
 
 export type LedgerRead = Awaited<ReturnType<typeof readLedger>>
 
@@ -48,8 +48,8 @@ export async function resultOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
 }
 
 export const crumbsToLedger = ({engagement, ledger}: LedgerRead, t: Translate) => [
-  {label: t('paper.engagements'), href: engagementsAddress},
-  {label: engagement.title, href: engagementAddress(engagement.id)},
-  {label: t('ledger.many'), href: ledgersAddress(engagement.id)},
-  {label: ledger.title, href: ledgerAddress(ledger)},
+  {label: t('paper.engagements'), href: engagementsPath},
+  {label: engagement.title, href: engagementPath(engagement.id)},
+  {label: t('ledger.many'), href: ledgersPath(engagement.id)},
+  {label: ledger.title, href: ledgerPath(ledger)},
 ]

@@ -4,9 +4,9 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
 import {isConsulting} from '../engagement/engagement.ts'
-import {findingAddress, takesDrafts} from '../finding/finding.ts'
-import {paperAddress} from '../paper/working-paper.ts'
-import {isSample, resultAddress, samplesAddress, testsAddress, toPaperAddress} from './analysis.ts'
+import {findingPath, takesDrafts} from '../finding/finding.ts'
+import {paperPath} from '../paper/working-paper.ts'
+import {isSample, resultPath, samplesPath, testsPath, toPaperPath} from './analysis.ts'
 import {expectedShare, sharesOf} from './first-digits.ts'
 import {
   firstHits,
@@ -57,9 +57,9 @@ export function resultPage(read: ResultPageRead, words: Words) {
   const {ledger, result, writes} = read
   const {t} = words
   const {kind} = result
-  const address = resultAddress(ledger, result.id)
+  const path = resultPath(ledger, result.id)
   const list = isSample(kind) ? 'samples' : 'tests'
-  const above = isSample(kind) ? samplesAddress(ledger) : testsAddress(ledger)
+  const above = isSample(kind) ? samplesPath(ledger) : testsPath(ledger)
   const hits = hitsOf(result)
   const isEnded = result.hitCount !== null
   const isKept = isWhole(result, hits)
@@ -75,7 +75,7 @@ export function resultPage(read: ResultPageRead, words: Words) {
     badge: isEnded && !isSample(kind) ? stateOf(ledger, result, t) : null,
     lead: sentenceOf(ledger, askedOf(result), t),
     means: t(`analysis.kind.${kind}.means`),
-    ...jobOfPage(read.progress, address, t),
+    ...jobOfPage(read.progress, path, t),
     parameters: askedOf(result).parameters,
     counts: isEnded ? countsOf(result, t) : null,
     coverage: isEnded ? coverageOf(ledger, result, t) : null,
@@ -88,24 +88,24 @@ export function resultPage(read: ResultPageRead, words: Words) {
     head: read.table.head,
     hits: read.table.hits.map((hit) => ({
       ...hitOfPage(hit),
-      all: hit.more > 0 && hit.rows.length <= rowsOfHit ? `${address}?hit=${hit.place}` : null,
+      all: hit.more > 0 && hit.rows.length <= rowsOfHit ? `${path}?hit=${hit.place}` : null,
       finding: findingOf(hit.place),
     })),
     pager: {
       more: first > 1 || last < hits.length,
-      first: first > 1 ? address : null,
-      next: last < hits.length ? `${address}?after=${last}` : null,
+      first: first > 1 ? path : null,
+      next: last < hits.length ? `${path}?after=${last}` : null,
     },
-    workbook: hits.length > 0 ? {href: `${address}/hits.xlsx`, byJob: !isKept, submission: newId()} : null,
+    workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isKept, submission: newId()} : null,
     findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null) : null,
-    toPaper: writes && isEnded ? `${toPaperAddress(ledger)}?result=${result.id}` : null,
+    toPaper: writes && isEnded ? `${toPaperPath(ledger)}?result=${result.id}` : null,
     again: writes
       ? {href: `${above}/${isSample(kind) ? 'new' : kind}?like=${result.id}`, label: t(`analysis.${list}.again`)}
       : null,
     facts: sourceFacts(read, words),
-    papers: read.papers.map((paper) => ({href: paperAddress(paper), label: `${paper.reference} ${paper.title}`})),
+    papers: read.papers.map((paper) => ({href: paperPath(paper), label: `${paper.reference} ${paper.title}`})),
     others: read.others.map((other) => ({
-      href: resultAddress(ledger, other.id),
+      href: resultPath(ledger, other.id),
       at: other.recordedAt,
       said: `${sentenceOf(ledger, askedOf(other), t)} · ${outcomeText(ledger, other, t)}`,
     })),
@@ -115,11 +115,10 @@ export function resultPage(read: ResultPageRead, words: Words) {
 /** For a hit, or for all: the finding that was made of it, or the button that makes one; null if there is neither. */
 function findingButtons({engagement, ledger, result, writes, findings}: ResultPageRead, t: Translate) {
   const drafts = writes && takesDrafts(engagement) && !isConsulting(engagement)
-  const action = `${resultAddress(ledger, result.id)}/findings`
+  const action = `${resultPath(ledger, result.id)}/findings`
   return (hit: number | null) => {
     const made = findings.find((finding) => finding.hit === hit)
-    if (made)
-      return {href: findingAddress(made.id), label: t('analysis.finding.made', {number: made.number}), form: null}
+    if (made) return {href: findingPath(made.id), label: t('analysis.finding.made', {number: made.number}), form: null}
     const label = t(hit === null ? 'analysis.finding.ofAll' : 'analysis.finding.ofHit')
     return drafts ? {href: null, label, form: {action, hit: hit ?? 'all', submission: newId()}} : null
   }

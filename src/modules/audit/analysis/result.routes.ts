@@ -17,9 +17,9 @@ import {
   wordsFor,
 } from '#web'
 import {readForm, requiredText, ticked, wholeNumber} from '#web/fields'
-import {findingAddress} from '../finding/finding.ts'
+import {findingPath} from '../finding/finding.ts'
 import {changePaper, paperRoute} from '../paper/paper-route.ts'
-import {paperAddress} from '../paper/working-paper.ts'
+import {paperPath} from '../paper/working-paper.ts'
 import {readerOf} from '../reader.ts'
 import {exportHitsJob, isSample} from './analysis.ts'
 import {hitTable, numberedHits} from './hits.page.ts'
@@ -112,7 +112,7 @@ async function submitPaper(ctx: Ctx, deps: Deps): Promise<Done> {
   const {paperId, results} = readForm(toPaper, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const id = await putInPaper(tx, ledger, results, paperId === 'new' ? null : paperId)
-    return paperAddress({engagementId: ledger.engagementId, id})
+    return paperPath({engagementId: ledger.engagementId, id})
   })
   return {location, said: {key: 'analysis.said.inPaper'}}
 }
@@ -122,8 +122,6 @@ const ofHit = z.object({hit: wholeNumber(1, mostKeptRows)})
 async function submitFinding(ctx: Ctx, deps: Deps): Promise<Done> {
   const read = await endedResult(ctx, deps)
   const hit = ctx.state.body.hit === 'all' ? null : readForm(ofHit, ctx.state.body).hit
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    findingAddress(await findingFromHit(tx, read, hit)),
-  )
+  const location = await transact(deps, callerOf(ctx), async (tx) => findingPath(await findingFromHit(tx, read, hit)))
   return {location, said: {key: 'analysis.said.finding'}, created: true}
 }

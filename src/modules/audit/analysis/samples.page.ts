@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {formPage, type Given} from '#web'
-import {type Asked, isSample, resultAddress, sampleKinds, samplesAddress} from './analysis.ts'
+import {type Asked, isSample, resultPath, sampleKinds, samplesPath} from './analysis.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
 import {askedOf, coverageOf, nameOf} from './result.ts'
@@ -13,11 +13,11 @@ export function samplesPage(read: LedgerRead, results: readonly ListedResult[], 
   const {ledger, writes} = read
   return {
     ...listHead(read, 'samples', t),
-    draw: writes ? `${samplesAddress(ledger)}/new` : null,
+    draw: writes ? `${samplesPath(ledger)}/new` : null,
     items: results
       .filter(({kind}) => isSample(kind))
       .map((result) => ({
-        href: resultAddress(ledger, result.id),
+        href: resultPath(ledger, result.id),
         name: nameOf(result.kind, t),
         rows: result.rowCount,
         amount: result.amount,
@@ -34,7 +34,7 @@ const usualBounds = [10_000_00, 100_000_00, 500_000_00]
 
 /** With `like`, the form begins with all that is needed to draw that sample again. */
 export function sampleForm(read: LedgerRead, like: Asked | null, given: Given, t: Translate) {
-  const back = samplesAddress(read.ledger)
+  const back = samplesPath(read.ledger)
   const {size = '', seed = '', bounds = usualBounds} = like?.parameters ?? {}
   return formPage(
     {

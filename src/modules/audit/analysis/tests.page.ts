@@ -9,12 +9,12 @@ import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type Asked,
   isSample,
-  resultAddress,
-  samplesAddress,
+  resultPath,
+  samplesPath,
   type TestKind,
   testGroups,
-  testsAddress,
-  toPaperAddress,
+  testsPath,
+  toPaperPath,
 } from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import type {Usual} from './book.ts'
@@ -35,7 +35,7 @@ export function listHead(read: LedgerRead, which: 'tests' | 'samples', t: Transl
     why: why && t(why.key),
     tabs: (['tests', 'samples'] as const).map((each) => ({
       label: t(`analysis.${each}.title`),
-      href: (each === 'tests' ? testsAddress : samplesAddress)(ledger),
+      href: (each === 'tests' ? testsPath : samplesPath)(ledger),
       current: each === which,
     })),
   }
@@ -58,7 +58,7 @@ type TestsRead = {results: readonly ListedResult[]; usual: Usual; progress: JobP
 
 export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRead, t: Translate) {
   const {ledger, writes} = read
-  const address = testsAddress(ledger)
+  const path = testsPath(ledger)
   const tests = ledger.state === 'confirmed' ? testsFor(shapeOf(ledger)) : []
   const ended = results.filter(({kind, hitCount}) => hitCount !== null && !isSample(kind))
   const line = (kind: TestKind) => {
@@ -68,7 +68,7 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
       kind,
       name: nameOf(kind, t),
       does: sentenceOf(ledger, asked, t),
-      href: last ? resultAddress(ledger, last.id) : writes ? `${address}/${kind}` : null,
+      href: last ? resultPath(ledger, last.id) : writes ? `${path}/${kind}` : null,
       hits: last?.hitCount ?? null,
       rows: last?.rowCount ?? null,
       amount: last?.amount ?? null,
@@ -78,12 +78,12 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
     }
   }
   const offered = (kind: TestKind) => tests.some((test) => test.kind === kind && test.lacks.length === 0)
-  const job = jobOfPage(progress, address, t)
+  const job = jobOfPage(progress, path, t)
   return {
     ...listHead(read, 'tests', t),
     ...job,
-    runAll: writes && !job.running ? {action: address, submission: newId(), again: ended.length > 0} : null,
-    toPaper: writes && ended.length > 0 ? toPaperAddress(ledger) : null,
+    runAll: writes && !job.running ? {action: path, submission: newId(), again: ended.length > 0} : null,
+    toPaper: writes && ended.length > 0 ? toPaperPath(ledger) : null,
     groups: Object.entries(testGroups)
       .map(([group, kinds]) => ({name: t(`analysis.group.${group}`), tests: kinds.filter(offered).map(line)}))
       .filter((group) => group.tests.length > 0),
@@ -112,7 +112,7 @@ export function stateOf(ledger: LedgerTable, result: ListedResult | undefined, t
 
 /** `asked` has the parameters with which the form begins. */
 export function testForm(read: LedgerRead, asked: Asked, usual: Usual, given: Given, t: Translate) {
-  const back = testsAddress(read.ledger)
+  const back = testsPath(read.ledger)
   const terms = typedTerms(asked.parameters)
   return formPage(
     {

@@ -9,8 +9,8 @@ import type {PaperRef} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {
-  annualReportAddress,
-  annualReportsAddress,
+  annualReportPath,
+  annualReportsPath,
   type Counted,
   type Figures,
   missingOf,
@@ -24,11 +24,11 @@ const badgeOf = ({state}: AnnualAuditReportTable, t: Translate) => ({
   label: t(`audit.state.${state}`),
 })
 
-export const aboveReports = (t: Translate) => [{label: t('annualReport.many'), href: annualReportsAddress}]
+export const aboveReports = (t: Translate) => [{label: t('annualReport.many'), href: annualReportsPath}]
 
 /** `/audit/annual-reports` */
 export function annualReportsPage(rows: AnnualAuditReportTable[], {ability, lang, t}: PageReader) {
-  const add = canSome(ability, 'draft', 'AnnualAuditReport') ? `${annualReportsAddress}/new` : null
+  const add = canSome(ability, 'draft', 'AnnualAuditReport') ? `${annualReportsPath}/new` : null
   return listPage(
     {
       title: t('annualReport.many'),
@@ -40,7 +40,7 @@ export function annualReportsPage(rows: AnnualAuditReportTable[], {ability, lang
     'annualReport.one',
     rows.map((row) => ({
       id: row.id,
-      href: annualReportAddress(row.id),
+      href: annualReportPath(row.id),
       name: nameOf(row, t),
       badge: badgeOf(row, t),
       notedOn: row.notedOn === null ? null : formatDay(row.notedOn, lang, 'short'),
@@ -72,7 +72,7 @@ const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 /** `/audit/annual-reports/:id` */
 export function annualReportPage({row, figures, papers, panels, history}: AnnualReportRead, reader: PageReader) {
   const {ability, lang, t} = reader
-  const address = annualReportAddress(row.id)
+  const path = annualReportPath(row.id)
   const draft = row.state === 'draft'
   const lead = t(draft ? 'annualReport.live' : 'annualReport.frozen', {day: formatDay(figures.asOf, lang, 'long')})
   const missing = draft ? missingOf(row).map((part) => t(`annualReport.part.${part}`)) : []
@@ -130,10 +130,10 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
     }),
     parts: typedParts.map((part) => ({id: part, label: t(`annualReport.part.${part}`), text: row[part]})),
     figures,
-    edit: draft && can(ability, 'draft', 'AnnualAuditReport', row) ? `${address}/edit` : null,
+    edit: draft && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/edit` : null,
     propose:
-      draft && missing.length === 0 && can(ability, 'propose', 'AnnualAuditReport', row) ? `${address}/proposal` : null,
-    print: `${address}/print`,
+      draft && missing.length === 0 && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/proposal` : null,
+    print: `${path}/print`,
     papers: papers.map((paper) => ({...paper, badge: decisionBadge(paper.state, t)})),
     panels,
     history: history.events,
@@ -148,8 +148,8 @@ export const newReportForm = (years: readonly number[], given: Given, t: Transla
       lead: t('annualReport.new.lead'),
       verb: t('annualReport.new.submit'),
       above: aboveReports(t),
-      action: annualReportsAddress,
-      back: annualReportsAddress,
+      action: annualReportsPath,
+      back: annualReportsPath,
     },
     [
       {
@@ -164,7 +164,7 @@ export const newReportForm = (years: readonly number[], given: Given, t: Transla
   )
 
 export function annualReportForm(row: AnnualAuditReportTable, given: Given, t: Translate) {
-  const address = annualReportAddress(row.id)
+  const path = annualReportPath(row.id)
   const fields = typedParts.map(
     (part): FieldDefinition => ({
       name: part,
@@ -177,10 +177,10 @@ export function annualReportForm(row: AnnualAuditReportTable, given: Given, t: T
   )
   const theirs = given.detail.theirs as AnnualAuditReportTable | undefined
   const words = {title: t('annualReport.edit.title'), lead: nameOf(row, t), verb: t('annualReport.edit.submit')}
-  const above = [...aboveReports(t), {label: nameOf(row, t), href: address}]
+  const above = [...aboveReports(t), {label: nameOf(row, t), href: path}]
   return {
     ...formPage(
-      {...words, above, action: `${address}/edit`, back: address, version: row.version},
+      {...words, above, action: `${path}/edit`, back: path, version: row.version},
       fields,
       given,
       t,

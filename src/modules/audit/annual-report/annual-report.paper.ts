@@ -9,14 +9,14 @@ import {memorandum} from '../memorandum.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {annualReportEnded} from './annual-report.actions.ts'
 import {annualReportById} from './annual-report.store.ts'
-import {annualReportAddress, annualReportMatter} from './annual-report.ts'
+import {annualReportMatter, annualReportPath} from './annual-report.ts'
 import {annualReportDocument} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
 export const annualReportSheet = memorandum({
   matter: annualReportMatter,
   subject: 'AnnualAuditReport',
-  back: annualReportAddress,
+  back: annualReportPath,
   async draw(db, id, today) {
     const row = await annualReportById(db, id)
     return row ? {unitId: row.unitId, title: titleOf(row), document: await documentToday(db, row, today)} : null
@@ -27,7 +27,7 @@ export const annualReportPaper: PaperKind = {
   label: 'annualReport.one',
   subject: 'AnnualAuditReport',
   routes: [toGovernor, throughDeputy],
-  href: annualReportAddress,
+  href: annualReportPath,
   draw: drawAnnualReport,
   printed: annualReportSheet,
   ended: annualReportEnded,

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
@@ -20,22 +20,16 @@ import {
 } from './annual-report.page.ts'
 import {annualReportPaper, annualReportSheet} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
-import {
-  annualReportAddress,
-  annualReportsAddress,
-  annualReportText,
-  type Figures,
-  newAnnualReport,
-} from './annual-report.ts'
+import {annualReportPath, annualReportsPath, annualReportText, type Figures, newAnnualReport} from './annual-report.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
-const one = `${annualReportsAddress}/:id`
+const one = `${annualReportsPath}/:id`
 
 export function annualReportRoutes(router: Routes, deps: Deps): void {
-  router.get(annualReportsAddress, (ctx) => showReports(ctx as Ctx, deps))
+  router.get(annualReportsPath, (ctx) => showReports(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${annualReportsAddress}/new`,
-    action: annualReportsAddress,
+    path: `${annualReportsPath}/new`,
+    action: annualReportsPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -79,7 +73,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AnnualAuditReport')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    annualReportAddress(await beginAnnualReport(tx, unit.id, readForm(newAnnualReport, ctx.state.body).year)),
+    annualReportPath(await beginAnnualReport(tx, unit.id, readForm(newAnnualReport, ctx.state.body).year)),
   )
   return {location, said: {key: 'annualReport.said.begun'}, created: true}
 }
@@ -117,7 +111,7 @@ async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await reportOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await writeAnnualReport(tx, id, readForm(annualReportText, ctx.state.body))
-    return annualReportAddress(id)
+    return annualReportPath(id)
   })
   return {location, said: {key: 'audit.said.edited'}}
 }
@@ -126,7 +120,7 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const row = await reportOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'AnnualAuditReport', row)) throw forbidden()
   const t = wordsFor(ctx)
-  const back = annualReportAddress(row.id)
+  const back = annualReportPath(row.id)
   const name = t('annualReport.ofYear', {year: row.fiscalYear})
   const above = [...aboveReports(t), {label: name, href: back}]
   show(ctx, deps, 'form', proposalForm({name, back, above, routes: annualReportPaper.routes}, given, t), given.status)
@@ -135,7 +129,7 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await reportOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionAddress(await proposeAnnualReport(tx, deps, id, readForm(proposal, ctx.state.body))),
+    decisionPath(await proposeAnnualReport(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

@@ -1,12 +1,12 @@
 import {type Ability, entity, type Reader} from '#core'
 import type {AnnualAuditReportTable} from '../tables.ts'
-import {annualReportAddress} from './annual-report.ts'
+import {annualReportPath} from './annual-report.ts'
 
 export const annualReports = entity('annualAuditReport', {
   subject: 'AnnualAuditReport',
   event: 'audit.annual-report',
   name: 'fiscalYear',
-  page: {label: 'annualReport.one', table: 'annual_audit_report', href: annualReportAddress},
+  page: {label: 'annualReport.one', table: 'annual_audit_report', href: annualReportPath},
   // the event's type and day, and the paper as it went up
   untold: ['state', 'notedOn', 'document', 'figures'],
 })

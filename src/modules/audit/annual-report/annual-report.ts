@@ -7,8 +7,8 @@ import {fiscalYear} from '../universe/auditable.ts'
 
 export const annualReportMatter = 'annual-audit-report'
 
-export const annualReportsAddress = '/audit/annual-reports'
-export const annualReportAddress = (id: string): string => `${annualReportsAddress}/${id}`
+export const annualReportsPath = '/audit/annual-reports'
+export const annualReportPath = (id: string): string => `${annualReportsPath}/${id}`
 
 /**
  * The required parts of the report on risk management and internal control (IA-09). Words `annualReport.part.<part>`.

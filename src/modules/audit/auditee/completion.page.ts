@@ -5,7 +5,7 @@ import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import type {FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 import type {PageReader} from '../reader.ts'
-import {agencyFindingAddress} from './notice.ts'
+import {agencyFindingPath} from './notice.ts'
 
 type Read = {finding: FindingRow; followUps: readonly FollowUpTable[]; headed: boolean}
 
@@ -15,13 +15,13 @@ const settling = new Set<FollowUpKind>(['progress', 'done-returned', 'verified',
 export function completionOf({finding, followUps, headed}: Read, {ability, t}: PageReader) {
   const waits = isFollowedUp(finding) && finding.doneAwaitsHeadOn !== null
   const confirms = waits && can(ability, 'confirm', 'Finding', finding)
-  const address = `${agencyFindingAddress(finding.id)}/completion`
+  const path = `${agencyFindingPath(finding.id)}/completion`
   const last = followUps.findLast(({kind}) => settling.has(kind))
   return {
     confirmation: confirms
       ? confirmButton(
           {
-            action: address,
+            action: path,
             label: t('auditee.completion.confirm'),
             what: t('auditee.completion.confirmWhat'),
             version: finding.version,
@@ -29,7 +29,7 @@ export function completionOf({finding, followUps, headed}: Read, {ability, t}: P
           t,
         )
       : null,
-    giveBack: confirms ? `${address}/return` : null,
+    giveBack: confirms ? `${path}/return` : null,
     awaitsHead: waits && !confirms ? t(headed ? 'auditee.completion.awaitsHead' : 'auditee.completion.noHead') : null,
     returned:
       last?.kind === 'done-returned' && isFollowedUp(finding)

@@ -12,13 +12,13 @@ import {requestBadge} from '../request/document-request.page.ts'
 import {type RequestRow, visibleRequest} from '../request/document-request.store.ts'
 import {delivery, requestSubject} from '../request/document-request.ts'
 import {mergedWords} from './notice.page.ts'
-import {agencyRequestAddress, noticeAddress, noticesAddress} from './notice.ts'
+import {agencyRequestPath, noticePath, noticesPath} from './notice.ts'
 
 /** A document request on the agency's side: shown and answered on one page. */
 export function agencyRequestRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: agencyRequestAddress(':id'),
-    action: `${agencyRequestAddress(':id')}/delivery`,
+    path: agencyRequestPath(':id'),
+    action: `${agencyRequestPath(':id')}/delivery`,
     show: (ctx, given) => showRequest(ctx, deps, given),
     submit: (ctx) => submitDelivery(ctx, deps),
   })
@@ -58,8 +58,8 @@ async function showRequest(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     {
       title,
       crumbs: [
-        {label: t('auditee.title'), href: noticesAddress},
-        {label: row.engagementTitle, href: noticeAddress(row.engagementId)},
+        {label: t('auditee.title'), href: noticesPath},
+        {label: row.engagementTitle, href: noticePath(row.engagementId)},
         {label: t('auditee.request.one'), href: null},
       ],
       badge: requestBadge(row, today, t),
@@ -87,9 +87,9 @@ async function showRequest(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
         text: null,
         items: [],
       },
-      action: open ? `${agencyRequestAddress(row.id)}/delivery` : null,
+      action: open ? `${agencyRequestPath(row.id)}/delivery` : null,
       verb: t(row.deliveredOn === null ? 'auditee.delivery.submit' : 'auditee.delivery.more'),
-      back: noticeAddress(row.engagementId),
+      back: noticePath(row.engagementId),
       form: formModel({fields, submission: newId()}, given.values ?? {}, given.problems, t),
     },
     given.status,
@@ -102,7 +102,7 @@ async function submitDelivery(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {note} = readForm(delivery, ctx.state.body)
     attached = await deliver(tx, id, {note}, uploadsOf(ctx.state.uploads))
-    return agencyRequestAddress(id)
+    return agencyRequestPath(id)
   })
   return {location, said: saidOf('auditee.said.delivered', attached)}
 }

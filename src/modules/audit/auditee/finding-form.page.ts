@@ -5,7 +5,7 @@ import {editionOf} from '../finding/answer/answer.ts'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import type {FindingResponseTable} from '../finding/tables.ts'
 import type {PageReader} from '../reader.ts'
-import {agencyFindingAddress, noticesAddress} from './notice.ts'
+import {agencyFindingPath, noticesPath} from './notice.ts'
 import {type currentOf, stances} from './response.ts'
 
 /** The field for files of evidence, shared by several forms. */
@@ -26,14 +26,14 @@ const placeOf = (
   {lang, t}: PageReader,
   version?: number,
 ) => {
-  const back = agencyFindingAddress(finding.id)
+  const back = agencyFindingPath(finding.id)
   const due = finding.dueOn === null ? '' : formatDay(finding.dueOn, lang, 'long')
   return {
     title: t(`auditee.${form}.title`),
     lead: t(`auditee.${form}.lead`, {due}),
     verb: t(`auditee.${form}.submit`),
     above: [
-      {label: t('auditee.title'), href: noticesAddress},
+      {label: t('auditee.title'), href: noticesPath},
       {label: finding.title, href: back},
     ],
     action: `${back}/${end}`,

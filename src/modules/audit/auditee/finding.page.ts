@@ -13,11 +13,11 @@ import type {PageReader} from '../reader.ts'
 import {completionOf} from './completion.page.ts'
 import {mergedWords} from './notice.page.ts'
 import {
-  agencyFindingAddress,
+  agencyFindingPath,
   agencyFindingState,
   agencyFindingTones,
-  noticeAddress,
-  noticesAddress,
+  noticePath,
+  noticesPath,
   percentWithin,
 } from './notice.ts'
 import {mayAnswerAnew} from './response.actions.ts'
@@ -66,7 +66,7 @@ function stepOf(row: FollowUpTable, files: ReadonlyMap<string, ShownFile[]>, {t}
 export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
   const {finding, responses, followUps, files, successor} = read
   const {ability, t} = reader
-  const address = agencyFindingAddress(finding.id)
+  const path = agencyFindingPath(finding.id)
   const {waiting, confirmed} = currentOf(responses)
   const open = isFollowedUp(finding)
   const mayAnswer = open && can(ability, 'answer', 'Finding', finding)
@@ -79,10 +79,10 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
   return {
     title: finding.title,
     crumbs: [
-      {label: t('auditee.title'), href: noticesAddress},
+      {label: t('auditee.title'), href: noticesPath},
       ...(finding.engagementId === null
         ? []
-        : [{label: finding.engagementTitle ?? '', href: noticeAddress(finding.engagementId)}]),
+        : [{label: finding.engagementTitle ?? '', href: noticePath(finding.engagementId)}]),
       {label: t('auditee.finding.one'), href: null},
     ],
     badge: {tone: agencyFindingTones[state], label: t(`auditee.finding.state.${state}`)},
@@ -95,24 +95,24 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
       return words === null ? [] : [{label: t(`finding.field.${part}`), words}]
     }),
     waiting: open && waiting ? shownAnswer(waiting, read, t) : null,
-    removals: mayAnswer && waiting ? (files.get(waiting.id) ?? []).map((file) => removalButton(file, address, t)) : [],
+    removals: mayAnswer && waiting ? (files.get(waiting.id) ?? []).map((file) => removalButton(file, path, t)) : [],
     confirmed: confirmed && shownAnswer(confirmed, read, t),
     earlier: responses
       .filter((row) => row.confirmedOn !== null && row.id !== confirmed?.id)
       .map((row) => shownAnswer(row, read, t)),
     answer: answers
       ? {
-          href: `${address}/response`,
+          href: `${path}/response`,
           label: t(waiting ? 'auditee.response.change' : confirmed ? 'auditee.response.anew' : 'auditee.response.give'),
         }
       : null,
-    confirmation: confirms ? confirmationButton(waiting, address, t) : null,
-    giveBack: confirms ? `${address}/return` : null,
+    confirmation: confirms ? confirmationButton(waiting, path, t) : null,
+    giveBack: confirms ? `${path}/return` : null,
     awaitsHead:
       open && waiting !== null && waiting.returnedOn === null && !confirms ? t('auditee.response.awaitsHead') : null,
     completion: completionOf(read, reader),
-    progress: acts ? `${address}/progress` : null,
-    extension: acts && finding.extensionAskedOn === null ? `${address}/extension` : null,
+    progress: acts ? `${path}/progress` : null,
+    extension: acts && finding.extensionAskedOn === null ? `${path}/extension` : null,
     percent: percent === null ? null : {id: 'done', label: t('auditee.finding.progress'), percent, note: null},
     steps: [...followUps].reverse().map((row) => stepOf(row, files, reader)),
   }
@@ -129,10 +129,10 @@ function changedWords({finding, editions}: AgencyFindingRead, t: PageReader['t']
   })
 }
 
-const removalButton = ({id, name}: ShownFile, address: string, t: PageReader['t']) =>
+const removalButton = ({id, name}: ShownFile, path: string, t: PageReader['t']) =>
   confirmButton(
     {
-      action: `${address}/response/files/${id}/removal`,
+      action: `${path}/response/files/${id}/removal`,
       label: t('finding.file.remove', {name}),
       what: t('answer.removeWhat'),
       danger: true,
@@ -154,7 +154,7 @@ function factsOf(finding: FindingRow, {lang, t}: PageReader) {
   return [
     fact('audit.agency', finding.agencyName),
     fact('auditee.finding.from', finding.engagementTitle ?? t(`followUp.source.${finding.source}`), {
-      href: finding.engagementId === null ? null : noticeAddress(finding.engagementId),
+      href: finding.engagementId === null ? null : noticePath(finding.engagementId),
       note: finding.sourceLetter,
     }),
     fact('auditee.finding.issuedOn', day(finding.issuedOn)),
@@ -173,10 +173,10 @@ function factsOf(finding: FindingRow, {lang, t}: PageReader) {
   ]
 }
 
-const confirmationButton = ({version}: FindingResponseTable, address: string, t: PageReader['t']) =>
+const confirmationButton = ({version}: FindingResponseTable, path: string, t: PageReader['t']) =>
   confirmButton(
     {
-      action: `${address}/confirmation`,
+      action: `${path}/confirmation`,
       label: t('auditee.response.confirm'),
       what: t('auditee.response.confirmWhat'),
       version,

@@ -13,7 +13,7 @@ import {isHeaded} from './agency-head.store.ts'
 import {confirmCompletion, returnCompletion} from './completion.actions.ts'
 import {agencyFindingPage} from './finding.page.ts'
 import {completionReturnForm, extensionForm, progressForm, responseForm, returnForm} from './finding-form.page.ts'
-import {agencyFindingAddress} from './notice.ts'
+import {agencyFindingPath} from './notice.ts'
 import {askExtension, reportProgress} from './progress.actions.ts'
 import {confirmResponse, giveResponse, removeFromResponse, returnResponse} from './response.actions.ts'
 import {
@@ -25,7 +25,7 @@ import {
   responseReturned,
 } from './response.ts'
 
-const one = agencyFindingAddress(':id')
+const one = agencyFindingPath(':id')
 
 /** The agency's side of an issued finding: responding, confirming the response, and reporting progress. */
 export function agencyFindingRoutes(router: Routes, deps: Deps): void {
@@ -190,7 +190,7 @@ async function change(
   const {id} = await findingOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id)
-    return agencyFindingAddress(id)
+    return agencyFindingPath(id)
   })
   return {location, said}
 }

@@ -6,13 +6,13 @@ import {requestBadge} from '../request/document-request.page.ts'
 import type {RequestRow} from '../request/document-request.store.ts'
 import type {AgencyFindingRow, NoticeRow, ordersGiven} from './notice.store.ts'
 import {
-  agencyFindingAddress,
+  agencyFindingPath,
   agencyFindingState,
   agencyFindingTones,
-  agencyRequestAddress,
-  noticeAddress,
+  agencyRequestPath,
+  noticePath,
   noticeState,
-  noticesAddress,
+  noticesPath,
   noticeTones,
   percentWithin,
 } from './notice.ts'
@@ -28,7 +28,7 @@ const badgeOf = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}
 
 const requestItem = (row: DocumentRequestTable, {today, t}: PageReader) => ({
   id: row.id,
-  href: agencyRequestAddress(row.id),
+  href: agencyRequestPath(row.id),
   what: row.what,
   letter: row.letter,
   dueOn: row.dueOn,
@@ -44,7 +44,7 @@ function findingItem(row: AgencyFindingRow, {today, t}: PageReader) {
   const left = open && row.nextDueOn !== null ? daysBetween(today, row.nextDueOn) : null
   return {
     id: row.id,
-    href: agencyFindingAddress(row.id),
+    href: agencyFindingPath(row.id),
     title: row.title,
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     agency: row.agencyName,
@@ -73,7 +73,7 @@ export function noticesPage({notices, requests, findings, onFirst}: ListRead, re
   const {t} = reader
   const shown = notices.slice(0, noticePageSize)
   const last = shown.at(-1)
-  const next = notices.length > noticePageSize && last ? `${noticesAddress}?before=${last.id}` : null
+  const next = notices.length > noticePageSize && last ? `${noticesPath}?before=${last.id}` : null
   const title = t('auditee.title')
   return {
     title,
@@ -84,7 +84,7 @@ export function noticesPage({notices, requests, findings, onFirst}: ListRead, re
     more: findings.length > mostWaiting ? t('auditee.moreFindings', {count: mostWaiting}) : null,
     items: shown.map((row) => ({
       id: row.id,
-      href: noticeAddress(row.id),
+      href: noticePath(row.id),
       title: row.title,
       agency: row.agencyName,
       letter: row.noticeLetter,
@@ -93,7 +93,7 @@ export function noticesPage({notices, requests, findings, onFirst}: ListRead, re
     })),
     next,
     total: onFirst && next === null ? shown.length : null,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : noticesAddress, next},
+    pager: {more: next !== null || !onFirst, first: onFirst ? null : noticesPath, next},
     empty: {why: t('auditee.none'), todo: t('auditee.noneTodo'), action: null},
   }
 }
@@ -124,13 +124,13 @@ export function noticePage({notice, requests, findings, orders, since, successor
   const {lang, t} = reader
   const items = since
     .filter(({findingId}) => findings.some(({id}) => id === findingId))
-    .map(({text, findingId}) => ({text, href: agencyFindingAddress(findingId)}))
+    .map(({text, findingId}) => ({text, href: agencyFindingPath(findingId)}))
   const fact = (label: string, day: string | null, note: string | null = null) =>
     day === null ? [] : [{label: t(label), value: formatDay(day, lang, 'long'), href: null, note}]
   return {
     title: notice.title,
     crumbs: [
-      {label: t('auditee.title'), href: noticesAddress},
+      {label: t('auditee.title'), href: noticesPath},
       {label: notice.title, href: null},
     ],
     badge: badgeOf(notice, reader),

@@ -10,14 +10,14 @@ import {agencyRequestRoutes} from './delivery.routes.ts'
 import {agencyFindingRoutes} from './finding.routes.ts'
 import {mostWaiting, noticePage, noticePageSize, noticesPage} from './notice.page.ts'
 import {findingsOfNotice, listNotices, openFindingsOf, ordersGiven, visibleNotice} from './notice.store.ts'
-import {noticeAddress, noticesAddress} from './notice.ts'
+import {noticePath, noticesPath} from './notice.ts'
 
 /** The agency's side: the audits it was notified of, the documents it is asked for, and the findings. */
 export function auditeeRoutes(router: Routes, deps: Deps): void {
-  router.get(noticesAddress, (ctx) => showAll(ctx as Ctx, deps))
+  router.get(noticesPath, (ctx) => showAll(ctx as Ctx, deps))
   agencyRequestRoutes(router, deps)
   agencyFindingRoutes(router, deps)
-  router.get(noticeAddress(':id'), (ctx) => showOne(ctx as Ctx, deps))
+  router.get(noticePath(':id'), (ctx) => showOne(ctx as Ctx, deps))
 }
 
 async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
@@ -42,7 +42,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const notice = idPattern.test(id) ? await visibleNotice(db, reader.ability, id) : undefined
   if (!notice) throw notFound()
   if (notice.destroyedOn) {
-    const above = {label: reader.t('auditee.title'), href: noticesAddress}
+    const above = {label: reader.t('auditee.title'), href: noticesPath}
     return showDestroyedEngagement(ctx, deps, notice, notice.destroyedOn, above)
   }
   const read = {

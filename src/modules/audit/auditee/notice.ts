@@ -3,10 +3,10 @@
 import type {EngagementTable} from '../engagement/tables.ts'
 import type {FindingTable} from '../finding/tables.ts'
 
-export const noticesAddress = '/audits'
-export const noticeAddress = (engagementId: string): string => `${noticesAddress}/${engagementId}`
-export const agencyRequestAddress = (id: string): string => `${noticesAddress}/requests/${id}`
-export const agencyFindingAddress = (id: string): string => `${noticesAddress}/findings/${id}`
+export const noticesPath = '/audits'
+export const noticePath = (engagementId: string): string => `${noticesPath}/${engagementId}`
+export const agencyRequestPath = (id: string): string => `${noticesPath}/requests/${id}`
+export const agencyFindingPath = (id: string): string => `${noticesPath}/findings/${id}`
 
 export type NoticeState = 'notified' | 'audited' | 'response' | 'reported' | 'follow-up' | 'ended' | 'cancelled'
 

@@ -3,7 +3,7 @@ import {type Caller, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {owedRequests} from '../request/document-request.store.ts'
 import {openFindingsOf} from './notice.store.ts'
-import {agencyFindingAddress, agencyFindingState, agencyRequestAddress} from './notice.ts'
+import {agencyFindingPath, agencyFindingState, agencyRequestPath} from './notice.ts'
 
 const most = 200
 
@@ -18,11 +18,11 @@ export async function agencyTasks({db}: Deps, {actor, ability}: Caller): Promise
     notice: what === 'returned' ? what : 'asked',
   })
   return [
-    ...requests.map(({id, what, dueOn}) => task('request', what, agencyRequestAddress(id), dueOn)),
+    ...requests.map(({id, what, dueOn}) => task('request', what, agencyRequestPath(id), dueOn)),
     ...findings.flatMap((row) => {
       const state = agencyFindingState(row, row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn})
       const isOwed = state === 'to-answer' || state === 'returned' || state === 'to-act'
-      return isOwed ? task(state, row.title, agencyFindingAddress(row.id), row.nextDueOn) : []
+      return isOwed ? task(state, row.title, agencyFindingPath(row.id), row.nextDueOn) : []
     }),
   ]
 }

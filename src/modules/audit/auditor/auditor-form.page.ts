@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {type FieldDefinition, formPage, type Given, type Option} from '#web'
-import {auditorsAddress, dutyKinds} from './auditor.ts'
+import {auditorsPath, dutyKinds} from './auditor.ts'
 
 export type Place = {
   /** Where the form is sent, where 'cancel' leads, and the present values. */
@@ -13,7 +13,7 @@ export type Place = {
 function ownForm(key: string, fields: FieldDefinition[], place: Place, given: Given, t: Translate) {
   const {whose, ...where} = place
   const above = [
-    {label: t('audit.auditors.title'), href: auditorsAddress},
+    {label: t('audit.auditors.title'), href: auditorsPath},
     ...(whose === null ? [] : [{label: whose, href: place.back}]),
   ]
   const words = {title: t(`${key}.title`), lead: t(`${key}.lead`), verb: t(`${key}.submit`)}

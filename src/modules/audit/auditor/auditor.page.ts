@@ -7,9 +7,9 @@ import {auditTabs} from '../audit-tabs.ts'
 import type {PageReader} from '../reader.ts'
 import type {Standing} from '../standing.ts'
 import type {AuditorDutyTable, AuditorTrainingTable, IndependenceConfirmationTable} from '../tables.ts'
-import {kinAddress} from '../team/auditor-kin.ts'
+import {kinPath} from '../team/auditor-kin.ts'
 import type {AuditorRecords, AuditorRow, AuditUnit} from './auditor.store.ts'
-import {auditorAddress, auditorsAddress, hoursOf, isHeldOn} from './auditor.ts'
+import {auditorPath, auditorsPath, hoursOf, isHeldOn} from './auditor.ts'
 
 type UnitRead = {unit: AuditUnit; confirmations: IndependenceConfirmationTable[]; panels: Panel[]}
 
@@ -53,7 +53,7 @@ function itemOf(row: AuditorRow, standing: Standing | undefined, lang: Lang, t: 
   const acknowledged = standing?.ethicsAcknowledgedOn ?? null
   return {
     id: row.id,
-    href: auditorAddress(row.id),
+    href: auditorPath(row.id),
     name: fullName(row),
     position: postName(row),
     otherDuties: standing?.otherDuties.map((kind) => t(`audit.duty.${kind}`)).join(', ') || null,
@@ -74,13 +74,13 @@ type OneRead = {
 
 /** One auditor: other duties, training, and the code of ethics. */
 export function auditorPage({row, standing, records, panels, history}: OneRead, {ability, lang, today, t}: PageReader) {
-  const address = auditorAddress(row.id)
+  const path = auditorPath(row.id)
   const may = (action: Action<'Auditor'>) => can(ability, action, 'Auditor', row)
   const acknowledged = standing?.ethicsAcknowledgedOn ?? null
   return {
     title: fullName(row),
     crumbs: [
-      {label: t('audit.auditors.title'), href: auditorsAddress},
+      {label: t('audit.auditors.title'), href: auditorsPath},
       {label: fullName(row), href: null},
     ],
     lead: [postName(row), row.unitName].filter(Boolean).join(' · '),
@@ -98,15 +98,15 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
         note: null,
       },
     ],
-    duties: [...records.duties].reverse().map((duty) => dutyLine(duty, address, may('record'), today, t)),
-    trainings: records.trainings.map((training) => trainingLine(training, address, may('train'), t)),
-    kin: can(ability, 'read', 'AuditorKin', {officialId: row.id, unitId: row.unitId}) ? kinAddress(row.id) : null,
-    newDuty: may('record') ? `${address}/duties/new` : null,
-    newTraining: may('train') ? `${address}/trainings/new` : null,
+    duties: [...records.duties].reverse().map((duty) => dutyLine(duty, path, may('record'), today, t)),
+    trainings: records.trainings.map((training) => trainingLine(training, path, may('train'), t)),
+    kin: can(ability, 'read', 'AuditorKin', {officialId: row.id, unitId: row.unitId}) ? kinPath(row.id) : null,
+    newDuty: may('record') ? `${path}/duties/new` : null,
+    newTraining: may('train') ? `${path}/trainings/new` : null,
     acknowledge: may('acknowledge')
       ? confirmButton(
           {
-            action: `${address}/acknowledgement`,
+            action: `${path}/acknowledgement`,
             label: t('audit.auditor.acknowledge'),
             what: t('audit.auditor.acknowledgeWhat'),
           },
@@ -119,7 +119,7 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
   }
 }
 
-function dutyLine(duty: AuditorDutyTable, address: string, may: boolean, today: Day, t: Translate) {
+function dutyLine(duty: AuditorDutyTable, path: string, may: boolean, today: Day, t: Translate) {
   const {id, kind, what, fromDay, toDay} = duty
   const held = isHeldOn(duty, today)
   return {
@@ -130,11 +130,11 @@ function dutyLine(duty: AuditorDutyTable, address: string, may: boolean, today: 
     state: held
       ? {label: t('audit.duty.held'), tone: kind === 'committee' ? 'info' : 'attention'}
       : {label: t(fromDay > today ? 'audit.duty.toCome' : 'audit.duty.over'), tone: 'neutral'},
-    end: may && (toDay === null || toDay >= today) ? `${address}/duties/${id}/end` : null,
+    end: may && (toDay === null || toDay >= today) ? `${path}/duties/${id}/end` : null,
   }
 }
 
-function trainingLine({id, topic, heldOn, minutes}: AuditorTrainingTable, address: string, may: boolean, t: Translate) {
+function trainingLine({id, topic, heldOn, minutes}: AuditorTrainingTable, path: string, may: boolean, t: Translate) {
   return {
     topic,
     heldOn,
@@ -142,7 +142,7 @@ function trainingLine({id, topic, heldOn, minutes}: AuditorTrainingTable, addres
     removal: may
       ? confirmButton(
           {
-            action: `${address}/trainings/${id}/removal`,
+            action: `${path}/trainings/${id}/removal`,
             label: t('audit.training.remove'),
             what: t('audit.training.removeWhat', {topic}),
             danger: true,

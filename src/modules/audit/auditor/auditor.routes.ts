@@ -36,17 +36,17 @@ import {
   visibleAuditor,
   visibleAuditors,
 } from './auditor.store.ts'
-import {auditorAddress, auditorsAddress, dutyEnd, newConfirmation, newDuty, newTraining} from './auditor.ts'
+import {auditorPath, auditorsPath, dutyEnd, newConfirmation, newDuty, newTraining} from './auditor.ts'
 import {confirmationForm, dutyEndForm, dutyForm, trainingForm} from './auditor-form.page.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(auditorOf, auditorAddress)
+const change = changing(auditorOf, auditorPath)
 
-const one = `${auditorsAddress}/:id`
+const one = `${auditorsPath}/:id`
 
 /** The independence of the audit unit and of each of its auditors. */
 export function auditorRoutes(router: Routes, deps: Deps): void {
-  router.get(auditorsAddress, (ctx) => showAuditors(ctx as Ctx, deps))
+  router.get(auditorsPath, (ctx) => showAuditors(ctx as Ctx, deps))
   router.get(one, (ctx) => showAuditor(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/duties/new`,
@@ -133,7 +133,7 @@ type NewForm = {action: Action<'Auditor'>; resource: string; form: typeof traini
 async function showForm(ctx: Ctx, deps: Deps, {action, resource, form}: NewForm, given: Given): Promise<void> {
   const row = await auditorOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Auditor', row)) throw forbidden()
-  const back = auditorAddress(row.id)
+  const back = auditorPath(row.id)
   const place = {action: `${back}/${resource}`, back, whose: fullName(row)}
   show(ctx, deps, 'form', form(place, given, wordsFor(ctx)), given.status)
 }
@@ -144,7 +144,7 @@ async function showDutyEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {duties} = await recordsOf(deps.db, [row.id])
   const duty = duties.find(({id}) => id === ctx.params.duty)
   if (!duty) throw notFound()
-  const back = auditorAddress(row.id)
+  const back = auditorPath(row.id)
   const place = {action: `${back}/duties/${duty.id}/end`, back, whose: fullName(row), version: duty.version}
   const page = dutyEndForm(place, given, wordsFor(ctx))
   show(ctx, deps, 'form', {...page, lead: `${duty.what} · ${page.lead}`}, given.status)
@@ -155,14 +155,14 @@ async function showConfirmation(ctx: Ctx, deps: Deps, given: Given): Promise<voi
   const unit = (await auditUnits(deps.db)).find(({id}) => id === ctx.params.id)
   if (!unit || !can(ability, 'read', 'AuditUnit', unit)) throw notFound()
   if (!can(ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
-  const place = {action: `/audit/units/${unit.id}/confirmation`, back: auditorsAddress, whose: null}
+  const place = {action: `/audit/units/${unit.id}/confirmation`, back: auditorsPath, whose: null}
   show(ctx, deps, 'form', confirmationForm(place, given, wordsFor(ctx)), given.status)
 }
 
 async function submitConfirmation(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await confirmIndependence(tx, String(ctx.params.id), readForm(newConfirmation, ctx.state.body))
-    return auditorsAddress
+    return auditorsPath
   })
   return {location, said: {key: 'audit.said.confirmed'}}
 }

@@ -12,8 +12,8 @@ export const incompatibleDuties = ['finance', 'accounting', 'procurement', 'core
 export const dutyKinds = [...incompatibleDuties, 'committee'] as const
 export type DutyKind = (typeof dutyKinds)[number]
 
-export const auditorsAddress = '/audit/auditors'
-export const auditorAddress = (id: string): string => `${auditorsAddress}/${id}`
+export const auditorsPath = '/audit/auditors'
+export const auditorPath = (id: string): string => `${auditorsPath}/${id}`
 
 /** Whether somebody has a duty on a day. */
 export const isHeldOn = ({fromDay, toDay}: Pick<AuditorDutyTable, 'fromDay' | 'toDay'>, day: string): boolean =>

@@ -8,7 +8,7 @@ import {auditTabs} from '../audit-tabs.ts'
 import {type PaperRef, returnedNotice} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../tables.ts'
-import {charterAddress, chartersAddress, reviewResults} from './audit-charter.ts'
+import {charterPath, chartersPath, reviewResults} from './audit-charter.ts'
 
 const nameOf = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
 
@@ -25,14 +25,14 @@ export function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: Page
       title,
       lead: t('audit.charter.lead'),
       ...auditTabs('charter', ability, t),
-      add: canSome(ability, 'draft', 'AuditCharter') && !draft ? `${chartersAddress}/new` : null,
+      add: canSome(ability, 'draft', 'AuditCharter') && !draft ? `${chartersPath}/new` : null,
       addLabel: t('audit.charter.new.title'),
       empty: {why: t('audit.charter.none'), todo: t('audit.charter.noneTodo'), action: null},
     },
     'audit.charter.one',
     rows.map((row) => ({
       id: row.id,
-      href: charterAddress(row.id),
+      href: charterPath(row.id),
       name: nameOf(row, t),
       badge: badgeOf(row, t),
       approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
@@ -58,14 +58,14 @@ type Read = {
 }
 
 export function charterPage({row, reviews, papers, panels, history}: Read, {ability, lang, t}: PageReader) {
-  const address = charterAddress(row.id)
+  const path = charterPath(row.id)
   const may = (action: Action<'AuditCharter'>) => can(ability, action, 'AuditCharter', row)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const approved = row.state === 'approved'
   return {
     title: nameOf(row, t),
     crumbs: [
-      {label: t('audit.charter.one'), href: chartersAddress},
+      {label: t('audit.charter.one'), href: chartersPath},
       {label: nameOf(row, t), href: null},
     ],
     badge: badgeOf(row, t),
@@ -81,12 +81,12 @@ export function charterPage({row, reviews, papers, panels, history}: Read, {abil
       {label: t('audit.publishedOn'), value: day(row.publishedOn), href: null, note: row.publishedLetter},
       {label: t('audit.charter.reviewedOn'), value: day(row.reviewedOn), href: null, note: null},
     ],
-    edit: row.state === 'draft' && may('draft') ? `${address}/edit` : null,
-    propose: row.state === 'draft' && may('propose') ? `${address}/proposal` : null,
-    publish: approved && may('propose') ? `${address}/publication` : null,
-    review: approved && may('propose') ? `${address}/review` : null,
-    print: `${address}/print`,
-    menu: row.state === 'draft' && may('draft') ? [discardLink(address, t)] : [],
+    edit: row.state === 'draft' && may('draft') ? `${path}/edit` : null,
+    propose: row.state === 'draft' && may('propose') ? `${path}/proposal` : null,
+    publish: approved && may('propose') ? `${path}/publication` : null,
+    review: approved && may('propose') ? `${path}/review` : null,
+    print: `${path}/print`,
+    menu: row.state === 'draft' && may('draft') ? [discardLink(path, t)] : [],
     reviews: reviews.map(({reviewedOn, result, note, recordedByName}) => ({
       reviewedOn,
       result: t(`audit.charter.result.${result}`),
@@ -109,9 +109,9 @@ export function charterForm(
   given: Given,
   t: Translate,
 ) {
-  const back = row ? charterAddress(row.id) : chartersAddress
+  const back = row ? charterPath(row.id) : chartersPath
   const above = [
-    {label: t('audit.charter.one'), href: chartersAddress},
+    {label: t('audit.charter.one'), href: chartersPath},
     ...(row ? [{label: nameOf(row, t), href: back}] : []),
   ]
   const words = {

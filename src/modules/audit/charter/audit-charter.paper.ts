@@ -7,12 +7,12 @@ import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
 import {charterEnded} from './audit-charter.actions.ts'
 import {charterById} from './audit-charter.store.ts'
-import {charterAddress, charterMatter} from './audit-charter.ts'
+import {charterMatter, charterPath} from './audit-charter.ts'
 
 export const charterSheet = memorandum({
   matter: charterMatter,
   subject: 'AuditCharter',
-  back: charterAddress,
+  back: charterPath,
   draw: (db, id) => drawCharter(db, id),
 })
 
@@ -20,7 +20,7 @@ export const charterPaper: PaperKind = {
   label: 'audit.charter.one',
   subject: 'AuditCharter',
   routes: [toGovernor, throughDeputy],
-  href: charterAddress,
+  href: charterPath,
   draw: drawCharter,
   printed: charterSheet,
   ended: charterEnded,

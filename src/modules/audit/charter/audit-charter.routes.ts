@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {
@@ -24,18 +24,18 @@ import {draftCharter, editCharter, proposeCharter, publishCharter, reviewCharter
 import {charterForm, charterPage, chartersPage} from './audit-charter.page.ts'
 import {charterPaper, charterSheet} from './audit-charter.paper.ts'
 import {charters, reviewsOf, visibleCharters} from './audit-charter.store.ts'
-import {charterAddress, charterReview, chartersAddress, charterText, publication} from './audit-charter.ts'
+import {charterPath, charterReview, chartersPath, charterText, publication} from './audit-charter.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(charterOf, charterAddress)
+const change = changing(charterOf, charterPath)
 
-const one = `${chartersAddress}/:id`
+const one = `${chartersPath}/:id`
 
 export function charterRoutes(router: Routes, deps: Deps): void {
-  router.get(chartersAddress, (ctx) => showCharters(ctx as Ctx, deps))
+  router.get(chartersPath, (ctx) => showCharters(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${chartersAddress}/new`,
-    action: chartersAddress,
+    path: `${chartersPath}/new`,
+    action: chartersPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -110,7 +110,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AuditCharter')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    charterAddress(await draftCharter(tx, unit.id, readForm(charterText, ctx.state.body))),
+    charterPath(await draftCharter(tx, unit.id, readForm(charterText, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
@@ -128,10 +128,10 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!can(ctx.state.caller.ability, 'propose', 'AuditCharter', row)) throw forbidden()
   if (given.values === null && row.state !== 'draft') throw conflict('audit.problem.notADraft')
   const t = wordsFor(ctx)
-  const back = charterAddress(row.id)
+  const back = charterPath(row.id)
   const name = t('audit.charter.edition', {edition: row.edition})
   const above = [
-    {label: t('audit.charter.one'), href: chartersAddress},
+    {label: t('audit.charter.one'), href: chartersPath},
     {label: name, href: back},
   ]
   const page = {
@@ -146,7 +146,7 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await charterOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionAddress(await proposeCharter(tx, deps, id, readForm(proposal, ctx.state.body))),
+    decisionPath(await proposeCharter(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

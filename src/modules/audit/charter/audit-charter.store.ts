@@ -1,7 +1,7 @@
 import {type Ability, entity, namesFrom, type Reader, type Writer, withEvents} from '#core'
 import {decided} from '../approval.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../tables.ts'
-import {charterAddress} from './audit-charter.ts'
+import {charterPath} from './audit-charter.ts'
 
 const told = {subject: 'AuditCharter', event: 'audit.charter'} as const
 
@@ -10,7 +10,7 @@ export const charters = entity('auditCharter', {
   // whoever sees a charter because it was published does not see its drafts
   toldTo: 'inspect',
   name: namesFrom('auditCharter', ({edition}) => `กฎบัตรการตรวจสอบภายใน ฉบับที่ ${edition}`),
-  page: {label: 'audit.record.charter', table: 'audit_charter', href: charterAddress},
+  page: {label: 'audit.record.charter', table: 'audit_charter', href: charterPath},
   as: {text: 'length'},
   long: ['text'],
   untold: decided,

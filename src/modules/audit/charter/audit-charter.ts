@@ -5,8 +5,8 @@ import {choice, optionalText, requiredText, thaiDate} from '#web/fields'
 
 export const charterMatter = 'audit-charter'
 
-export const chartersAddress = '/audit/charter'
-export const charterAddress = (id: string): string => `${chartersAddress}/${id}`
+export const chartersPath = '/audit/charter'
+export const charterPath = (id: string): string => `${chartersPath}/${id}`
 
 const version = z.coerce.number().int().catch(0)
 

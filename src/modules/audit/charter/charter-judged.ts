@@ -1,6 +1,6 @@
 import type {JudgedSubject} from '#core/rules'
 import {chartersToJudge} from './audit-charter.store.ts'
-import {charterAddress} from './audit-charter.ts'
+import {charterPath} from './audit-charter.ts'
 import {auditCharter} from './audit-charter-facts.ts'
 
 /** The charter in force of each audit unit or, if there is none, the draft, as the rules check it. */
@@ -17,5 +17,5 @@ export const judgedCharter: JudgedSubject = {
       facts: {approvedOn, approvedBy, publishedToAuditeesOn: publishedOn, reviewedOn},
     }))
   },
-  mend: (id) => charterAddress(id),
+  mend: (id) => charterPath(id),
 }

@@ -1,14 +1,14 @@
 // Links to the records that show how the unit works, with their names.
 import type {Translate} from '#core'
-import {annualReportAddress} from '../annual-report/annual-report.ts'
-import {auditorAddress, auditorsAddress} from '../auditor/auditor.ts'
-import {charterAddress} from '../charter/audit-charter.ts'
-import {engagementAddress} from '../engagement/engagement.ts'
-import {findingAddress} from '../finding/finding.ts'
-import {longTermPlanAddress} from '../long-term-plan/long-term-audit-plan.ts'
-import {planAddress} from '../plan/annual-audit-plan.ts'
-import {libraryAddress} from '../programme/procedure-template.ts'
-import {riskAddress} from '../risk/risk-assessment.ts'
+import {annualReportPath} from '../annual-report/annual-report.ts'
+import {auditorPath, auditorsPath} from '../auditor/auditor.ts'
+import {charterPath} from '../charter/audit-charter.ts'
+import {engagementPath} from '../engagement/engagement.ts'
+import {findingPath} from '../finding/finding.ts'
+import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
+import {planPath} from '../plan/annual-audit-plan.ts'
+import {libraryPath} from '../programme/procedure-template.ts'
+import {riskPath} from '../risk/risk-assessment.ts'
 
 type Titled = {id: string; title: string}
 type Named = {id: string; name: string}
@@ -32,21 +32,21 @@ export type ConductRecords = {
 export type RecordLink = {label: string; href: string}
 
 export const recordLinks: {[K in keyof ConductRecords]: (row: ConductRecords[K], t: Translate) => RecordLink} = {
-  engagement: ({id, title}) => ({label: title, href: engagementAddress(id)}),
-  finding: ({id, title}) => ({label: title, href: findingAddress(id)}),
-  auditor: ({id, name}) => ({label: name, href: auditorAddress(id)}),
-  unit: ({name}) => ({label: name, href: auditorsAddress}),
-  charter: ({id, edition}, t) => ({label: t('conduct.charter', {edition}), href: charterAddress(id)}),
-  plan: ({id, fiscalYear: year}, t) => ({label: t('conduct.plan', {year}), href: planAddress(id)}),
-  risk: ({fiscalYear: year}, t) => ({label: t('conduct.risk', {year}), href: `${riskAddress}?year=${year}`}),
+  engagement: ({id, title}) => ({label: title, href: engagementPath(id)}),
+  finding: ({id, title}) => ({label: title, href: findingPath(id)}),
+  auditor: ({id, name}) => ({label: name, href: auditorPath(id)}),
+  unit: ({name}) => ({label: name, href: auditorsPath}),
+  charter: ({id, edition}, t) => ({label: t('conduct.charter', {edition}), href: charterPath(id)}),
+  plan: ({id, fiscalYear: year}, t) => ({label: t('conduct.plan', {year}), href: planPath(id)}),
+  risk: ({fiscalYear: year}, t) => ({label: t('conduct.risk', {year}), href: `${riskPath}?year=${year}`}),
   annualReport: ({id, fiscalYear: year}, t) => ({
     label: t('conduct.annualReport', {year}),
-    href: annualReportAddress(id),
+    href: annualReportPath(id),
   }),
-  planItem: ({planId, what}) => ({label: what, href: planAddress(planId)}),
+  planItem: ({planId, what}) => ({label: what, href: planPath(planId)}),
   longTermPlan: ({id, fromYear: from, toYear: to}, t) => ({
     label: t('conduct.longTermPlan', {from, to}),
-    href: longTermPlanAddress(id),
+    href: longTermPlanPath(id),
   }),
-  procedure: ({subject}) => ({label: subject, href: libraryAddress}),
+  procedure: ({subject}) => ({label: subject, href: libraryPath}),
 }

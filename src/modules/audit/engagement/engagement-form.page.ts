@@ -5,12 +5,12 @@ import {formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
-import {engagementAddress, engagementsAddress} from './engagement.ts'
+import {engagementPath, engagementsPath} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
 
 const above = (engagement: EngagementTable, t: Translate) => [
-  {label: t('engagement.many'), href: engagementsAddress},
-  {label: engagement.title, href: engagementAddress(engagement.id)},
+  {label: t('engagement.many'), href: engagementsPath},
+  {label: engagement.title, href: engagementPath(engagement.id)},
 ]
 
 const long = (name: string, label: string, more: Partial<FieldDefinition> = {}): FieldDefinition =>
@@ -25,7 +25,7 @@ export function ownForm(
   given: Given,
   t: Translate,
 ) {
-  const back = engagementAddress(engagement.id)
+  const back = engagementPath(engagement.id)
   const words = {
     title: t(`engagement.form.${key}.title`),
     lead: t(`engagement.form.${key}.lead`),
@@ -133,9 +133,9 @@ export function specialForm(agencies: readonly Agency[], given: Given, t: Transl
   return formPage(
     {
       ...words,
-      above: [{label: t('engagement.many'), href: engagementsAddress}],
-      action: engagementsAddress,
-      back: engagementsAddress,
+      above: [{label: t('engagement.many'), href: engagementsPath}],
+      action: engagementsPath,
+      back: engagementsPath,
     },
     [
       {name: 'title', kind: 'text', label: 'engagement.form.special.name', max: 240},

@@ -1,5 +1,5 @@
 import type {JudgedSubject} from '#core/rules'
-import {engagementAddress, isConsulting} from './engagement.ts'
+import {engagementPath, isConsulting} from './engagement.ts'
 import {engagementFacts} from './engagement-facts.store.ts'
 import {engagement as subject} from './engagement-facts.ts'
 import {engagementsTouched} from './engagements-touched.store.ts'
@@ -42,7 +42,7 @@ export const judgedEngagement: JudgedSubject = {
       },
     }))
   },
-  mend: (id, fact) => `${engagementAddress(id)}${places[fact] ?? ''}`,
+  mend: (id, fact) => `${engagementPath(id)}${places[fact] ?? ''}`,
   touchedBy: {
     hears: ['WorkingPaper', 'Finding', 'Impairment', 'AnnualAuditPlan', 'Official', 'Auditor', 'AuditorKin', 'Unit'],
     ids: engagementsTouched,

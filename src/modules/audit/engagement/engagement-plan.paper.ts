@@ -4,12 +4,12 @@ import {type Deps, translator} from '#core'
 import {cell, figure, heading, officeNames, type PaperBlock, shownBlocks} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {matrixBlocks} from '../matrix/matrix.paper.ts'
-import {matrixAddress} from '../matrix/matrix.ts'
-import {programmeAddress} from '../programme/procedure.ts'
+import {matrixPath} from '../matrix/matrix.ts'
+import {programmePath} from '../programme/procedure.ts'
 import {programmeApproval} from '../programme/programme.ts'
 import type {FileRead} from '../programme/programme-reading.ts'
 import {submissionOf} from '../programme/programme-review.ts'
-import {engagementAddress} from './engagement.ts'
+import {engagementPath} from './engagement.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {SignOffTable} from './tables.ts'
 
@@ -40,7 +40,7 @@ export async function programmeSheet(deps: Deps, {engagement, file}: FileRead): 
     crumbs: [],
     office: await officeOf(deps, engagement.unitId),
     under: engagement.title,
-    back: programmeAddress(engagement.id),
+    back: programmePath(engagement.id),
     blocks: [factsOf(engagement.agencyName, file), ...programmeBlocks(file)],
     signers: signersOf(file),
     annex: annexOf('แนวการตรวจสอบ', file),
@@ -55,7 +55,7 @@ export async function planSheet(deps: Deps, {engagement, file}: FileRead): Promi
     crumbs: [],
     office: await officeOf(deps, engagement.unitId),
     under: engagement.title,
-    back: engagementAddress(engagement.id),
+    back: engagementPath(engagement.id),
     blocks: [
       factsOf(engagement.agencyName, file),
       heading('วัตถุประสงค์'),
@@ -96,7 +96,7 @@ export async function matrixSheet(deps: Deps, {engagement, file}: FileRead, with
     crumbs: [],
     office: await officeOf(deps, engagement.unitId),
     under: `${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}`,
-    back: matrixAddress(engagement.id),
+    back: matrixPath(engagement.id),
     blocks: shownBlocks(matrixBlocks(file, {findings: withFindings ? file.findings : []})),
   }
 }

@@ -5,7 +5,7 @@ import {gapsOf, standingOf} from '../matrix/matrix.ts'
 import {programmeApproval} from '../programme/programme.ts'
 import type {PageReader} from '../reader.ts'
 import {inspects} from '../team/inspected.ts'
-import {engagementAddress, hasReached, isConsulting} from './engagement.ts'
+import {engagementPath, hasReached, isConsulting} from './engagement.ts'
 import {isIncomplete, isOpen} from './gates.ts'
 import {type EngagementFile, teamOf} from './read-engagement.ts'
 
@@ -20,7 +20,7 @@ export function roomsOf(file: EngagementFile, reader: PageReader): Room[] {
   const line: Line = (key, note, tone = 'neutral') => ({
     label: t(`engagement.room.${key}`),
     note,
-    href: `${engagementAddress(engagement.id)}/${key}`,
+    href: `${engagementPath(engagement.id)}/${key}`,
     tone,
   })
   const team = teamRoom(file, reader, line)

@@ -6,15 +6,7 @@ import {confirmButton, type Panel} from '#web'
 import type {PaperRef} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementRow} from './engagement.store.ts'
-import {
-  type Block,
-  engagementAddress,
-  engagementsAddress,
-  isConsulting,
-  isOver,
-  nextState,
-  pathOf,
-} from './engagement.ts'
+import {type Block, engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
 import {roomsOf} from './engagement-rooms.page.ts'
 import {blocksBefore} from './gates.ts'
 import type {EngagementFile} from './read-engagement.ts'
@@ -74,13 +66,13 @@ type Read = {
 export function engagementPage(read: Read, reader: PageReader) {
   const {engagement, file, panels, papers, history} = read
   const {ability, lang, today, t} = reader
-  const address = engagementAddress(engagement.id)
+  const path = engagementPath(engagement.id)
   const may = (action: Action<'Engagement'>) => !isOver(engagement) && can(ability, action, 'Engagement', engagement)
   const works = may('work')
   return {
     title: engagement.title,
     crumbs: [
-      {label: t('engagement.many'), href: engagementsAddress},
+      {label: t('engagement.many'), href: engagementsPath},
       {label: nameOf(engagement, t), href: null},
     ],
     badge: engagementBadge(engagement, t),
@@ -88,29 +80,29 @@ export function engagementPage(read: Read, reader: PageReader) {
     notices: noticesOf(read, t),
     path: stepsOf(engagement, file, lang, t),
     gate: gateOf(engagement, file, (to) => may(byTheTeam.has(to) ? 'work' : 'lead'), today, t),
-    objectives: objectivesOf(file, address, works, t),
-    addObjective: works ? `${address}/objectives/new` : null,
+    objectives: objectivesOf(file, path, works, t),
+    addObjective: works ? `${path}/objectives/new` : null,
     plan: (['scope', 'criteria', 'risks'] as const).map((part) => ({
       label: t(`engagement.plan.${part}`),
       text: engagement[part],
     })),
-    editPlan: works ? `${address}/plan` : null,
+    editPlan: works ? `${path}/plan` : null,
     conclusion: engagement.conclusion,
-    conclude: works && !isConsulting(engagement) ? `${address}/conclusion` : null,
-    advice: isConsulting(engagement) ? adviceOf(engagement, address, works, lang, t) : null,
+    conclude: works && !isConsulting(engagement) ? `${path}/conclusion` : null,
+    advice: isConsulting(engagement) ? adviceOf(engagement, path, works, lang, t) : null,
     rooms: roomsOf(file, reader),
     facts: factsOf(engagement, file, lang, t),
     papers: papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})),
     prints: [
       ...(engagement.noticeLetter === null
         ? []
-        : [{label: t('engagement.print.notice'), href: `${address}/notice/print`, icon: 'printer'}]),
-      {label: t('engagement.print.plan'), href: `${address}/plan/print`, icon: 'printer'},
+        : [{label: t('engagement.print.notice'), href: `${path}/notice/print`, icon: 'printer'}]),
+      {label: t('engagement.print.plan'), href: `${path}/plan/print`, icon: 'printer'},
       ...(followedUp.has(engagement.state) && can(ability, 'inspect', 'Finding', {unitId: engagement.unitId})
-        ? [{label: t('engagement.print.followUp'), href: `${address}/follow-up/print`, icon: 'printer'}]
+        ? [{label: t('engagement.print.followUp'), href: `${path}/follow-up/print`, icon: 'printer'}]
         : []),
     ],
-    cancel: may('lead') && engagement.reportSubmittedOn === null ? `${address}/cancellation` : null,
+    cancel: may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null,
     panels,
     history: history.events,
     allHistory: history.all,
@@ -170,7 +162,7 @@ function gateOf(
     blocks: sayBlocks(blocks, t),
     go:
       may(to) && blocks.length === 0
-        ? {href: `${engagementAddress(engagement.id)}${forms[to]}`, label: t(`engagement.go.${to}`)}
+        ? {href: `${engagementPath(engagement.id)}${forms[to]}`, label: t(`engagement.go.${to}`)}
         : null,
   }
 }
@@ -178,18 +170,18 @@ function gateOf(
 export const sayBlocks = (blocks: Block[], t: Translate) =>
   blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
 
-function objectivesOf({small}: EngagementFile, address: string, works: boolean, t: Translate) {
+function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: Translate) {
   return [...small.objective]
     .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
     .map(({id, words, more}) => ({
       objective: words ?? '',
       conclusion: more,
-      edit: works ? `${address}/objectives/${id}/edit` : null,
-      conclude: works ? `${address}/objectives/${id}/conclusion` : null,
+      edit: works ? `${path}/objectives/${id}/edit` : null,
+      conclude: works ? `${path}/objectives/${id}/conclusion` : null,
       removal: works
         ? confirmButton(
             {
-              action: `${address}/objectives/${id}/removal`,
+              action: `${path}/objectives/${id}/removal`,
               label: t('engagement.objective.remove'),
               what: t('engagement.objective.removeWhat'),
               danger: true,
@@ -200,7 +192,7 @@ function objectivesOf({small}: EngagementFile, address: string, works: boolean, 
     }))
 }
 
-const adviceOf = (engagement: EngagementRow, address: string, works: boolean, lang: Lang, t: Translate) => ({
+const adviceOf = (engagement: EngagementRow, path: string, works: boolean, lang: Lang, t: Translate) => ({
   facts: [
     {label: t('engagement.advice.askedBy'), value: engagement.askedBy, href: null, note: null},
     {
@@ -211,8 +203,8 @@ const adviceOf = (engagement: EngagementRow, address: string, works: boolean, la
     },
   ],
   answer: engagement.answer,
-  agree: works ? `${address}/agreement` : null,
-  reply: works ? `${address}/answer` : null,
+  agree: works ? `${path}/agreement` : null,
+  reply: works ? `${path}/answer` : null,
 })
 
 function factsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {

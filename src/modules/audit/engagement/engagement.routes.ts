@@ -36,13 +36,13 @@ import {
 import {engagementPage} from './engagement.page.ts'
 import {objectivesOf, visibleEngagement, visibleOrDestroyed} from './engagement.store.ts'
 import {
-  engagementAddress,
   engagementAgreement,
   engagementAnswer,
   engagementConclusion,
   engagementObjective,
+  engagementPath,
   engagementPlan,
-  engagementsAddress,
+  engagementsPath,
   objectiveConclusion,
   specialEngagement,
 } from './engagement.ts'
@@ -60,7 +60,7 @@ import {engagementYears, listEngagements, unopenedItems, yearsBeside} from './en
 import {
   engagementFiltersPage,
   engagementsPage,
-  filtersAddress,
+  filtersPath,
   pageSize,
   readEngagementFilter,
 } from './engagements.page.ts'
@@ -68,20 +68,20 @@ import {papersIn, readEngagementFile} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /** Runs a change on the record named by the address. */
-export const changeEngagement = changing(engagementOf, engagementAddress)
+export const changeEngagement = changing(engagementOf, engagementPath)
 
-const one = `${engagementsAddress}/:id`
+const one = `${engagementsPath}/:id`
 
 export function engagementRoutes(router: Routes, deps: Deps): void {
-  router.get(engagementsAddress, (ctx) => showEngagements(ctx as Ctx, deps))
-  router.get(filtersAddress, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(engagementsPath, (ctx) => showEngagements(ctx as Ctx, deps))
+  router.get(filtersPath, (ctx) => showFilters(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${engagementsAddress}/new`,
-    action: engagementsAddress,
+    path: `${engagementsPath}/new`,
+    action: engagementsPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
-  actionRoute(router, `${engagementsAddress}/planned/:item`, (ctx) => submitPlanned(ctx, deps))
+  actionRoute(router, `${engagementsPath}/planned/:item`, (ctx) => submitPlanned(ctx, deps))
   router.get(one, (ctx) => showEngagement(ctx as Ctx, deps))
   const form = (
     place: string,
@@ -194,7 +194,7 @@ async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
   if (!engagement) throw notFound()
   const reader = readerOf(ctx, deps)
   if (engagement.destroyedOn) {
-    const above = {label: reader.t('engagement.nav'), href: `${engagementsAddress}?year=${engagement.fiscalYear}`}
+    const above = {label: reader.t('engagement.nav'), href: `${engagementsPath}?year=${engagement.fiscalYear}`}
     return showDestroyedEngagement(ctx, deps, engagement, engagement.destroyedOn, above)
   }
   const [file, panels, history] = await Promise.all([
@@ -217,7 +217,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'lead', 'Engagement')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    engagementAddress(await openSpecial(tx, unit.id, readForm(specialEngagement, ctx.state.body))),
+    engagementPath(await openSpecial(tx, unit.id, readForm(specialEngagement, ctx.state.body))),
   )
   return {location, said: {key: 'engagement.said.opened'}, created: true}
 }
@@ -225,7 +225,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
 async function submitPlanned(ctx: Ctx, deps: Deps): Promise<Done> {
   const item = String(ctx.params.item)
   if (!idPattern.test(item)) throw notFound()
-  const location = await transact(deps, callerOf(ctx), async (tx) => engagementAddress(await openPlanned(tx, item)))
+  const location = await transact(deps, callerOf(ctx), async (tx) => engagementPath(await openPlanned(tx, item)))
   return {location, said: {key: 'engagement.said.opened'}, created: true}
 }
 

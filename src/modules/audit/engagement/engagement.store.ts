@@ -1,6 +1,6 @@
 import {type Ability, entity, type Reader, reaches, visible, type Writer, withEvents} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
-import {engagementAddress, stepDays} from './engagement.ts'
+import {engagementPath, stepDays} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
 
 export const engagements = entity('engagement', {
@@ -10,7 +10,7 @@ export const engagements = entity('engagement', {
   page: {
     label: 'audit.record.engagement',
     table: 'engagement',
-    href: engagementAddress,
+    href: engagementPath,
     routine: ['audit.hours.recorded'],
   },
   as: {kind: 'auditKind', state: 'engagementState', specialLetter: 'letter', noticeLetter: 'letter'},

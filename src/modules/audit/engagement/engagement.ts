@@ -5,8 +5,8 @@ import {choice, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fi
 import {auditKinds} from '../audit-kind.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
-export const engagementsAddress = '/audit/engagements'
-export const engagementAddress = (id: string): string => `${engagementsAddress}/${id}`
+export const engagementsPath = '/audit/engagements'
+export const engagementPath = (id: string): string => `${engagementsPath}/${id}`
 
 /** Words `engagement.state.<state>`. */
 export const assurancePath = [

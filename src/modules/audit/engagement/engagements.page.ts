@@ -6,10 +6,10 @@ import type {Agency} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import type {PageReader} from '../reader.ts'
-import {addressWith} from '../universe/auditable.ts'
+import {pathWith} from '../universe/auditable.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {engagementBadge, nameOf} from './engagement.page.ts'
-import {assurancePath, engagementAddress, engagementsAddress} from './engagement.ts'
+import {assurancePath, engagementPath, engagementsPath} from './engagement.ts'
 import {
   type EngagementFilter,
   engagementSteps,
@@ -20,7 +20,7 @@ import {workTabs} from './work-tabs.ts'
 
 export const pageSize = 50
 
-export const filtersAddress = `${engagementsAddress}/filters`
+export const filtersPath = `${engagementsPath}/filters`
 
 const states = [...assurancePath, 'cancelled'] as const
 
@@ -87,12 +87,12 @@ function makeFrame(read: Read, {ability, today, t}: PageReader) {
       ? t(canSome(ability, 'review', 'Engagement') ? 'team.peerList' : 'team.openedList')
       : t('engagement.lead', {year: filter.year, unopened: unopened.length}),
     ...workTabs('engagements', ability, t),
-    years: yearLinks(engagementsAddress, filter.year, years),
-    add: leads ? `${engagementsAddress}/new` : null,
-    filters: {href: addressWith(filtersAddress, fields), count: fields.length - 1},
+    years: yearLinks(engagementsPath, filter.year, years),
+    add: leads ? `${engagementsPath}/new` : null,
+    filters: {href: pathWith(filtersPath, fields), count: fields.length - 1},
     chips: chipsOf(read, t),
-    clear: addressWith(engagementsAddress, fieldsOf({year: filter.year})),
-    address: addressWith(engagementsAddress, fields),
+    clear: pathWith(engagementsPath, fieldsOf({year: filter.year})),
+    address: pathWith(engagementsPath, fields),
     empty: {
       why: t(narrowed ? 'engagement.noneFound' : 'engagement.none', {year: filter.year}),
       todo: narrowed ? null : t('engagement.noneTodo'),
@@ -121,7 +121,7 @@ function itemsOf(rows: ListedEngagement[], {agencies, filter}: Read, {lang, t}: 
   const {badges, kinds, steps} = rowWords(t)
   return rows.map((row) => ({
     id: row.id,
-    href: engagementAddress(row.id),
+    href: engagementPath(row.id),
     title: row.title,
     numbered: nameOf({number: row.number, fiscalYear: filter.year}, t),
     kind: kinds[row.kind],
@@ -150,7 +150,7 @@ const unopenedOf = (item: UnopenedItem, leads: boolean, t: Translate) => ({
   open: leads
     ? confirmButton(
         {
-          action: `${engagementsAddress}/planned/${item.lineageId}`,
+          action: `${engagementsPath}/planned/${item.lineageId}`,
           label: t('engagement.open.label'),
           what: t('engagement.open.what', {what: item.what}),
         },
@@ -167,7 +167,7 @@ const auditorLabel = ({auditors, ownId}: Named, id: string, t: Translate): strin
 
 function chipsOf(read: Named, t: Translate) {
   const {state, officialId} = read.filter
-  const without = (name: string) => addressWith(engagementsAddress, fieldsOf(read.filter, name))
+  const without = (name: string) => pathWith(engagementsPath, fieldsOf(read.filter, name))
   return [
     ...(state ? [{label: t(`engagement.state.${state}`), href: without('state')}] : []),
     ...(officialId ? [{label: auditorLabel(read, officialId, t), href: without('auditor')}] : []),
@@ -179,8 +179,8 @@ export function engagementFiltersPage(read: Named & {fetched: boolean}, t: Trans
   const {year, state = '', officialId = ''} = filter
   const place = {
     list: t('engagement.many'),
-    action: engagementsAddress,
-    back: addressWith(engagementsAddress, fieldsOf(filter)),
+    action: engagementsPath,
+    back: pathWith(engagementsPath, fieldsOf(filter)),
     chosen: {state, auditor: officialId},
     count: fieldsOf(filter).length - 1,
     keep: [{name: 'year', value: String(year)}],

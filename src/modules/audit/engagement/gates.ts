@@ -6,7 +6,7 @@ import {missingParts} from '../finding/finding.ts'
 import {awaitsAnswer} from '../finding/follow-up/follow-up.ts'
 import {isInDoubt} from '../matrix/matrix.ts'
 import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
-import {type Block, engagementAddress, isConsulting} from './engagement.ts'
+import {type Block, engagementPath, isConsulting} from './engagement.ts'
 import {type EngagementFile, teamOf} from './read-engagement.ts'
 import type {EngagementState} from './tables.ts'
 
@@ -148,5 +148,5 @@ const counted = (count: number, {engagement}: EngagementFile, key: string, place
 
 const block = (message: Message, id: string, place: string): Block => ({
   message,
-  href: `${engagementAddress(id)}${place}`,
+  href: `${engagementPath(id)}${place}`,
 })

@@ -5,7 +5,7 @@ import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {type Named, type PaperForm, unkeptIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
-import {engagementAddress} from './engagement.ts'
+import {engagementPath} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from './read-engagement.ts'
 
 /** Official letters are in Thai, whatever the reader's language. */
@@ -21,7 +21,7 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
   return {
     title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
     crumbs: [],
-    back: engagementAddress(engagement.id),
+    back: engagementPath(engagement.id),
     letter: engagement.noticeLetter ?? '',
     from: names.unit,
     office: names.office,

@@ -1,7 +1,7 @@
 // Everything about one engagement that its page, its gates and its documents need.
 
 import type {Reader} from '#core'
-import {decisionAddress} from '#services/approvals'
+import {decisionPath} from '#services/approvals'
 import type {Day} from '#thai'
 import type {Heard} from '../finding/answer/answer.ts'
 import type {FindingTable} from '../finding/tables.ts'
@@ -78,7 +78,7 @@ export async function readEngagementFile(
 /** Its papers for decision, the newest first. */
 export const papersIn = ({small}: Pick<EngagementFile, 'small'>): PaperRef[] =>
   [...small.decision].reverse().map(({id, words, more, fromDay, toDay}) => ({
-    href: decisionAddress(id),
+    href: decisionPath(id),
     title: words ?? '',
     state: more as PaperRef['state'],
     proposedOn: fromDay ?? '',

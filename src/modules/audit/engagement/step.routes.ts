@@ -8,7 +8,7 @@ import {type Ctx, formRoute, type Routes} from '#web'
 import {readForm} from '#web/fields'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
 import {changeEngagement, engagementOf, showOwnForm} from './engagement.routes.ts'
-import {cancellation, draftIssued, engagementsAddress, noticeIssued, stepTaken} from './engagement.ts'
+import {cancellation, draftIssued, engagementsPath, noticeIssued, stepTaken} from './engagement.ts'
 import {
   cancellationForm,
   closureForm,
@@ -27,7 +27,7 @@ import {
   startFieldwork,
 } from './step.actions.ts'
 
-const one = `${engagementsAddress}/:id`
+const one = `${engagementsPath}/:id`
 
 /** How many days an agency has to answer, unless the letter names another date. The setting that rule IA-18 checks. */
 const usualAnswerDays = 30

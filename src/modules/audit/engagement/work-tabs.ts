@@ -1,9 +1,9 @@
 // The tabs above the pages of audit work. Those of planning have their own.
 import {type Ability, canSome, type Translate} from '#core'
-import {engagementsAddress} from './engagement.ts'
+import {engagementsPath} from './engagement.ts'
 
 const places = [
-  {tab: 'engagements', href: engagementsAddress, needs: 'Engagement'},
+  {tab: 'engagements', href: engagementsPath, needs: 'Engagement'},
   {tab: 'schedule', href: '/audit/schedule', needs: 'AuditUnit'},
   {tab: 'findings', href: '/audit/findings', needs: 'Finding'},
   {tab: 'procedures', href: '/audit/procedures', needs: 'ProcedureTemplate'},
@@ -16,7 +16,7 @@ export type WorkTab = (typeof places)[number]['tab']
 /** The tabs this reader may open, and which of them is current. */
 export const workTabs = (current: WorkTab, ability: Ability, t: Translate) => ({
   crumbs: [
-    {label: t('engagement.nav'), href: current === 'engagements' ? null : engagementsAddress},
+    {label: t('engagement.nav'), href: current === 'engagements' ? null : engagementsPath},
     ...(current === 'engagements' ? [] : [{label: t(`engagement.tab.${current}`), href: null}]),
   ],
   tabsLabel: t('engagement.nav'),

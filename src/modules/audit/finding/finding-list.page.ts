@@ -1,11 +1,11 @@
 import {can, type Translate} from '#core'
 import {formatDay} from '#thai'
-import {engagementAddress, engagementsAddress, isConsulting, isOver} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementTable, FindingTable} from '../tables.ts'
 import {awaitsReply, editionOf, type Heard} from './answer/answer.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingAddress, findingsOfAddress, missingParts, stateBadge, takesDrafts} from './finding.ts'
+import {findingPath, findingsOfPath, missingParts, stateBadge, takesDrafts} from './finding.ts'
 import {severityBadge} from './severity.ts'
 
 type Known = {severities: readonly string[]; names: ReadonlyMap<string, {name: string}>}
@@ -21,7 +21,7 @@ export const findingsOfEngagement = (
 ) =>
   findings.map((row) => ({
     id: row.id,
-    href: findingAddress(row.id),
+    href: findingPath(row.id),
     number: row.number,
     title: row.title,
     agency: names.get(row.agencyId)?.name ?? '',
@@ -66,12 +66,12 @@ export function engagementFindingsPage({engagement, rows, severities}: Listed, r
   return {
     title: t('finding.many'),
     crumbs: [
-      {label: t('finding.engagements'), href: engagementsAddress},
-      {label: engagement.title, href: engagementAddress(engagement.id)},
+      {label: t('finding.engagements'), href: engagementsPath},
+      {label: engagement.title, href: engagementPath(engagement.id)},
       {label: t('finding.many'), href: null},
     ],
     lead: t('finding.list.lead', {count: items.length, incomplete}),
-    add: adds ? `${findingsOfAddress(engagement.id)}/new` : null,
+    add: adds ? `${findingsOfPath(engagement.id)}/new` : null,
     items,
     next: null,
     total: items.length,

@@ -2,20 +2,12 @@ import {can, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {type Crumb, confirmButton, type FieldDefinition, formPage, type Given, type Panel} from '#web'
-import {engagementAddress, engagementsAddress, isOver} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementTable, FindingEditionTable} from '../tables.ts'
 import {editionsOfFinding} from './edition/edition.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {
-  findingAddress,
-  findingsOfAddress,
-  longParts,
-  missingParts,
-  moneyParts,
-  stateBadge,
-  takesDrafts,
-} from './finding.ts'
+import {findingPath, findingsOfPath, longParts, missingParts, moneyParts, stateBadge, takesDrafts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 import {isFollowedUp} from './follow-up/follow-up.ts'
 import {urgentNotice} from './urgent/urgent.page.ts'
@@ -40,9 +32,9 @@ export type FindingRead = {
 function crumbsAbove({engagementId, engagementTitle}: FindingRow, t: Translate): Crumb[] {
   if (engagementId === null) return [{label: t('finding.many'), href: '/audit/findings'}]
   return [
-    {label: t('finding.engagements'), href: engagementsAddress},
-    {label: engagementTitle ?? '', href: engagementAddress(engagementId)},
-    {label: t('finding.many'), href: findingsOfAddress(engagementId)},
+    {label: t('finding.engagements'), href: engagementsPath},
+    {label: engagementTitle ?? '', href: engagementPath(engagementId)},
+    {label: t('finding.many'), href: findingsOfPath(engagementId)},
   ]
 }
 
@@ -52,14 +44,14 @@ export const findingName = ({number, title, engagementId}: FindingRow, t: Transl
 /** The breadcrumbs of a page below a finding. */
 export const crumbsToFinding = (row: FindingRow, t: Translate): Crumb[] => [
   ...crumbsAbove(row, t),
-  {label: findingName(row, t), href: findingAddress(row.id)},
+  {label: findingName(row, t), href: findingPath(row.id)},
 ]
 
 /** The finding as the audit unit and the governor see it, before and after its issue. */
 export function findingPage(read: FindingRead, reader: PageReader) {
   const {ability, lang, t} = reader
   const {row, engagement, urgent} = read
-  const address = findingAddress(row.id)
+  const path = findingPath(row.id)
   const goesOn = engagement !== undefined && !isOver(engagement)
   const drafts = can(ability, 'draft', 'Finding', row) && goesOn
   const edits = drafts && row.state === 'draft' && takesDrafts(engagement)
@@ -89,7 +81,7 @@ export function findingPage(read: FindingRead, reader: PageReader) {
           ],
     ),
     papers: read.papers.map(({id, reference, title}) => ({
-      href: `${engagementAddress(row.engagementId ?? '')}/papers/${id}`,
+      href: `${engagementPath(row.engagementId ?? '')}/papers/${id}`,
       reference,
       title,
     })),
@@ -100,7 +92,7 @@ export function findingPage(read: FindingRead, reader: PageReader) {
         edits && drafts
           ? confirmButton(
               {
-                action: `${address}/files/${file.id}/removal`,
+                action: `${path}/files/${file.id}/removal`,
                 label: t('finding.file.remove', {name: file.name}),
                 what: t('finding.file.removeWhat'),
                 danger: true,
@@ -110,14 +102,14 @@ export function findingPage(read: FindingRead, reader: PageReader) {
           : null,
     })),
     filesOfLetter: read.filesOfLetter,
-    attach: drafts && row.state !== 'closed' && row.state !== 'withdrawn' ? `${address}/files/new` : null,
-    edit: edits ? `${address}/edit` : null,
-    correct: corrects ? `${address}/correction` : null,
-    withdraw: drafts && row.state === 'draft' ? `${address}/withdrawal` : null,
+    attach: drafts && row.state !== 'closed' && row.state !== 'withdrawn' ? `${path}/files/new` : null,
+    edit: edits ? `${path}/edit` : null,
+    correct: corrects ? `${path}/correction` : null,
+    withdraw: drafts && row.state === 'draft' ? `${path}/withdrawal` : null,
     editions: engagement ? editionsOfFinding({finding: row, engagement, rows: read.editions}, reader) : null,
-    report: tells ? `${address}/urgent-report` : null,
-    memo: urgent === null ? null : `${address}/urgent-report/print`,
-    print: `${address}/print`,
+    report: tells ? `${path}/urgent-report` : null,
+    memo: urgent === null ? null : `${path}/urgent-report/print`,
+    print: `${path}/print`,
     /** The follow-up is part of the main column; everything else stands beside it. */
     sections,
     panels: read.panels.filter((panel) => !sections.includes(panel)),
@@ -133,7 +125,7 @@ export function findingStepPage(
   given: Given,
   t: Translate,
 ) {
-  const back = findingAddress(row.id)
+  const back = findingPath(row.id)
   const name = findingName(row, t)
   return formPage(
     {

@@ -12,13 +12,13 @@ import {editionsOf} from './edition/edition.store.ts'
 import {findingName, findingPage} from './finding.page.ts'
 import {findingSheet} from './finding.paper.ts'
 import {type FindingRow, inspectedFinding} from './finding.store.ts'
-import {findingAddress, findingsAddress} from './finding.ts'
+import {findingPath, findingsPath} from './finding.ts'
 import {papersOfFinding} from './finding-reference.store.ts'
 import {otherFindingSheet} from './others/others.paper.ts'
 import {ofSameLetter, repliesTo} from './others/others.store.ts'
 import {urgentClock, urgentStanding} from './urgent/urgent.ts'
 
-const one = `${findingsAddress}/:id`
+const one = `${findingsPath}/:id`
 
 /** The page of a finding, and its sheet. */
 export function findingRoutes(router: Routes, deps: Deps): void {
@@ -73,5 +73,5 @@ async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
       ? otherFindingSheet(row, await repliesTo(deps.db, [row.id]), heard)
       : findingSheet(row, await papersOfFinding(deps.db, row.engagementId, row.id), heard),
   )
-  await showDocument(ctx, deps, 'audit/finding/sheet', {title, crumbs: [], document, back: findingAddress(row.id)})
+  await showDocument(ctx, deps, 'audit/finding/sheet', {title, crumbs: [], document, back: findingPath(row.id)})
 }

@@ -4,14 +4,14 @@ import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {FindingTable} from '../tables.ts'
 import {heardColumns} from './answer/answer.store.ts'
 import type {Heard} from './answer/answer.ts'
-import {findingAddress} from './finding.ts'
+import {findingPath} from './finding.ts'
 
 export const findings = entity('finding', {
   subject: 'Finding',
   event: 'audit.finding',
   seenBy: 'inspect',
   name: 'title',
-  page: {label: 'finding.record', words: 'finding', table: 'finding', href: findingAddress},
+  page: {label: 'finding.record', words: 'finding', table: 'finding', href: findingPath},
   as: {
     damage: 'damageAmount',
     wronglyPaid: 'wronglyPaidAmount',

@@ -3,12 +3,12 @@ import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {alsoBetween, optionalBaht, optionalText, optionalThaiDate, problemAt, requiredText} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementTable, FindingState, FindingTable} from '../tables.ts'
 
-export const findingsAddress = '/audit/findings'
-export const findingAddress = (id: string): string => `${findingsAddress}/${id}`
-export const findingsOfAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/findings`
+export const findingsPath = '/audit/findings'
+export const findingPath = (id: string): string => `${findingsPath}/${id}`
+export const findingsOfPath = (engagementId: string): string => `${engagementPath(engagementId)}/findings`
 
 /** The parts a finding needs before it is issued (internal audit practice). Words `finding.field.<part>`. */
 export const findingParts = [

@@ -4,19 +4,19 @@ import type {Translate} from '#core'
 import {tableField} from '#services/imports'
 import {formatBaht, grouped} from '#thai'
 import {formPage, type Given, listPage} from '#web'
-import {engagementAddress, engagementsAddress} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
-import {fieldsIn, isTied, ledgerAddress, ledgerKinds, ledgersAddress, mostLedgerRows, totalField} from './ledger.ts'
+import {fieldsIn, isTied, ledgerKinds, ledgerPath, ledgersPath, mostLedgerRows, totalField} from './ledger.ts'
 import {fieldLabel} from './rows.page.ts'
 import type {LedgerTable} from './tables.ts'
 
 type Engagement = Pick<EngagementTable, 'id' | 'title' | 'kind' | 'state'>
 
 export const crumbsToLedgers = ({id, title}: Pick<Engagement, 'id' | 'title'>, t: Translate) => [
-  {label: t('paper.engagements'), href: engagementsAddress},
-  {label: title, href: engagementAddress(id)},
-  {label: t('ledger.many'), href: ledgersAddress(id)},
+  {label: t('paper.engagements'), href: engagementsPath},
+  {label: title, href: engagementPath(id)},
+  {label: t('ledger.many'), href: ledgersPath(id)},
 ]
 
 export function badgeOf(ledger: LedgerTable, t: Translate) {
@@ -44,12 +44,12 @@ export function ledgersPage(
     title: t('ledger.many'),
     crumbs: [...crumbsToLedgers(engagement, t).slice(0, -1), {label: t('ledger.many'), href: null}],
     lead: t('ledger.lead'),
-    add: writes ? `${ledgersAddress(engagement.id)}/new` : null,
+    add: writes ? `${ledgersPath(engagement.id)}/new` : null,
     addLabel: t('ledger.add'),
     empty: {why: t('ledger.none'), todo: why && t(why.key), action: null},
   }
   const items = rows.map((row) => ({
-    href: ledgerAddress(row),
+    href: ledgerPath(row),
     name: row.title,
     under: `${t(`ledger.kind.${row.kind}`)} · ${row.fileName}`,
     count: row.rowCount,
@@ -70,7 +70,7 @@ export function ledgersPage(
 }
 
 export function newLedgerPage(engagement: Engagement, given: Given, t: Translate) {
-  const back = ledgersAddress(engagement.id)
+  const back = ledgersPath(engagement.id)
   const options = ledgerKinds.map((value) => ({
     value,
     label: t(`ledger.kind.${value}`),
@@ -97,7 +97,7 @@ export function newLedgerPage(engagement: Engagement, given: Given, t: Translate
 }
 
 export function tiePage(engagement: Engagement, ledger: LedgerTable, given: Given, t: Translate) {
-  const back = ledgerAddress(ledger)
+  const back = ledgerPath(ledger)
   const optional = true
   return formPage(
     {

@@ -6,7 +6,7 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {writtenEngagement} from '../paper/working-paper.actions.ts'
 import {requireTeam} from '../team/team.ts'
 import {deleteSomeRows, ledgers} from './ledger.store.ts'
-import {isUnderWay, type LedgerKind, ledgerAddress, ledgersAddress, readLedgerJob, type Tie} from './ledger.ts'
+import {isUnderWay, type LedgerKind, ledgerPath, ledgersPath, readLedgerJob, type Tie} from './ledger.ts'
 import type {LedgerTable} from './tables.ts'
 
 /** The file of a ledger is read by a job. @throws Refusal not-found, forbidden */
@@ -18,7 +18,7 @@ export async function ledgerIntake({db}: Deps, {ability}: Caller, about: About):
   if (!can(ability, 'work', 'Ledger', {unitId})) throw forbidden()
   return {
     office: {area: 'audit', unitId},
-    from: {label: 'ledger.many', href: ledgersAddress(engagementId)},
+    from: {label: 'ledger.many', href: ledgersPath(engagementId)},
     keptWith: (subjectId) => ({subject: 'Ledger', subjectId, unitId}),
     isEvidence: true,
     async later(tx, {id, name: fileName, again}) {
@@ -32,7 +32,7 @@ export async function ledgerIntake({db}: Deps, {ability}: Caller, about: About):
         const {said} = await ledgers.insert(tx, given, id)
         ledgers.tell(tx, {id, unitId}, 'sent', said)
       }
-      return {location: ledgerAddress({engagementId, id})}
+      return {location: ledgerPath({engagementId, id})}
     },
   }
 }

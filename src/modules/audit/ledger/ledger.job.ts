@@ -7,7 +7,7 @@ import {type CellProblem, openQuestions} from '#lib/tables'
 import {keepReading, keptTable} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {deleteSomeRows, insertRows, ledgers} from './ledger.store.ts'
-import {ledgerAddress} from './ledger.ts'
+import {ledgerPath} from './ledger.ts'
 import type {RowRead, RowsAsked, RowsRead} from './read-rows.ts'
 import type {LedgerTable} from './tables.ts'
 import {tally} from './tally.ts'
@@ -72,7 +72,7 @@ async function conclude(
   figures: Partial<LedgerTable> | null,
   how: RowsRead['reading'],
 ) {
-  const result = {location: ledgerAddress(ledger)}
+  const result = {location: ledgerPath(ledger)}
   await transact(deps, run.caller, async (tx) => {
     if (figures) await ledgers.change(tx, await ledgers.locked(tx, ledger.id, ledger.version), figures, 'read')
     await keepReading(tx, deps.keys, ledger.id, how)

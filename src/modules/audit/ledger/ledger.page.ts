@@ -8,7 +8,7 @@ import type {JobProgress} from '#services/jobs'
 import {formatBaht, formatDay, grouped} from '#thai'
 import {confirmButton} from '#web'
 import type {PageReader} from '../reader.ts'
-import {isUnderWay, ledgerAddress} from './ledger.ts'
+import {isUnderWay, ledgerPath} from './ledger.ts'
 import {badgeOf, crumbsToLedgers, sumOf} from './ledger-forms.page.ts'
 import {rowColumns} from './rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from './tables.ts'
@@ -34,7 +34,7 @@ type Read = {
 export function ledgerPage(read: Read, reader: PageReader) {
   const {engagement, ledger, job, isOpen, reading, files, history} = read
   const {t} = reader
-  const href = ledgerAddress(ledger)
+  const href = ledgerPath(ledger)
   const say = ({key, values}: Message) => t(key, values)
   const isRead = ledger.state !== 'reading'
   const failed = job?.state === 'failed' && job.error
@@ -70,7 +70,7 @@ export function ledgerPage(read: Read, reader: PageReader) {
 
 function unreadOf({ledger, asked}: Read, {t}: PageReader) {
   if (!ledger.unreadCount) return null
-  const href = ledgerAddress(ledger)
+  const href = ledgerPath(ledger)
   const other = asked.unread
     ? {text: t('ledger.allRows'), href: `${href}#rows`}
     : {text: t('ledger.unreadRows'), href: `${href}?unread=yes#rows`}
@@ -80,7 +80,7 @@ function unreadOf({ledger, asked}: Read, {t}: PageReader) {
 
 function rowsOf({ledger, rows, asked}: Read, {lang, t}: PageReader) {
   const columns = rowColumns(ledger, lang, t)
-  const from = (after: number) => `${ledgerAddress(ledger)}?${asked.unread ? 'unread=yes&' : ''}after=${after}#rows`
+  const from = (after: number) => `${ledgerPath(ledger)}?${asked.unread ? 'unread=yes&' : ''}after=${after}#rows`
   const next = rows.length > rowsShown ? from(rows[rowsShown - 1]!.line) : null
   const first = asked.after > 0 ? from(0) : null
   return {

@@ -6,23 +6,23 @@ import {readingPanel, receiveTable, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {paperFileHeadOf, writtenFileOf} from '../paper/read-paper.ts'
 import {readerOf} from '../reader.ts'
 import {confirmLedger, removeLedger} from './ledger.actions.ts'
 import {ledgerPage, rowsShown} from './ledger.page.ts'
 import {ledgers, rowsAfter} from './ledger.store.ts'
-import {isUnderWay, ledgerAddress, ledgersAddress, newLedger, tieOf} from './ledger.ts'
+import {isUnderWay, ledgerPath, ledgersPath, newLedger, tieOf} from './ledger.ts'
 import {ledgersPage, newLedgerPage, tiePage} from './ledger-forms.page.ts'
 import type {LedgerTable} from './tables.ts'
 
-const ledgersRoute = `${engagementsAddress}/:id/ledgers`
+const ledgersRoute = `${engagementsPath}/:id/ledgers`
 const ledgerRoute = `${ledgersRoute}/:ledgerId`
 
 export function ledgerRoutes(router: Routes, deps: Deps): void {
   router.get('/audit/ledgers/:ledgerId', async (ctx) => {
     ctx.status = 303
-    ctx.redirect(ledgerAddress(await ledgerAt(ctx as Ctx, deps)))
+    ctx.redirect(ledgerPath(await ledgerAt(ctx as Ctx, deps)))
   })
   router.get(ledgersRoute, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
@@ -40,14 +40,14 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
       const tie = readForm(tieOf(ledger), ctx.state.body)
       // it cannot be undone, so a meaning that was chosen must have taken effect
       if (((await sentOf(deps, ledger.id))?.draft ?? '{}') !== '{}') throw conflict('ledger.problem.chosenNotRead')
-      const location = ledgerAddress(ledger)
+      const location = ledgerPath(ledger)
       await transact(deps, callerOf(ctx), (tx) => confirmLedger(tx, ledger, tie).then(() => location))
       return {location, said: {key: 'ledger.said.confirmed'}}
     },
   })
   actionRoute(router, `${ledgerRoute}/removal`, async (ctx) => {
     const ledger = await ledgerToWrite(ctx, deps)
-    const location = ledgersAddress(ledger.engagementId)
+    const location = ledgersPath(ledger.engagementId)
     await transact(deps, callerOf(ctx), (tx) => removeLedger(tx, ledger).then(() => location))
     return {location, said: {key: 'ledger.said.removed'}}
   })

@@ -10,7 +10,7 @@ import {
   problemAt,
   requiredText,
 } from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 
 export const ledgerKinds = ['payments', 'contracts', 'vouchers', 'fuel', 'advances', 'trialBalance'] as const
 export type LedgerKind = (typeof ledgerKinds)[number]
@@ -37,9 +37,9 @@ export const moneyFields = ['opening', 'debit', 'credit', 'amount'] as const sat
 export const mostLedgerRows = 500_000
 export const readLedgerJob = 'audit.read-ledger'
 
-export const ledgersAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/ledgers`
-export const ledgerAddress = ({engagementId, id}: {engagementId: string; id: string}): string =>
-  `${ledgersAddress(engagementId)}/${id}`
+export const ledgersPath = (engagementId: string): string => `${engagementPath(engagementId)}/ledgers`
+export const ledgerPath = ({engagementId, id}: {engagementId: string; id: string}): string =>
+  `${ledgersPath(engagementId)}/${id}`
 
 /** The fields that its file has. */
 export const fieldsIn = ({fields}: {fields: string | null}): LedgerField[] => JSON.parse(fields ?? '[]')

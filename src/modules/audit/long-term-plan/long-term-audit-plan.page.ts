@@ -10,9 +10,9 @@ import type {PageReader} from '../reader.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {
   isLive,
-  itemAddress,
-  longTermPlanAddress,
-  longTermPlansAddress,
+  itemPath,
+  longTermPlanPath,
+  longTermPlansPath,
   orphaned,
   whyNotProposed,
   yearsOf,
@@ -32,7 +32,7 @@ const badgeOf = ({state}: LongTermAuditPlanTable, t: Translate) => ({
 
 export function longTermPlansPage(rows: (LongTermAuditPlanTable & {items: number})[], {ability, lang, t}: PageReader) {
   const title = t('audit.longTerm.one')
-  const add = canSome(ability, 'draft', 'LongTermAuditPlan') ? `${longTermPlansAddress}/new` : null
+  const add = canSome(ability, 'draft', 'LongTermAuditPlan') ? `${longTermPlansPath}/new` : null
   const addLabel = t('audit.longTerm.new.title')
   return listPage(
     {
@@ -50,7 +50,7 @@ export function longTermPlansPage(rows: (LongTermAuditPlanTable & {items: number
     'audit.longTerm.one',
     rows.map((row) => ({
       id: row.id,
-      href: longTermPlanAddress(row.id),
+      href: longTermPlanPath(row.id),
       name: longTermName(row, t),
       under: editionName(row, t),
       edition: editionName(row, t),
@@ -77,7 +77,7 @@ type Read = {
 }
 
 export function longTermPlanPage({row, items, editions, papers, history}: Read, {ability, lang, t}: PageReader) {
-  const address = longTermPlanAddress(row.id)
+  const path = longTermPlanPath(row.id)
   const may = (action: Action<'LongTermAuditPlan'>) => can(ability, action, 'LongTermAuditPlan', row)
   const drafts = row.state === 'draft' && may('draft')
   const proposes = row.state === 'draft' && may('propose')
@@ -85,7 +85,7 @@ export function longTermPlanPage({row, items, editions, papers, history}: Read, 
   return {
     title: longTermName(row, t),
     crumbs: [
-      {label: t('audit.longTerm.one'), href: longTermPlansAddress},
+      {label: t('audit.longTerm.one'), href: longTermPlansPath},
       {label: longTermName(row, t), href: null},
     ],
     lead: t('audit.longTerm.holds', {
@@ -97,18 +97,18 @@ export function longTermPlanPage({row, items, editions, papers, history}: Read, 
     notice: noticeOf(row, items, drafts, t),
     paragraphs: row.strategy.split(/\n{2,}/),
     matrix: matrixOf(row, items, drafts, t),
-    addItem: drafts ? `${address}/items/new` : null,
+    addItem: drafts ? `${path}/items/new` : null,
     facts: factsOf(row, lang, t),
-    edit: drafts ? `${address}/edit` : null,
-    propose: proposes && ready ? `${address}/proposal` : null,
+    edit: drafts ? `${path}/edit` : null,
+    propose: proposes && ready ? `${path}/proposal` : null,
     next: nextOf(row, editions, may('draft'), t),
-    print: `${address}/print`,
-    menu: drafts ? [discardLink(address, t)] : [],
+    print: `${path}/print`,
+    menu: drafts ? [discardLink(path, t)] : [],
     editions:
       editions.length < 2
         ? []
         : editions.map((edition) => ({
-            href: longTermPlanAddress(edition.id),
+            href: longTermPlanPath(edition.id),
             name: editionName(edition, t),
             current: edition.id === row.id,
             badge: badgeOf(edition, t),
@@ -140,7 +140,7 @@ function noticeOf(row: LongTermAuditPlanTable, items: LongTermItem[], drafts: bo
     text: t('audit.longTerm.orphans.text'),
     items: orphans.map((item) => ({
       text: `${item.what} (${item.agencyName})`,
-      href: drafts ? `${itemAddress(row.id, item.id)}/edit` : null,
+      href: drafts ? `${itemPath(row.id, item.id)}/edit` : null,
     })),
   }
 }
@@ -152,7 +152,7 @@ function nextOf(row: LongTermAuditPlanTable, editions: LongTermAuditPlanTable[],
   if (!may || !ended || making) return null
   return confirmButton(
     {
-      action: `${longTermPlanAddress(row.id)}/editions`,
+      action: `${longTermPlanPath(row.id)}/editions`,
       label: t('audit.longTerm.next.title'),
       what: t('audit.longTerm.next.what'),
       follows: row.state === 'approved' ? [t('audit.longTerm.next.stays')] : [],

@@ -7,13 +7,13 @@ import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
 import {longTermPlanEnded} from './long-term-audit-plan.actions.ts'
 import {longTermPlanById} from './long-term-audit-plan.store.ts'
-import {itemYears, longTermMatter, longTermPlanAddress, yearsOf} from './long-term-audit-plan.ts'
+import {itemYears, longTermMatter, longTermPlanPath, yearsOf} from './long-term-audit-plan.ts'
 import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
 
 export const longTermSheet = memorandum({
   matter: longTermMatter,
   subject: 'LongTermAuditPlan',
-  back: longTermPlanAddress,
+  back: longTermPlanPath,
   draw: (db, id) => drawLongTermPlan(db, id),
 })
 
@@ -21,7 +21,7 @@ export const longTermPaper: PaperKind = {
   label: 'audit.longTerm.one',
   subject: 'LongTermAuditPlan',
   routes: [toGovernor, throughDeputy],
-  href: longTermPlanAddress,
+  href: longTermPlanPath,
   draw: drawLongTermPlan,
   printed: longTermSheet,
   ended: longTermPlanEnded,

@@ -1,6 +1,6 @@
 import {type Action, can, canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -18,19 +18,19 @@ import {
 import {longTermName, longTermPlanPage, longTermPlansPage} from './long-term-audit-plan.page.ts'
 import {longTermPaper, longTermSheet} from './long-term-audit-plan.paper.ts'
 import {editionsOf, visibleLongTermPlans} from './long-term-audit-plan.store.ts'
-import {longTermPlanAddress, longTermPlanInput, longTermPlansAddress, whyNotProposed} from './long-term-audit-plan.ts'
+import {longTermPlanInput, longTermPlanPath, longTermPlansPath, whyNotProposed} from './long-term-audit-plan.ts'
 import {longTermPlanForm} from './long-term-form.page.ts'
 import {itemsOf} from './long-term-item.store.ts'
 import {longTermDraftOf, longTermPlanOf} from './long-term-plan-of.routes.ts'
 import {subjectOf, subjectsFor} from './long-term-subjects.store.ts'
 
-const one = `${longTermPlansAddress}/:id`
+const one = `${longTermPlansPath}/:id`
 
 export function longTermPlanRoutes(router: Routes, deps: Deps): void {
-  router.get(longTermPlansAddress, (ctx) => showPlans(ctx as Ctx, deps))
+  router.get(longTermPlansPath, (ctx) => showPlans(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${longTermPlansAddress}/new`,
-    action: longTermPlansAddress,
+    path: `${longTermPlansPath}/new`,
+    action: longTermPlansPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -90,7 +90,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'LongTermAuditPlan')
   const {version: _, ...input} = readForm(longTermPlanInput, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    longTermPlanAddress(await draftLongTermPlan(tx, unit.id, input)),
+    longTermPlanPath(await draftLongTermPlan(tx, unit.id, input)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
@@ -111,7 +111,7 @@ async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await planFor(ctx, deps, 'draft')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await editLongTermPlan(tx, id, readForm(longTermPlanInput, ctx.state.body))
-    return longTermPlanAddress(id)
+    return longTermPlanPath(id)
   })
   return {location, said: {key: 'audit.said.edited'}}
 }
@@ -119,10 +119,10 @@ async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
 async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const row = await longTermDraftOf(ctx, deps, 'propose', given)
   const t = wordsFor(ctx)
-  const back = longTermPlanAddress(row.id)
+  const back = longTermPlanPath(row.id)
   const name = longTermName(row, t)
   const above = [
-    {label: t('audit.longTerm.one'), href: longTermPlansAddress},
+    {label: t('audit.longTerm.one'), href: longTermPlansPath},
     {label: name, href: back},
   ]
   const refused = given.refused ?? whyNotProposed(await itemsOf(deps.db, row.id))
@@ -134,7 +134,7 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await planFor(ctx, deps, 'propose')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionAddress(await proposeLongTermPlan(tx, deps, id, readForm(proposal, ctx.state.body))),
+    decisionPath(await proposeLongTermPlan(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }
@@ -142,7 +142,7 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
 async function submitEdition(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await longTermPlanOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    longTermPlanAddress(await nextLongTermEdition(tx, id)),
+    longTermPlanPath(await nextLongTermEdition(tx, id)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }

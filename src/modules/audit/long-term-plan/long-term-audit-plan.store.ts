@@ -1,7 +1,7 @@
 import {type Ability, entity, lockRow, namesFrom, type Reader, type Writer} from '#core'
 import {decided} from '../approval.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
-import {longTermPlanAddress} from './long-term-audit-plan.ts'
+import {longTermPlanPath} from './long-term-audit-plan.ts'
 
 /** What the trail tells of a long-term plan, and of its items. */
 export const toldOf = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
@@ -12,7 +12,7 @@ export const longTermPlans = entity('longTermAuditPlan', {
     'longTermAuditPlan',
     ({fromYear, toYear, edition}) => `แผนการตรวจสอบระยะยาว พ.ศ. ${fromYear}–${toYear} ฉบับที่ ${edition}`,
   ),
-  page: {label: 'audit.record.longTerm', table: 'long_term_audit_plan', href: longTermPlanAddress},
+  page: {label: 'audit.record.longTerm', table: 'long_term_audit_plan', href: longTermPlanPath},
   as: {strategy: 'length'},
   long: ['strategy'],
   untold: decided,

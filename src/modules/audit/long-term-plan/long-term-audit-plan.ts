@@ -8,9 +8,9 @@ import type {LongTermAuditPlanTable} from '../tables.ts'
 
 export const longTermMatter = 'long-term-audit-plan'
 
-export const longTermPlansAddress = '/audit/long-term-plans'
-export const longTermPlanAddress = (id: string): string => `${longTermPlansAddress}/${id}`
-export const itemAddress = (planId: string, id: string): string => `${longTermPlanAddress(planId)}/items/${id}`
+export const longTermPlansPath = '/audit/long-term-plans'
+export const longTermPlanPath = (id: string): string => `${longTermPlansPath}/${id}`
+export const itemPath = (planId: string, id: string): string => `${longTermPlanPath(planId)}/items/${id}`
 
 export type Span = Pick<LongTermAuditPlanTable, 'fromYear' | 'toYear'>
 

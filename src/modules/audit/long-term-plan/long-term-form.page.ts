@@ -7,7 +7,7 @@ import {type Agency, agencyOptions} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {longTermName} from './long-term-audit-plan.page.ts'
-import {itemAddress, itemYears, longTermPlanAddress, longTermPlansAddress, yearsOf} from './long-term-audit-plan.ts'
+import {itemPath, itemYears, longTermPlanPath, longTermPlansPath, yearsOf} from './long-term-audit-plan.ts'
 import type {LongTermItem} from './long-term-item.store.ts'
 
 const yearField = (name: string): FieldDefinition => ({
@@ -38,13 +38,13 @@ const words = (key: string, t: Translate) => ({
 })
 
 const above = (row: LongTermAuditPlanTable | null, t: Translate) => [
-  {label: t('audit.longTerm.one'), href: longTermPlansAddress},
-  ...(row ? [{label: longTermName(row, t), href: longTermPlanAddress(row.id)}] : []),
+  {label: t('audit.longTerm.one'), href: longTermPlansPath},
+  ...(row ? [{label: longTermName(row, t), href: longTermPlanPath(row.id)}] : []),
 ]
 
 /** The form of a new plan, which starts with the next fiscal year, or of a draft. */
 export function longTermPlanForm(row: LongTermAuditPlanTable | null, today: string, given: Given, t: Translate) {
-  const back = row ? longTermPlanAddress(row.id) : longTermPlansAddress
+  const back = row ? longTermPlanPath(row.id) : longTermPlansPath
   const coming = fiscalYearOf(today) + 1
   const values = {
     fromYear: String(row?.fromYear ?? coming),
@@ -59,8 +59,8 @@ type ItemForm = {plan: LongTermAuditPlanTable; item: LongTermItem | null; agenci
 
 /** The form of a new or an existing item of a draft. */
 export function longTermItemForm({plan, item, agencies, subject}: ItemForm, given: Given, t: Translate) {
-  const back = longTermPlanAddress(plan.id)
-  const action = item ? itemAddress(plan.id, item.id) : `${back}/items`
+  const back = longTermPlanPath(plan.id)
+  const action = item ? itemPath(plan.id, item.id) : `${back}/items`
   const values = item && {
     what: item.what,
     agencyId: item.agencyId,

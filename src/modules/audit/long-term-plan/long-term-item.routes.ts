@@ -5,14 +5,14 @@ import {agencies} from '../agencies.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {readWithSubject} from '../universe/subject-choice.routes.ts'
 import {subjectField} from '../universe/subject-choice.ts'
-import {longTermItemInput, longTermPlanAddress, longTermPlansAddress, yearsOf} from './long-term-audit-plan.ts'
+import {longTermItemInput, longTermPlanPath, longTermPlansPath, yearsOf} from './long-term-audit-plan.ts'
 import {longTermItemForm} from './long-term-form.page.ts'
 import {addLongTermItem, changeLongTermItem, removeLongTermItem} from './long-term-item.actions.ts'
 import {itemsOf} from './long-term-item.store.ts'
 import {longTermDraftOf, longTermPlanOf} from './long-term-plan-of.routes.ts'
 import {subjectsFor} from './long-term-subjects.store.ts'
 
-const items = `${longTermPlansAddress}/:id/items`
+const items = `${longTermPlansPath}/:id/items`
 
 /** The items of a long-term plan, which can be changed while it is a draft. */
 export function longTermItemRoutes(router: Routes, deps: Deps): void {
@@ -69,7 +69,7 @@ async function change(
   if (!can(ctx.state.caller.ability, 'draft', 'LongTermAuditPlan', plan)) throw forbidden()
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, plan)
-    return longTermPlanAddress(plan.id)
+    return longTermPlanPath(plan.id)
   })
   return {location, said: {key: said}}
 }

@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {type TrackRecord, trackWords} from '../universe/track-record.ts'
-import {itemAddress, itemYears, yearsOf} from './long-term-audit-plan.ts'
+import {itemPath, itemYears, yearsOf} from './long-term-audit-plan.ts'
 import type {LongTermItem} from './long-term-item.store.ts'
 
 /** `track`: that of its thing in the universe, if it has one. */
@@ -31,6 +31,6 @@ function lineOf(item: TrackedItem, years: readonly number[], drafts: boolean, t:
     why: item.why,
     track: item.track && trackWords(item.track, t),
     marks: years.map((year) => ({year, planned: planned.has(year)})),
-    edit: drafts ? `${itemAddress(item.planId, item.id)}/edit` : null,
+    edit: drafts ? `${itemPath(item.planId, item.id)}/edit` : null,
   }
 }

@@ -6,10 +6,10 @@ import type {Earlier} from '../engagement/earlier.store.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {Period} from '../programme/due-days.ts'
 import {periodSaid} from '../programme/procedure-form.page.ts'
-import {addressWith} from '../universe/auditable.ts'
+import {pathWith} from '../universe/auditable.ts'
 import type {EarlierMatrix} from './earlier.store.ts'
 import type {LibraryRow} from './library/library.ts'
-import {lacksProcedure, matrixAddress, sameRisk} from './matrix.ts'
+import {lacksProcedure, matrixPath, sameRisk} from './matrix.ts'
 import {matrixForm} from './matrix-form.page.ts'
 import {rowLink, standingBadge} from './matrix-words.ts'
 import {field} from './row-fields.ts'
@@ -30,8 +30,8 @@ type Offer = {file: EngagementFile; library: readonly LibraryRow[]; subject: str
 
 /** First the subjects; then the rows of one, all ticked. */
 export function takingPage({file, library, subject}: Offer, given: Given, t: Translate) {
-  const address = `${matrixAddress(file.engagement.id)}/library`
-  const at = (name: string) => addressWith(address, [['subject', name]])
+  const path = `${matrixPath(file.engagement.id)}/library`
+  const at = (name: string) => pathWith(path, [['subject', name]])
   const free = library.filter(isNewTo(file))
   const offered = free.filter((row) => row.subject === subject)
   const options = offered.map((row) => ({value: row.id, label: row.risk, help: controlOf(row, t)}))
@@ -59,7 +59,7 @@ type Last = {file: EngagementFile; earlier: readonly EarlierMatrix[]; others: re
 
 /** The rows of the closest of the earlier engagements are ticked. */
 export function copyingPage({file, earlier, others, period}: Last, given: Given, t: Translate) {
-  const address = `${matrixAddress(file.engagement.id)}/earlier`
+  const path = `${matrixPath(file.engagement.id)}/earlier`
   const chosen = earlier.find(({same}) => same === 'chosen')
   const offered = earlier.flatMap(({matrix, same, title, fiscalYear: year}) =>
     matrix.filter(isNewTo(file)).map((row) => {
@@ -70,7 +70,7 @@ export function copyingPage({file, earlier, others, period}: Last, given: Given,
   const closest = offered.filter(({row}) => row.engagementId === offered[0]?.row.engagementId)
   const form = {
     key: 'earlier',
-    action: chosen ? `${address}?from=${chosen.id}` : address,
+    action: chosen ? `${path}?from=${chosen.id}` : path,
     fields: [
       ticks(offered),
       field('withProcedures', 'checkbox', {help: 'matrix.help.withProcedures', values: {days: periodSaid(period, t)}}),
@@ -85,7 +85,7 @@ export function copyingPage({file, earlier, others, period}: Last, given: Given,
     choices: others.map(({id, title, number, fiscalYear: year}) => ({
       label: title,
       note: t('engagement.numbered', {number, year}),
-      href: `${address}?from=${id}`,
+      href: `${path}?from=${id}`,
       current: id === chosen?.id,
     })),
   }
@@ -100,7 +100,7 @@ export function testsPage({file, team, self, period}: Tests, given: Given, t: Tr
   const who = {label: 'programme.field.officialId', optional: true, blank: 'programme.field.nobody', options: team}
   const form = {
     key: 'tests',
-    action: `${matrixAddress(file.engagement.id)}/tests`,
+    action: `${matrixPath(file.engagement.id)}/tests`,
     lead: `${t('matrix.form.tests.lead')} ${periodSaid(period, t)}`,
     fields: [ticks(options), field('officialId', 'select', who)],
     values: {ids: options.map(({value}) => value), officialId: self ?? ''},

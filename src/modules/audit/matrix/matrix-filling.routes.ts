@@ -2,21 +2,21 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {type Ctx, changing, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
 import {flag, readForm, ticked} from '#web/fields'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {teamOf} from '../engagement/read-engagement.ts'
 import {periodLeft} from '../programme/period.store.ts'
-import {programmeAddress} from '../programme/procedure.ts'
+import {programmePath} from '../programme/procedure.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {latestWithMatrix, matricesToCopy} from './earlier.store.ts'
 import {libraryOf} from './library/library.store.ts'
-import {matrixAddress, testsForm} from './matrix.ts'
+import {matrixPath, testsForm} from './matrix.ts'
 import {copyEarlier, makeProcedures, takeFromLibrary} from './matrix-filling.actions.ts'
 import {copyingPage, takingPage, testsPage} from './matrix-filling.page.ts'
 import {workedOn} from './matrix-reading.ts'
 
-const base = `${engagementsAddress}/:id/matrix`
-const fill = changing(engagementOf, matrixAddress, 'matrix.said.')
-const plan = changing(engagementOf, programmeAddress, 'matrix.said.')
+const base = `${engagementsPath}/:id/matrix`
+const fill = changing(engagementOf, matrixPath, 'matrix.said.')
+const plan = changing(engagementOf, programmePath, 'matrix.said.')
 const taking = z.object({ids: ticked(), withProcedures: flag()})
 
 /** Fills a matrix from the library and from last time, and the programme from the matrix. */

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {type FieldDefinition, formPage, type Given, type Option} from '#web'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {type MatrixRow, matrixAddress, results, rowAddress} from './matrix.ts'
+import {type MatrixRow, matrixPath, results, rowPath} from './matrix.ts'
 import {matrixCrumbs} from './matrix-reading.ts'
 import {findingLink, rowLink} from './matrix-words.ts'
 import {field, optionsOf, valuesOf, wordFields} from './row-fields.ts'
@@ -21,14 +21,14 @@ type Form = {
 
 export function matrixForm({engagement}: EngagementFile, form: Form, given: Given, t: Translate) {
   const {key, action, row, fields, values, lead = t(`matrix.form.${key}.lead`)} = form
-  const own = row ? [{label: t('matrix.rowTitle', {number: row.number}), href: rowAddress(row)}] : []
+  const own = row ? [{label: t('matrix.rowTitle', {number: row.number}), href: rowPath(row)}] : []
   const place = {
     title: t(`matrix.form.${key}.title`),
     lead,
     verb: t(`matrix.form.${key}.submit`),
     above: [...matrixCrumbs(engagement, t), ...own],
     action,
-    back: row ? rowAddress(row) : matrixAddress(engagement.id),
+    back: row ? rowPath(row) : matrixPath(engagement.id),
     ...(row && {version: row.version}),
   }
   return formPage(place, fields, given, t, values)
@@ -52,7 +52,7 @@ export function newRowForm(file: EngagementFile, subjects: string[], like: Matri
   const bare = {control: null, controlOwner: null, frequency: null, controlKind: null, test: null}
   return {
     key: 'new',
-    action: `${matrixAddress(file.engagement.id)}/rows`,
+    action: `${matrixPath(file.engagement.id)}/rows`,
     fields: rowFields(file, subjects, t),
     values: like ? valuesOf({...like, ...bare}) : {subject: file.matrix.at(-1)?.subject ?? ''},
   }
@@ -60,7 +60,7 @@ export function newRowForm(file: EngagementFile, subjects: string[], like: Matri
 
 export const editRowForm = (file: EngagementFile, subjects: string[], row: MatrixRow, t: Translate): Form => ({
   key: 'edit',
-  action: `${rowAddress(row)}/edit`,
+  action: `${rowPath(row)}/edit`,
   lead: t(row.result === null ? 'matrix.form.edit.lead' : 'matrix.form.edit.leadTested'),
   row,
   fields: rowFields(file, subjects, t),
@@ -72,7 +72,7 @@ export const editRowForm = (file: EngagementFile, subjects: string[], row: Matri
 
 export const resultForm = (row: MatrixRow, t: Translate): Form => ({
   key: 'result',
-  action: `${rowAddress(row)}/result`,
+  action: `${rowPath(row)}/result`,
   lead: t('matrix.form.result.lead', {control: row.control ?? '', risk: row.risk}),
   row,
   fields: [
@@ -84,7 +84,7 @@ export const resultForm = (row: MatrixRow, t: Translate): Form => ({
 
 export const draftForm = (row: MatrixRow, severities: readonly string[]): Form => ({
   key: 'draft',
-  action: `${rowAddress(row)}/findings`,
+  action: `${rowPath(row)}/findings`,
   row,
   fields: [
     {name: 'title', kind: 'text', label: 'finding.field.title', max: 240},
@@ -108,7 +108,7 @@ export function linkForm({engagement, matrix, findings}: EngagementFile, values:
   const standing = findings.filter(({state}) => state !== 'withdrawn')
   return {
     key: 'link',
-    action: `${matrixAddress(engagement.id)}/findings`,
+    action: `${matrixPath(engagement.id)}/findings`,
     fields: [
       field('findingId', 'select', {options: standing.map((it) => ({value: it.id, label: findingLink(it, t).label}))}),
       field('rowId', 'select', {options: rows}),

@@ -7,7 +7,7 @@ import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {inspectedFinding} from '../finding/finding.store.ts'
 import {reportedStanding, summaryOf} from './matrix.paper.ts'
 import {matrixOf} from './matrix.store.ts'
-import {gapsOf, matrixAddress} from './matrix.ts'
+import {gapsOf, matrixPath} from './matrix.ts'
 import {caveatsOf, findingLink, findingsOn, levelBadge, noteOf, rowLink} from './matrix-words.ts'
 
 /** The rows on which a finding hangs. The agency, which reads the finding but does not inspect it, gets no panel. */
@@ -21,7 +21,7 @@ export const matrixPanels: PanelsFor = async ({db}, {ability}, {subject, id}, la
   const links = open && own.length < matrix.length && can(ability, 'work', 'Engagement', engagement)
   const model = {
     rows: own.map((row) => ({...rowLink(row, translator(lang)), control: row.control})),
-    link: links ? `${matrixAddress(engagement.id)}/findings?findingId=${id}` : null,
+    link: links ? `${matrixPath(engagement.id)}/findings?findingId=${id}` : null,
   }
   return [{view: 'audit/matrix/_finding', model}]
 }
@@ -31,7 +31,7 @@ export const gapsShown = ({engagement, matrix, findings}: EngagementFile, t: Tra
   matrix.length === 0
     ? null
     : {
-        href: matrixAddress(engagement.id),
+        href: matrixPath(engagement.id),
         summary: summaryOf(matrix),
         rows: gapsOf(matrix).map((row) => ({
           ...rowLink(row, t),

@@ -6,7 +6,7 @@ import type {Crumb, Ctx} from '#web'
 import {hasReached, isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {above, assertWorks, engagementReaderOf, type FileRead, fileOf} from '../programme/programme-reading.ts'
-import {type MatrixRow, matrixAddress} from './matrix.ts'
+import {type MatrixRow, matrixPath} from './matrix.ts'
 
 /** Consulting has no programme, and so no matrix. */
 export async function matrixFileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
@@ -31,5 +31,5 @@ export function rowIn(ctx: Ctx, {file}: FileRead): MatrixRow {
 
 export const matrixCrumbs = (engagement: Pick<EngagementTable, 'id' | 'title'>, t: Translate): Crumb[] => [
   ...above(engagement, t),
-  {label: t('matrix.title'), href: matrixAddress(engagement.id)},
+  {label: t('matrix.title'), href: matrixPath(engagement.id)},
 ]

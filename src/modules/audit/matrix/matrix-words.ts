@@ -1,8 +1,8 @@
 // Says a row in words, the same way on pages and papers.
 import type {Translate} from '#core'
-import {findingAddress} from '../finding/finding.ts'
+import {findingPath} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import {levelOf, type MatrixRow, retractedOn, rowAddress, type Standing, standingOf} from './matrix.ts'
+import {levelOf, type MatrixRow, retractedOn, rowPath, type Standing, standingOf} from './matrix.ts'
 import type {RowWords} from './tables.ts'
 
 const levelTones = {high: 'attention', medium: 'info', low: 'neutral'}
@@ -50,7 +50,7 @@ export const noteOf = ({result, resultNote}: MatrixRow): string | null => (resul
 /** A row as it is named on the pages of what hangs on it. */
 export const rowLink = (row: MatrixRow, t: Translate) => ({
   label: t('matrix.numbered', {number: row.number, risk: row.risk}),
-  href: rowAddress(row),
+  href: rowPath(row),
   standing: standingBadge(row, t),
 })
 
@@ -66,5 +66,5 @@ export const caveatsOf = (row: MatrixRow, findings: readonly FindingTable[], t: 
 
 export const findingLink = ({id, number, title}: FindingTable, t: Translate) => ({
   label: t('finding.numbered', {number, title}),
-  href: findingAddress(id),
+  href: findingPath(id),
 })

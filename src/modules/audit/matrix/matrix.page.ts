@@ -1,17 +1,17 @@
 // The page of a matrix, and that of one of its rows.
 import {can} from '#core'
 import {confirmButton} from '#web'
-import {engagementAddress, hasReached} from '../engagement/engagement.ts'
+import {engagementPath, hasReached} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {stateBadge, takesDrafts} from '../finding/finding.ts'
-import {programmeAddress} from '../programme/procedure.ts'
+import {programmePath} from '../programme/procedure.ts'
 import {stateBadgeOf} from '../programme/programme.page.ts'
 import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {programmeState} from '../programme/programme-review.ts'
 import {inspects} from '../team/inspected.ts'
 import type {EarlierMatrix} from './earlier.store.ts'
-import {libraryAddress} from './library/library.ts'
-import {isWeak, lacksProcedure, levelsFrom, type MatrixRow, matrixAddress, rowAddress, sameRisk} from './matrix.ts'
+import {libraryPath} from './library/library.ts'
+import {isWeak, lacksProcedure, levelsFrom, type MatrixRow, matrixPath, rowPath, sameRisk} from './matrix.ts'
 import {matrixCrumbs} from './matrix-reading.ts'
 import {findingLink, findingsOn, noteOf, rowLink, standingBadge, wordsShown} from './matrix-words.ts'
 
@@ -30,7 +30,7 @@ export function matrixPage(read: MatrixRead & {copies: boolean}, reader: Engagem
   const {ability, t} = reader
   const {matrix} = file
   const {edits, sees} = mayOf(read, reader)
-  const base = matrixAddress(engagement.id)
+  const base = matrixPath(engagement.id)
   const title = t('matrix.title')
   const state = programmeState(file)
   const item = (key: string, href: string, icon: string) => ({label: t(key), href, icon})
@@ -43,11 +43,11 @@ export function matrixPage(read: MatrixRead & {copies: boolean}, reader: Engagem
     library: edits ? `${base}/library` : null,
     copy: edits && copies ? `${base}/earlier` : null,
     more: [
-      item('programme.title', programmeAddress(engagement.id), 'clipboard'),
+      item('programme.title', programmePath(engagement.id), 'clipboard'),
       ...(matrix.length > 0 ? [item('matrix.print', `${base}/print`, 'printer')] : []),
-      item('programme.planPrint', `${engagementAddress(engagement.id)}/plan/print`, 'printer'),
+      item('programme.planPrint', `${engagementPath(engagement.id)}/plan/print`, 'printer'),
       ...(can(ability, 'read', 'MatrixTemplate', engagement)
-        ? [item('matrix.library.title', libraryAddress, 'sheet')]
+        ? [item('matrix.library.title', libraryPath, 'sheet')]
         : []),
     ],
     notices: edits ? noticesOf(file, sees, reader) : [],
@@ -73,8 +73,8 @@ function noticesOf(file: EngagementFile, sees: boolean, {t}: EngagementReader) {
     text: null,
     items,
   })
-  const sign = {text: t('matrix.notice.sign'), href: programmeAddress(engagement.id)}
-  const make = {text: t('matrix.form.tests.title'), href: `${matrixAddress(engagement.id)}/tests`}
+  const sign = {text: t('matrix.notice.sign'), href: programmePath(engagement.id)}
+  const make = {text: t('matrix.form.tests.title'), href: `${matrixPath(engagement.id)}/tests`}
   const named = silent.map((row) => rowLink(row, t)).map(({label, href}) => ({text: label, href}))
   return [
     ...(programmeState(file) === 'changed' ? [notice('attention', 'changed', [sign])] : []),
@@ -90,14 +90,14 @@ function rowShown(row: MatrixRow, read: MatrixRead, reader: EngagementReader) {
   const {engagement, file, earlier} = read
   const {t} = reader
   const {judges, sees} = mayOf(read, reader)
-  const address = rowAddress(row)
+  const path = rowPath(row)
   const before = earlier
     .flatMap(({fiscalYear, matrix}) => matrix.map((each) => ({...each, fiscalYear})))
     .find((each) => sameRisk(each, row) && each.control === row.control && each.result !== null)
   return {
     id: row.id,
     number: row.number,
-    href: address,
+    href: path,
     ...wordsShown(row, t),
     standing: standingBadge(row, t),
     note: noteOf(row),
@@ -107,12 +107,12 @@ function rowShown(row: MatrixRow, read: MatrixRead, reader: EngagementReader) {
         ? {
             id,
             label: t('matrix.procedureNumbered', {number: at + 1, subject}),
-            href: `${programmeAddress(engagement.id)}#procedure-${id}`,
+            href: `${programmePath(engagement.id)}#procedure-${id}`,
           }
         : [],
     ),
     findings: sees ? findingsOn(row, file.findings).map((each) => findingLink(each, t)) : [],
-    record: judges && row.control !== null ? `${address}/result` : null,
+    record: judges && row.control !== null ? `${path}/result` : null,
   }
 }
 
@@ -120,7 +120,7 @@ export function rowPage(row: MatrixRow, read: MatrixRead, reader: EngagementRead
   const {engagement, file} = read
   const {ability, t} = reader
   const {edits, sees} = mayOf(read, reader)
-  const [base, address] = [matrixAddress(engagement.id), rowAddress(row)]
+  const [base, path] = [matrixPath(engagement.id), rowPath(row)]
   const title = t('matrix.rowTitle', {number: row.number})
   const shown = rowShown(row, read, reader)
   const button = (key: string, action: string, more: {danger?: true} = {}) =>
@@ -142,7 +142,7 @@ export function rowPage(row: MatrixRow, read: MatrixRead, reader: EngagementRead
         .filter(({procedureId}) => procedureId === each.id)
         .map(({id, reference, title}) => ({
           label: `${reference} ${title}`,
-          href: `${engagementAddress(engagement.id)}/papers/${id}`,
+          href: `${engagementPath(engagement.id)}/papers/${id}`,
         })),
     })),
     sees,
@@ -152,13 +152,13 @@ export function rowPage(row: MatrixRow, read: MatrixRead, reader: EngagementRead
       .map((each) => ({
         ...findingLink(each, t),
         state: stateBadge(each, t),
-        removal: edits ? button('unlink', `${address}/findings/${each.id}/removal`) : null,
+        removal: edits ? button('unlink', `${path}/findings/${each.id}/removal`) : null,
       })),
-    edit: edits ? `${address}/edit` : null,
+    edit: edits ? `${path}/edit` : null,
     another: edits && row.control !== null ? `${base}/rows/new?like=${row.id}` : null,
-    draft: edits && takesDrafts(engagement) ? `${address}/findings/new` : null,
+    draft: edits && takesDrafts(engagement) ? `${path}/findings/new` : null,
     link: edits && free ? `${base}/findings?rowId=${row.id}` : null,
-    keep: edits && can(ability, 'keep', 'MatrixTemplate', engagement) ? button('keep', `${address}/library`) : null,
-    removal: edits && unused ? button('removal', `${address}/removal`, {danger: true}) : null,
+    keep: edits && can(ability, 'keep', 'MatrixTemplate', engagement) ? button('keep', `${path}/library`) : null,
+    removal: edits && unused ? button('removal', `${path}/removal`, {danger: true}) : null,
   }
 }

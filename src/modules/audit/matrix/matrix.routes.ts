@@ -14,9 +14,9 @@ import {
   wordsFor,
 } from '#web'
 import {readForm} from '#web/fields'
-import {engagementsAddress, hasReached} from '../engagement/engagement.ts'
+import {engagementsPath, hasReached} from '../engagement/engagement.ts'
 import {matrixSheet} from '../engagement/engagement-plan.paper.ts'
-import {findingAddress, takesDrafts} from '../finding/finding.ts'
+import {findingPath, takesDrafts} from '../finding/finding.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {engagementOf, engagementReaderOf, type FileRead} from '../programme/programme-reading.ts'
 import {inspects} from '../team/inspected.ts'
@@ -26,12 +26,12 @@ import {keepInLibrary} from './library/library.actions.ts'
 import {libraryOf} from './library/library.store.ts'
 import {addRow, changeRow, recordResult, removeRow} from './matrix.actions.ts'
 import {type MatrixRead, matrixPage, rowPage} from './matrix.page.ts'
-import {draftForm, linkForm, matrixAddress, resultForm, rowAddress, rowForm} from './matrix.ts'
+import {draftForm, linkForm, matrixPath, resultForm, rowForm, rowPath} from './matrix.ts'
 import {draftFromRow, linkFinding, unlinkFinding} from './matrix-finding.actions.ts'
 import * as forms from './matrix-form.page.ts'
 import {matrixFileOf, rowIn, workedOn} from './matrix-reading.ts'
 
-const base = `${engagementsAddress}/:id/matrix`
+const base = `${engagementsPath}/:id/matrix`
 const row = `${base}/rows/:row`
 
 type Form = Parameters<typeof forms.matrixForm>[1]
@@ -71,7 +71,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     }),
     submit: change(async (tx, {engagementId}, ctx) => {
       await addRow(tx, engagementId, readForm(rowForm, ctx.state.body))
-      return [matrixAddress(engagementId), 'added']
+      return [matrixPath(engagementId), 'added']
     }),
   })
   router.get(row, (ctx) => showRow(ctx as Ctx, deps))
@@ -80,7 +80,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     show: form(async (read, ctx, t) => forms.editRowForm(read.file, await subjectsFor(read, ctx), rowIn(ctx, read), t)),
     submit: change(async (tx, ids, ctx) => {
       const untested = await changeRow(tx, ids.engagementId, ids.id, readForm(rowForm, ctx.state.body))
-      return [rowAddress(ids), untested ? 'untested' : 'changed']
+      return [rowPath(ids), untested ? 'untested' : 'changed']
     }),
   })
   formRoute(router, {
@@ -92,7 +92,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     }),
     submit: change(async (tx, ids, ctx) => {
       await recordResult(tx, ids.engagementId, ids.id, readForm(resultForm, ctx.state.body))
-      return [matrixAddress(ids.engagementId), 'recorded']
+      return [matrixPath(ids.engagementId), 'recorded']
     }),
   })
   actionRoute(
@@ -100,7 +100,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     `${row}/removal`,
     change(async (tx, {engagementId, id}) => {
       await removeRow(tx, engagementId, id)
-      return [matrixAddress(engagementId), 'removed']
+      return [matrixPath(engagementId), 'removed']
     }),
   )
   actionRoute(
@@ -108,7 +108,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     `${row}/library`,
     change(async (tx, ids) => {
       await keepInLibrary(tx, ids.engagementId, ids.id)
-      return [rowAddress(ids), 'kept']
+      return [rowPath(ids), 'kept']
     }),
   )
   formRoute(router, {
@@ -120,7 +120,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     }),
     submit: change(async (tx, {engagementId, id}, ctx) => {
       const findingId = await draftFromRow(tx, engagementId, id, readForm(draftForm, ctx.state.body))
-      return [findingAddress(findingId), 'drafted']
+      return [findingPath(findingId), 'drafted']
     }),
   })
   formRoute(router, {
@@ -129,7 +129,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     submit: change(async (tx, {engagementId}, ctx) => {
       const given = readForm(linkForm, ctx.state.body)
       await linkFinding(tx, engagementId, given)
-      return [rowAddress({engagementId, id: given.rowId}), 'linked']
+      return [rowPath({engagementId, id: given.rowId}), 'linked']
     }),
   })
   actionRoute(
@@ -137,7 +137,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     `${row}/findings/:finding/removal`,
     change(async (tx, ids, ctx) => {
       await unlinkFinding(tx, ids.engagementId, {rowId: ids.id, findingId: String(ctx.params.finding)})
-      return [rowAddress(ids), 'unlinked']
+      return [rowPath(ids), 'unlinked']
     }),
   )
 }

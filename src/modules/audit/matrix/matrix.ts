@@ -1,13 +1,13 @@
 // The risk and control matrix of an engagement: its rows, how grave a risk is, its gaps, and what a signature covers.
 import {z} from 'zod'
 import {alsoBetween, choice, optionalChoice, optionalText, problemAt, requiredText, ticked} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {MatrixRowTable, RowWords, TestResult} from './tables.ts'
 
-export const matrixAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/matrix`
-export const rowAddress = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
-  `${matrixAddress(engagementId)}/rows/${id}`
+export const matrixPath = (engagementId: string): string => `${engagementPath(engagementId)}/matrix`
+export const rowPath = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
+  `${matrixPath(engagementId)}/rows/${id}`
 
 /** A row with its number in the matrix, and the ids of what hangs on it. */
 export type MatrixRow = MatrixRowTable & {number: number; procedureIds: string[]; findingIds: string[]}

@@ -4,7 +4,7 @@ import {confirmButton, type FieldDefinition, formPage, type Given} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
 import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
-import {meetingAddress, meetingKinds, meetingsAddress} from './audit-meeting.ts'
+import {meetingKinds, meetingPath, meetingsPath} from './audit-meeting.ts'
 
 export function meetingsPage(
   {engagement, file}: FileRead,
@@ -14,7 +14,7 @@ export function meetingsPage(
   const {t} = reader
   const title = t('programme.meeting.many')
   const works = mayWork(file, reader)
-  const base = meetingsAddress(engagement.id)
+  const base = meetingsPath(engagement.id)
   return {
     title,
     crumbs: [...above(engagement, t), {label: title, href: null}],
@@ -27,12 +27,12 @@ export function meetingsPage(
       place: row.place,
       attendees: row.attendees,
       minutes: row.minutes,
-      edit: works ? `${meetingAddress(engagement.id, row.id)}/edit` : null,
-      print: `${meetingAddress(engagement.id, row.id)}/print`,
+      edit: works ? `${meetingPath(engagement.id, row.id)}/edit` : null,
+      print: `${meetingPath(engagement.id, row.id)}/print`,
       removal: works
         ? confirmButton(
             {
-              action: `${meetingAddress(engagement.id, row.id)}/removal`,
+              action: `${meetingPath(engagement.id, row.id)}/removal`,
               label: t('programme.meeting.remove'),
               what: t('programme.meeting.removeWhat', {kind: t(`programme.meeting.kind.${row.kind}`), day: row.heldOn}),
               danger: true,
@@ -59,7 +59,7 @@ export function meetingPage(
   t: Translate,
 ) {
   const key = row ? 'edit' : 'new'
-  const back = meetingsAddress(engagement.id)
+  const back = meetingsPath(engagement.id)
   const fields: FieldDefinition[] = [
     {
       name: 'kind',
@@ -77,7 +77,7 @@ export function meetingPage(
     lead: t('programme.meeting.lead'),
     verb: t(`programme.meeting.${key}.submit`),
     above: [...above(engagement, t), {label: t('programme.meeting.many'), href: back}],
-    action: row ? `${meetingAddress(engagement.id, row.id)}/edit` : back,
+    action: row ? `${meetingPath(engagement.id, row.id)}/edit` : back,
     back,
     version: row?.version ?? 0,
   }

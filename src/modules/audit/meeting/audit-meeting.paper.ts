@@ -7,7 +7,7 @@ import {formatDay} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {Sheet} from '../engagement/engagement-plan.paper.ts'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
-import {meetingsAddress} from './audit-meeting.ts'
+import {meetingsPath} from './audit-meeting.ts'
 
 const titles = {opening: 'รายงานการประชุมเปิดการตรวจสอบ', closing: 'รายงานการประชุมปิดการตรวจสอบ'}
 
@@ -20,7 +20,7 @@ export async function meetingSheet(deps: Deps, engagement: EngagementRow, row: A
     annex: null,
     office: [...new Set([unit, office])].filter(Boolean).join(' '),
     under: `เรื่อง ${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}${place}`,
-    back: meetingsAddress(engagement.id),
+    back: meetingsPath(engagement.id),
     blocks: [heading('ผู้มาประชุม'), text(row.attendees), heading('เรื่องที่ประชุม'), text(row.minutes)],
     signers: [
       {name: blank, post: 'ผู้จดรายงานการประชุม', when: null, how: null},

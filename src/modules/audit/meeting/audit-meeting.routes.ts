@@ -3,18 +3,18 @@ import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
 import {changeMeeting, recordMeeting, removeMeeting} from './audit-meeting.actions.ts'
 import {meetingPage, meetingsPage} from './audit-meeting.page.ts'
 import {meetingSheet} from './audit-meeting.paper.ts'
 import {meetingOf, meetingsOf} from './audit-meeting.store.ts'
-import {meetingForm, meetingsAddress} from './audit-meeting.ts'
+import {meetingForm, meetingsPath} from './audit-meeting.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(engagementOf, meetingsAddress, 'programme.meeting.said.')
+const change = changing(engagementOf, meetingsPath, 'programme.meeting.said.')
 
-const base = `${engagementsAddress}/:id/meetings`
+const base = `${engagementsPath}/:id/meetings`
 const one = `${base}/:meeting`
 
 /** Opening and closing meetings of an engagement, with their minutes. */

@@ -1,10 +1,10 @@
 // The meetings that open and close an audit at the agency, with their minutes.
 import {z} from 'zod'
 import {choice, optionalText, requiredText, thaiDate} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 
-export const meetingsAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/meetings`
-export const meetingAddress = (engagementId: string, id: string): string => `${meetingsAddress(engagementId)}/${id}`
+export const meetingsPath = (engagementId: string): string => `${engagementPath(engagementId)}/meetings`
+export const meetingPath = (engagementId: string, id: string): string => `${meetingsPath(engagementId)}/${id}`
 
 /** Words `programme.meeting.kind.<kind>`. */
 export const meetingKinds = ['opening', 'closing'] as const

@@ -2,13 +2,13 @@
 import {type Caller, can, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
-import {engagementAddress} from '../engagement/engagement.ts'
-import {editionAddress} from '../finding/edition/edition.ts'
-import {findingAddress} from '../finding/finding.ts'
-import {handsOf, paperAddress} from '../paper/working-paper.ts'
-import {programmeAddress} from '../programme/procedure.ts'
+import {engagementPath} from '../engagement/engagement.ts'
+import {editionPath} from '../finding/edition/edition.ts'
+import {findingPath} from '../finding/finding.ts'
+import {handsOf, paperPath} from '../paper/working-paper.ts'
+import {programmePath} from '../programme/procedure.ts'
 import {tortsOf} from '../tort/tort.store.ts'
-import {tortAddress} from '../tort/tort.ts'
+import {tortPath} from '../tort/tort.ts'
 import {
   answersThatCame,
   editionsProposed,
@@ -40,7 +40,7 @@ async function engagements(me: Me): Promise<Task[]> {
     return {
       label: say('leads', {title}),
       about: say(`stage.${dueOn === null ? 'plain' : stage}`, {state}),
-      href: engagementAddress(id),
+      href: engagementPath(id),
       dueOn,
     }
   })
@@ -50,7 +50,7 @@ async function procedures(me: Me): Promise<Task[]> {
   return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn}) => ({
     label: say('procedure', {subject}),
     about: say('within', {title}),
-    href: `${programmeAddress(engagementId)}#procedure-${id}`,
+    href: `${programmePath(engagementId)}#procedure-${id}`,
     dueOn,
   }))
 }
@@ -64,7 +64,7 @@ async function notes(me: Me): Promise<Task[]> {
     return {
       label: say(answeredAt === null ? 'note' : 'noteAnswered', {reference, title}),
       about: say('within', {title: note.engagementTitle}),
-      href: `${paperAddress({engagementId, id: paperId})}#note-${id}`,
+      href: `${paperPath({engagementId, id: paperId})}#note-${id}`,
       dueOn: null,
       cameOn: bangkokDay(answeredAt ?? notedAt),
       ...(answeredAt === null && {notice: 'returned'}),
@@ -85,7 +85,7 @@ async function answers(me: Me): Promise<Task[]> {
     .map(({id, title, source, engagementTitle, stance, confirmedOn}) => ({
       label: say(stance === 'agree' ? 'answer' : 'objection', {title}),
       about: engagementTitle === null ? {key: `followUp.source.${source}`} : say('within', {title: engagementTitle}),
-      href: `${findingAddress(id)}#follow-up`,
+      href: `${findingPath(id)}#follow-up`,
       dueOn: null,
       cameOn: confirmedOn ?? me.today,
     }))
@@ -95,7 +95,7 @@ async function editions(me: Me): Promise<Task[]> {
   return (await editionsProposed(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
     label: say(kind, {title}),
     about: say('within', {title: engagementTitle}),
-    href: editionAddress(id),
+    href: editionPath(id),
     dueOn: null,
     cameOn: proposedOn,
     notice: 'decide',
@@ -107,7 +107,7 @@ async function replies(me: Me): Promise<Task[]> {
   return (await repliesDue(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
     label: say('reply', {title}),
     about: say('letter', {source, letter: sourceLetter ?? ''}),
-    href: `${findingAddress(id)}#letter`,
+    href: `${findingPath(id)}#letter`,
     dueOn: replyDueOn,
   }))
 }
@@ -127,7 +127,7 @@ async function torts(me: Me): Promise<Task[]> {
     return {
       label: say('tort', {title: tort.title}),
       about: reassigns ? {key: 'tort.impairedTodo'} : say('tortNext', {next: tort.next ?? 'closing'}),
-      href: tortAddress(tort.id),
+      href: tortPath(tort.id),
       dueOn: due?.on ?? null,
       secret: true,
     }

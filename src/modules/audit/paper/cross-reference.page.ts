@@ -1,21 +1,21 @@
 import type {Translate} from '#core'
 import {confirmButton} from '#web'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {CrossReferenceTable} from '../engagement/tables.ts'
 import type {ReferenceEnd} from './cross-reference.store.ts'
-import {paperAddress} from './working-paper.ts'
+import {paperPath} from './working-paper.ts'
 
 type Read = {references: readonly CrossReferenceTable[]; ends: ReadonlyMap<string, ReferenceEnd>}
 
 /** The references of a paper or finding. */
-export const referencesAddress = (engagementId: string, fromId: string): string =>
-  `${engagementAddress(engagementId)}/references/${fromId}`
+export const referencesPath = (engagementId: string, fromId: string): string =>
+  `${engagementPath(engagementId)}/references/${fromId}`
 
 /** The address of the page that shows one end. */
 export const hrefOf = (end: ReferenceEnd, engagementId: string): string =>
   end.kind === 'finding'
     ? `/audit/findings/${end.id}`
-    : `${paperAddress({engagementId, id: end.paperId ?? end.id})}${end.kind === 'evidence' ? '#evidence' : ''}`
+    : `${paperPath({engagementId, id: end.paperId ?? end.id})}${end.kind === 'evidence' ? '#evidence' : ''}`
 
 export const endWords = ({kind, label, title}: ReferenceEnd, t: Translate): string =>
   t(`paper.link.${kind}`, {label, title})
@@ -46,7 +46,7 @@ export function referenceLines({references, ends}: Read, {id, writes}: Of, t: Tr
         writes && own === id
           ? confirmButton(
               {
-                action: `${referencesAddress(engagementId, id)}/${other.id}/removal`,
+                action: `${referencesPath(engagementId, id)}/${other.id}/removal`,
                 label: t('paper.link.remove'),
                 what: t('paper.link.removeWhat', {what: endWords(other, t)}),
               },

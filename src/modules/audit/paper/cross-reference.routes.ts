@@ -12,14 +12,14 @@ import {
   show,
   wordsFor,
 } from '#web'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {addReference, removeReference} from './cross-reference.actions.ts'
-import {endWords, hrefOf, referencesAddress} from './cross-reference.page.ts'
+import {endWords, hrefOf, referencesPath} from './cross-reference.page.ts'
 import {type ReferenceEnd, referenceEnds} from './cross-reference.store.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import {paperFileOf, writtenFileOf} from './read-paper.ts'
 
-const all = `${engagementsAddress}/:id/references/:fromId`
+const all = `${engagementsPath}/:id/references/:fromId`
 
 /** Cross references between papers, findings and evidence. */
 export function crossReferenceRoutes(router: Routes, deps: Deps): void {
@@ -63,7 +63,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       above: [...crumbsTo(engagement, t), {label: endWords(end, t), href: back}],
       lead: t('paper.link.lead'),
       verb: t('paper.link.add'),
-      action: referencesAddress(engagement.id, end.id),
+      action: referencesPath(engagement.id, end.id),
       back,
     },
     [{name: 'toId', kind: 'select', label: 'paper.link.to', options}],

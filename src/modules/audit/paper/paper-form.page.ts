@@ -6,7 +6,7 @@ import type {ReviewWay} from '../programme/review-way.ts'
 import {mostSent} from './evidence-sent.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import type {PaperRow, procedureChoices} from './working-paper.store.ts'
-import {longTexts, paperAddress, papersAddress, secondLookChecklist} from './working-paper.ts'
+import {longTexts, paperPath, papersPath, secondLookChecklist} from './working-paper.ts'
 
 type Procedures = Awaited<ReturnType<typeof procedureChoices>>
 
@@ -42,7 +42,7 @@ function fieldsOf(procedures: Procedures): FieldDefinition[] {
 type NewRead = {engagement: EngagementTable; procedures: Procedures; reference: string; procedureId: string | null}
 
 export function newPaperForm({engagement, procedures, reference, procedureId}: NewRead, given: Given, t: Translate) {
-  const back = papersAddress(engagement.id)
+  const back = papersPath(engagement.id)
   const from = procedures.find(({id}) => id === procedureId)
   const page = formPage(
     {
@@ -67,7 +67,7 @@ type EditRead = {engagement: EngagementTable; paper: PaperRow; procedures: Proce
  * If somebody else has saved the paper meanwhile, their text is shown beside what was typed, so that nothing is lost.
  */
 export function editPaperForm({engagement, paper, procedures, accountId}: EditRead, given: Given, t: Translate) {
-  const back = paperAddress(paper)
+  const back = paperPath(paper)
   const others = paper.preparerId !== accountId
   const page = formPage(
     {
@@ -107,8 +107,8 @@ const theirsOf = (paper: PaperRow, given: Given, t: Translate) =>
 type Of = {engagement: EngagementTable; paper: PaperRow}
 
 const placeOf = ({engagement, paper}: Of, t: Translate) => ({
-  above: [...crumbsTo(engagement, t), {label: `${paper.reference} ${paper.title}`, href: paperAddress(paper)}],
-  back: paperAddress(paper),
+  above: [...crumbsTo(engagement, t), {label: `${paper.reference} ${paper.title}`, href: paperPath(paper)}],
+  back: paperPath(paper),
 })
 
 export function sentEvidenceForm(of: Of, options: Option[], given: Given, t: Translate) {

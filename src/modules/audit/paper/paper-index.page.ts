@@ -2,11 +2,11 @@ import type {Translate} from '#core'
 import {keptFor} from '#lib'
 import {formModel} from '#web'
 import type {EngagementHead} from '../engagement/engagement.store.ts'
-import {engagementAddress, engagementsAddress} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
 import {type ListedPaper, papersPageSize} from './paper-list.store.ts'
-import {paperAddress, paperStates, papersAddress, whyNotWritten} from './working-paper.ts'
+import {paperPath, paperStates, papersPath, whyNotWritten} from './working-paper.ts'
 
 /** The filter as it appears in the address: `notes` and `mine` are `yes` or absent. */
 export type AskedFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mine?: 'yes'; procedure?: string}
@@ -29,18 +29,18 @@ export const stateBadge = (state: WorkingPaperTable['state'], t: Translate) => (
 
 /** The breadcrumbs above every page about an engagement's papers. */
 export const crumbsTo = ({id, title}: Pick<EngagementTable, 'id' | 'title'>, t: Translate) => [
-  {label: t('paper.engagements'), href: engagementsAddress},
-  {label: title, href: engagementAddress(id)},
-  {label: t('paper.title'), href: papersAddress(id)},
+  {label: t('paper.engagements'), href: engagementsPath},
+  {label: title, href: engagementPath(id)},
+  {label: t('paper.title'), href: papersPath(id)},
 ]
 
 /** The working papers of an engagement, ordered by reference. */
 export function papersPage({engagement, writes, rows, counts, filter, onFirst}: IndexRead, {t}: PageReader) {
-  const address = papersAddress(engagement.id)
+  const path = papersPath(engagement.id)
   const fields = Object.entries(filter)
   const withFields = (more: [string, string][]) => {
     const all = [...fields, ...more]
-    return all.length === 0 ? address : `${address}?${new URLSearchParams(all)}`
+    return all.length === 0 ? path : `${path}?${new URLSearchParams(all)}`
   }
   const shown = rows.slice(0, papersPageSize)
   const last = shown.at(-1)
@@ -52,26 +52,26 @@ export function papersPage({engagement, writes, rows, counts, filter, onFirst}: 
     crumbs: crumbsTo(engagement, t).map((crumb, at) => (at === 2 ? {...crumb, href: null} : crumb)),
     lead: t('paper.lead', {total, ...counts}),
     why: why ? t(why.key) : null,
-    filters: filtersOf(address, filter, t),
+    filters: filtersOf(path, filter, t),
     chips: fields.map(([name, value]) => ({
       label: name === 'state' ? t(`paper.state.${value}`) : t(`paper.filter.${name}`),
-      href: `${address}?${new URLSearchParams(fields.filter(([each]) => each !== name))}`,
+      href: `${path}?${new URLSearchParams(fields.filter(([each]) => each !== name))}`,
     })),
-    clear: address,
+    clear: path,
     items: itemsOf(shown, t),
     next,
     total: fields.length === 0 ? total : null,
     pager: {more: next !== null || !onFirst, first: onFirst ? null : withFields([]), next},
-    add: writes ? `${address}/new` : null,
-    print: total > 0 ? `${address}/print` : null,
+    add: writes ? `${path}/new` : null,
+    print: total > 0 ? `${path}/print` : null,
     empty: {
       why: t(fields.length > 0 ? 'paper.noneFound' : 'paper.none'),
       todo: fields.length === 0 && writes ? t('paper.noneTodo') : null,
       action:
         fields.length > 0
-          ? {label: t('list.clear'), href: address}
+          ? {label: t('list.clear'), href: path}
           : writes
-            ? {label: t('paper.new'), href: `${address}/new`}
+            ? {label: t('paper.new'), href: `${path}/new`}
             : null,
     },
   }
@@ -113,7 +113,7 @@ function itemsOf(rows: ListedPaper[], t: Translate) {
   const badges = rowBadges(t)
   return rows.map((row) => ({
     id: row.id,
-    href: paperAddress(row),
+    href: paperPath(row),
     reference: row.reference,
     title: row.title,
     state: badges[row.state],

@@ -9,7 +9,7 @@ import type {ListedPaper} from './paper-list.store.ts'
 import {sampleLine, shortHash} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
 import {type Sample, sampleOf} from './sample.ts'
-import {longTexts, paperAddress, paperContent, papersAddress, resultsIn} from './working-paper.ts'
+import {longTexts, paperContent, paperPath, papersPath, resultsIn} from './working-paper.ts'
 
 const t = translator('th')
 const day = (on: string | null) => (on === null ? '' : formatDay(on, 'th', 'long'))
@@ -26,7 +26,7 @@ export function paperPrint(read: PaperRead, unitName: string, annex: readonly Pa
   return {
     title: `${t('paper.one')} ${paper.reference}`,
     crumbs: [],
-    back: paperAddress(paper),
+    back: paperPath(paper),
     head: headOf(engagement, unitName),
     name: t('paper.one'),
     reference: paper.reference,
@@ -108,7 +108,7 @@ export function indexPrint(engagement: EngagementRow, rows: readonly ListedPaper
   return {
     title: t('paper.index'),
     crumbs: [],
-    back: papersAddress(engagement.id),
+    back: papersPath(engagement.id),
     head: headOf(engagement, unitName),
     name: t('paper.index'),
     reference: null,
@@ -136,7 +136,7 @@ export function samplePrint({engagement, paper}: PaperRead, sample: Sample, unit
   return {
     title: `${t('paper.sample.one')} ${paper.reference}`,
     crumbs: [],
-    back: paperAddress(paper),
+    back: paperPath(paper),
     head: headOf(engagement, unitName),
     name: t('paper.sample.one'),
     reference: paper.reference,

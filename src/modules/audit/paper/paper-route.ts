@@ -3,11 +3,11 @@
 import {type Deps, type Tx, transact} from '#core'
 import {type Ctx, callerOf, type Done} from '#web'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {paperFileOf, paperOf} from './read-paper.ts'
-import {paperAddress} from './working-paper.ts'
+import {paperPath} from './working-paper.ts'
 
-export const papersRoute = `${engagementsAddress}/:id/papers`
+export const papersRoute = `${engagementsPath}/:id/papers`
 export const paperRoute = `${papersRoute}/:paperId`
 
 export async function unitNameOf(deps: Deps, unitId: string): Promise<string> {
@@ -25,7 +25,7 @@ export async function changePaper(
   const paper = await paperOf(ctx, deps, engagement.id)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, engagement.id, paper.id)
-    return paperAddress(paper)
+    return paperPath(paper)
   })
   return {location, said: {key: said}}
 }

@@ -5,7 +5,7 @@ import {confirmButton} from '#web'
 import {isReviewer} from '../programme/review-way.ts'
 import type {PaperRead} from './read-paper.ts'
 import {mayClear} from './review-note.ts'
-import {paperAddress} from './working-paper.ts'
+import {paperPath} from './working-paper.ts'
 
 type Note = PaperRead['notes'][number]
 type Reader = {accountId: string | null; reviews: boolean; t: Translate}
@@ -14,7 +14,7 @@ type Reader = {accountId: string | null; reviews: boolean; t: Translate}
 export function noteLines({paper, notes, writes, asked}: PaperRead, {accountId, reviews, t}: Reader) {
   const reviewer = isReviewer(asked, accountId)
   return notes.map((note) => {
-    const address = `${paperAddress(paper)}/notes/${note.id}`
+    const path = `${paperPath(paper)}/notes/${note.id}`
     const open = note.clearedAt === null
     const clears = reviews && open && note.answer !== null && mayClear(note, reviewer, accountId)
     return {
@@ -30,18 +30,15 @@ export function noteLines({paper, notes, writes, asked}: PaperRead, {accountId, 
       state: noteState(note, t),
       reply:
         writes && open && note.notedBy !== accountId
-          ? {href: `${address}/answer`, label: t(note.answer === null ? 'paper.note.reply' : 'paper.note.replyAnew')}
+          ? {href: `${path}/answer`, label: t(note.answer === null ? 'paper.note.reply' : 'paper.note.replyAnew')}
           : null,
-      clear: clears ? clearButton(note, address, t) : null,
+      clear: clears ? clearButton(note, path, t) : null,
     }
   })
 }
 
-const clearButton = ({version}: Note, address: string, t: Translate) =>
-  confirmButton(
-    {action: `${address}/clearing`, label: t('paper.note.clear'), what: t('paper.note.clearWhat'), version},
-    t,
-  )
+const clearButton = ({version}: Note, path: string, t: Translate) =>
+  confirmButton({action: `${path}/clearing`, label: t('paper.note.clear'), what: t('paper.note.clearWhat'), version}, t)
 
 function noteState({answer, clearedAt}: Note, t: Translate) {
   if (clearedAt !== null) return {label: t('paper.note.cleared'), tone: 'good'}

@@ -2,10 +2,10 @@
 // returned programme, for whoever submitted it.
 import {type Caller, canSome, type Deps} from '#core'
 import type {Tile} from '#services/tasks'
-import {programmeAddress} from '../programme/procedure.ts'
+import {programmePath} from '../programme/procedure.ts'
 import {preparersOf, programmeState} from '../programme/programme-review.ts'
 import {papersToReview, programmesSigned} from './to-review.store.ts'
-import {handsOf, papersAddress} from './working-paper.ts'
+import {handsOf, papersPath} from './working-paper.ts'
 
 export async function reviewTiles({db}: Deps, {actor, ability}: Caller): Promise<Tile[]> {
   const {accountId} = actor
@@ -22,7 +22,7 @@ export async function reviewTiles({db}: Deps, {actor, ability}: Caller): Promise
   const programmeTile = ({id, title}: (typeof signed)[number], what: string, notice: 'decide' | 'returned'): Tile => ({
     label: {key: `programme.tile.${what}`, values: {title}},
     count: null,
-    href: programmeAddress(id),
+    href: programmePath(id),
     tone: 'due',
     notice,
   })
@@ -33,7 +33,7 @@ export async function reviewTiles({db}: Deps, {actor, ability}: Caller): Promise
     ...[...Map.groupBy(papers, ({engagementId}) => engagementId)].map(([id, some]) => ({
       label: {key: 'paper.tile.review', values: {title: some[0]?.title ?? ''}},
       count: some.length,
-      href: `${papersAddress(id)}?state=prepared`,
+      href: `${papersPath(id)}?state=prepared`,
       tone: 'due' as const,
       notice: 'decide' as const,
     })),

@@ -5,7 +5,7 @@ import {drawSample, hashOfLines, type Sample} from './sample.ts'
 import {type Population, populationForm, populationIn} from './sample-asked.ts'
 import {paperToWrite, writeInPaper} from './working-paper.actions.ts'
 import {papers, visiblePaper} from './working-paper.store.ts'
-import {paperAddress} from './working-paper.ts'
+import {paperPath} from './working-paper.ts'
 
 type Drawing = Pick<Sample, 'size' | 'method' | 'seed'> & {version: number}
 type SampleAsked = Population & Drawing
@@ -18,12 +18,12 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Abo
   if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
   return {
     office: {area: 'audit', unitId: paper.unitId},
-    from: {label: 'paper.sample.draw', href: `${paperAddress(paper)}/sample`},
+    from: {label: 'paper.sample.draw', href: `${paperPath(paper)}/sample`},
     form: populationForm(column),
     atOnce: true,
     async take(tx, {name}, table) {
       await samplePaper(tx, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})
-      return {location: paperAddress(paper), said: {key: 'paper.said.sampled'}}
+      return {location: paperPath(paper), said: {key: 'paper.said.sampled'}}
     },
   }
 }

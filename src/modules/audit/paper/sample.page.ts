@@ -5,7 +5,7 @@ import type {EngagementTable} from '../engagement/tables.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import {mostLines, sampleMethods} from './sample.ts'
 import type {PaperRow} from './working-paper.store.ts'
-import {paperAddress} from './working-paper.ts'
+import {paperPath} from './working-paper.ts'
 
 const populations = ['numbers', 'list', 'workbook'] as const
 
@@ -15,7 +15,7 @@ export function sampleForm(
   given: Given,
   t: Translate,
 ) {
-  const back = paperAddress(paper)
+  const back = paperPath(paper)
   return formPage(
     {
       title: t('paper.sample.draw'),

@@ -3,13 +3,13 @@ import type {TimelineEvent} from '#services/history'
 import {confirmButton} from '#web'
 import {isReviewer, wayOf} from '../programme/review-way.ts'
 import type {PageReader} from '../reader.ts'
-import {referenceLines, referencesAddress} from './cross-reference.page.ts'
+import {referenceLines, referencesPath} from './cross-reference.page.ts'
 import {crumbsTo, stateBadge} from './paper-index.page.ts'
 import {sampleLine, shortHash, signaturesOfPage, waysOfPage} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
 import {noteLines} from './review-note.page.ts'
 import {sampleOf} from './sample.ts'
-import {longTexts, missingParts, paperAddress, restsOn, whyNotWritten} from './working-paper.ts'
+import {longTexts, missingParts, paperPath, restsOn, whyNotWritten} from './working-paper.ts'
 
 type Reader = PageReader & {accountId: string | null}
 type History = {events: TimelineEvent[]; all: string | null}
@@ -17,7 +17,7 @@ type History = {events: TimelineEvent[]; all: string | null}
 /** One working paper with everything that belongs to it, and what this reader can do next. */
 export function paperPage(read: PaperRead, history: History, {ability, accountId, t}: Reader) {
   const {engagement, paper, writes, asked, notes} = read
-  const address = paperAddress(paper)
+  const path = paperPath(paper)
   const title = `${paper.reference} ${paper.title}`
   const written = whyNotWritten(engagement)
   const missing = missingParts(paper)
@@ -33,22 +33,22 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
     waits: waits(read, {missing, open, writes}, t),
     facts: factsOf(read, t),
     texts: longTexts.map((part) => ({part, label: t(`paper.${part}`), text: paper[part]})),
-    sample: sampleOfPage(read, address, t),
-    drawSample: writes ? `${address}/sample` : null,
-    evidence: evidenceLines(read, address, t),
-    addEvidence: writes ? `${address}/evidence/new` : null,
-    useSent: writes ? `${address}/evidence/sent` : null,
+    sample: sampleOfPage(read, path, t),
+    drawSample: writes ? `${path}/sample` : null,
+    evidence: evidenceLines(read, path, t),
+    addEvidence: writes ? `${path}/evidence/new` : null,
+    useSent: writes ? `${path}/evidence/sent` : null,
     notes: noteLines(read, {accountId, reviews: reviewer, t}),
-    addNote: reviewer && paper.state !== 'reviewed' && isReviewer(asked, accountId) ? `${address}/notes/new` : null,
+    addNote: reviewer && paper.state !== 'reviewed' && isReviewer(asked, accountId) ? `${path}/notes/new` : null,
     references: referenceLines(read, {id: paper.id, writes}, t),
-    addReference: writes ? `${referencesAddress(engagement.id, paper.id)}/new` : null,
+    addReference: writes ? `${referencesPath(engagement.id, paper.id)}/new` : null,
     signatures: signaturesOfPage(read, t),
     ways: waysOfPage(read, accountId, t),
-    edit: writes ? `${address}/edit` : null,
+    edit: writes ? `${path}/edit` : null,
     sign: writes && missing.length === 0 ? signButton(read, t) : null,
-    review: way !== null && open === 0 ? {href: `${address}/review`, label: t(`paper.review.${way}`)} : null,
+    review: way !== null && open === 0 ? {href: `${path}/review`, label: t(`paper.review.${way}`)} : null,
     removal: removalButton(read, t),
-    print: `${address}/print`,
+    print: `${path}/print`,
     can: {write: writes, review: way !== null && open === 0},
     version: paper.version,
     history: history.events,
@@ -61,7 +61,7 @@ const signButton = ({paper, unsigned}: PaperRead, t: Translate) =>
   paper.state === 'draft' && unsigned === null
     ? confirmButton(
         {
-          action: `${paperAddress(paper)}/signature`,
+          action: `${paperPath(paper)}/signature`,
           label: t('paper.sign'),
           what: t('paper.signWhat', {reference: paper.reference}),
           follows: [t('paper.signFollows')],
@@ -76,7 +76,7 @@ const removalButton = ({paper, writes, signatures, evidence, notes}: PaperRead, 
   writes && signatures.length === 0 && evidence.length === 0 && notes.length === 0
     ? confirmButton(
         {
-          action: `${paperAddress(paper)}/removal`,
+          action: `${paperPath(paper)}/removal`,
           label: t('paper.remove'),
           what: t('paper.removeWhat', {reference: paper.reference}),
           danger: true,
@@ -94,7 +94,7 @@ function waits({paper, unsigned}: PaperRead, {missing, open, writes}: Waiting, t
       tone: 'info',
       title: t('paper.unsignable'),
       text: null,
-      items: missing.map((part) => ({text: t(`paper.${part}`), href: `${paperAddress(paper)}/edit#f-${part}`})),
+      items: missing.map((part) => ({text: t(`paper.${part}`), href: `${paperPath(paper)}/edit#f-${part}`})),
     }
   if (unsigned) return {tone: 'info', title: t(unsigned.key, unsigned.values), text: null, items: []}
   if (paper.state === 'prepared' && open > 0)
@@ -121,7 +121,7 @@ function factsOf({paper, procedure}: PaperRead, t: Translate) {
   ]
 }
 
-function sampleOfPage({paper}: PaperRead, address: string, t: Translate) {
+function sampleOfPage({paper}: PaperRead, path: string, t: Translate) {
   const sample = sampleOf(paper.sample)
   if (!sample) return null
   return {
@@ -140,19 +140,19 @@ function sampleOfPage({paper}: PaperRead, address: string, t: Translate) {
             .join(', ')
         : null,
     more: sample.drawn.length > shownOfSample ? t('paper.sample.more', {count: sample.drawn.length}) : null,
-    print: `${address}/sample/print`,
-    export: `${address}/sample.xlsx`,
+    print: `${path}/sample/print`,
+    export: `${path}/sample.xlsx`,
   }
 }
 
 const shownOfSample = 25
 
-function evidenceLines({evidence, signatures, writes}: PaperRead, address: string, t: Translate) {
+function evidenceLines({evidence, signatures, writes}: PaperRead, path: string, t: Translate) {
   const byId = new Map(evidence.map((row) => [row.id, row]))
   const line = (row: (typeof evidence)[number]) => ({
     id: row.id,
     name: row.name,
-    href: row.origin === null ? `/files/${row.fileId}` : `${address}/evidence/${row.id}/file`,
+    href: row.origin === null ? `/files/${row.fileId}` : `${path}/evidence/${row.id}/file`,
     origin: row.originWords,
     edition: t('paper.evidence.edition', {number: row.edition}),
     hash: shortHash(row.sha256),
@@ -173,12 +173,12 @@ function evidenceLines({evidence, signatures, writes}: PaperRead, address: strin
     .map((row) => ({
       ...line(row),
       earlier: earlier(row),
-      replace: writes ? `${address}/evidence/${row.id}/replacement` : null,
+      replace: writes ? `${path}/evidence/${row.id}/replacement` : null,
       removal:
         writes && !signatures.some((signature) => restsOn(signature, row.id))
           ? confirmButton(
               {
-                action: `${address}/evidence/${row.id}/removal`,
+                action: `${path}/evidence/${row.id}/removal`,
                 label: t('paper.evidence.remove'),
                 what: t('paper.evidence.removeWhat', {name: row.name}),
                 danger: true,

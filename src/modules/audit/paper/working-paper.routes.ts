@@ -24,11 +24,11 @@ import {paperPage} from './working-paper.page.ts'
 import {lastReference, procedureChoices, visiblePaperById} from './working-paper.store.ts'
 import {
   nextReference,
-  paperAddress,
+  paperPath,
   paperReviewed,
   paperSigned,
   paperStates,
-  papersAddress,
+  papersPath,
   workingPaper,
 } from './working-paper.ts'
 
@@ -79,7 +79,7 @@ async function leadToPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const row = idPattern.test(id) ? await visiblePaperById(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   ctx.status = 303
-  ctx.redirect(paperAddress(row))
+  ctx.redirect(paperPath(row))
 }
 
 function filterOf({state, notes, mine, procedure}: Ctx['query']): AskedFilter {
@@ -135,7 +135,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {engagement} = await paperFileOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const id = await openPaper(tx, engagement.id, readForm(workingPaper, ctx.state.body))
-    return paperAddress({engagementId: engagement.id, id})
+    return paperPath({engagementId: engagement.id, id})
   })
   return {location, said: {key: 'paper.said.opened'}, created: true}
 }
@@ -181,7 +181,7 @@ async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
   const {engagement} = await paperFileOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await removePaper(tx, engagement.id, String(ctx.params.paperId))
-    return papersAddress(engagement.id)
+    return papersPath(engagement.id)
   })
   return {location, said: {key: 'paper.said.removed'}}
 }

@@ -3,13 +3,13 @@ import {z} from 'zod'
 import type {Message} from '#lib'
 import {arabicDigits} from '#thai'
 import {choices, optionalText, requiredText} from '#web/fields'
-import {engagementAddress, isConsulting} from '../engagement/engagement.ts'
+import {engagementPath, isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable, EvidenceTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {sampleOf} from './sample.ts'
 
-export const papersAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/papers`
-export const paperAddress = ({engagementId, id}: Pick<WorkingPaperTable, 'engagementId' | 'id'>): string =>
-  `${papersAddress(engagementId)}/${id}`
+export const papersPath = (engagementId: string): string => `${engagementPath(engagementId)}/papers`
+export const paperPath = ({engagementId, id}: Pick<WorkingPaperTable, 'engagementId' | 'id'>): string =>
+  `${papersPath(engagementId)}/${id}`
 
 export const paperStates = ['draft', 'prepared', 'reviewed'] as const satisfies readonly WorkingPaperTable['state'][]
 

@@ -6,9 +6,9 @@ import type {Panel} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
 import {type PaperRef, returnedNotice} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
-import {notWhole, riskAddress} from '../risk/risk-assessment.ts'
+import {notWhole, riskPath} from '../risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../tables.ts'
-import {capacityOf, fiscalMonths, planAddress, plansAddress} from './annual-audit-plan.ts'
+import {capacityOf, fiscalMonths, planPath, plansPath} from './annual-audit-plan.ts'
 import {itemOf, leftOutOf} from './plan-item.page.ts'
 import type {LeftOut, PlanItemRow} from './plan-item.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
@@ -42,7 +42,7 @@ export type PlanRead = {
 
 export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
   const {plan, edition, editions, items, inner, history} = read
-  const address = planAddress(plan.id)
+  const path = planPath(plan.id)
   const may = (action: Action<'AnnualAuditPlan'>) => can(ability, action, 'AnnualAuditPlan', plan)
   const latest = editions[0]?.id === edition.id
   const draft = latest && edition.state === 'draft'
@@ -57,7 +57,7 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
   return {
     title: nameOf(plan.fiscalYear, t),
     crumbs: [
-      {label: t('audit.plan.many'), href: plansAddress},
+      {label: t('audit.plan.many'), href: plansPath},
       {label: nameOf(plan.fiscalYear, t), href: null},
     ],
     badge: inner ? editionBadge(edition, t) : null,
@@ -71,29 +71,29 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
       fact('audit.approvedBy', plan.approvedBy ? t(`audit.approver.${plan.approvedBy}`) : null),
       fact('audit.publishedOn', day(plan.publishedOn), plan.publishedLetter),
     ],
-    foundation: inner && foundationOf(read, inner, address, edits, t, lang),
+    foundation: inner && foundationOf(read, inner, path, edits, t, lang),
     capacity: inner && capacityBars(read, t),
-    items: items.map((item, at) => itemOf(item, at, read, address, edits, t)),
+    items: items.map((item, at) => itemOf(item, at, read, path, edits, t)),
     months: fiscalMonths.map((month) => t(`audit.month.${month}`)),
     totals: {
       personDays: items.reduce((sum, {personDays}) => sum + personDays, 0),
       budget: formatBaht(items.reduce((sum, {budget}) => sum + budget, 0)),
     },
-    leftOut: inner ? inner.leftOut.map((each) => leftOutOf(each, read.basis, address, edits, t)) : [],
+    leftOut: inner ? inner.leftOut.map((each) => leftOutOf(each, read.basis, path, edits, t)) : [],
     showsLeftOut: inner !== null,
-    addItem: edits ? `${address}/items/new` : null,
-    propose: draft && may('propose') ? `${address}/proposal` : null,
+    addItem: edits ? `${path}/items/new` : null,
+    propose: draft && may('propose') ? `${path}/proposal` : null,
     newEdition:
       latest && (edition.state === 'approved' || edition.state === 'rejected') && may('draft')
-        ? `${address}/editions/new`
+        ? `${path}/editions/new`
         : null,
-    publish: plan.approvedOn !== null && may('propose') ? `${address}/publication` : null,
-    compare: inner ? `${address}/comparison` : null,
-    print: inner ? `${address}/print` : null,
-    menu: edits ? [discardLink(address, t)] : [],
+    publish: plan.approvedOn !== null && may('propose') ? `${path}/publication` : null,
+    compare: inner ? `${path}/comparison` : null,
+    print: inner ? `${path}/print` : null,
+    menu: edits ? [discardLink(path, t)] : [],
     editions: inner
       ? editions.map((each) => ({
-          href: latestFirst(editions, each) ? address : `${address}?edition=${each.number}`,
+          href: latestFirst(editions, each) ? path : `${path}?edition=${each.number}`,
           label: t('audit.plan.editionNumber', {number: each.number}),
           badge: editionBadge(each, t),
           approvedOn: day(each.approvedOn),
@@ -116,7 +116,7 @@ type Inner = NonNullable<PlanRead['inner']>
 function foundationOf(
   {plan, edition}: PlanRead,
   {assessment, longTerm, longTermThere}: Inner,
-  address: string,
+  path: string,
   edits: boolean,
   t: Translate,
   lang: PageReader['lang'],
@@ -124,12 +124,12 @@ function foundationOf(
   const assessedOn = assessment?.completedOn ?? null
   return {
     text: edition.foundation,
-    edit: edits ? `${address}/foundation` : null,
+    edit: edits ? `${path}/foundation` : null,
     facts: [
       {
         label: t('audit.plan.riskAssessedOn'),
         value: assessedOn ? formatDay(assessedOn, lang, 'long') : t('audit.plan.riskNotConcluded'),
-        href: `${riskAddress}?year=${plan.fiscalYear}`,
+        href: `${riskPath}?year=${plan.fiscalYear}`,
         note: [assessment?.completedByName, notWhole(assessment, t)].filter(Boolean).join(' · ') || null,
       },
       {

@@ -13,7 +13,7 @@ import {notWhole, sayRisk} from '../risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {planEnded} from './annual-audit-plan.actions.ts'
 import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
-import {capacityOf, planAddress, planMatter} from './annual-audit-plan.ts'
+import {capacityOf, planMatter, planPath} from './annual-audit-plan.ts'
 import {itemsOf, type LeftOut, leftOutOf, type PlanItemRow} from './plan-item.store.ts'
 import {basisOfYear} from './planning-basis.store.ts'
 import {workingDaysOf} from './working-days.ts'
@@ -21,7 +21,7 @@ import {workingDaysOf} from './working-days.ts'
 export const planSheet = memorandum({
   matter: planMatter,
   subject: 'AnnualAuditPlan',
-  back: planAddress,
+  back: planPath,
   draw: (db, id) => drawPlan(db, id),
 })
 
@@ -29,7 +29,7 @@ export const planPaper: PaperKind = {
   label: 'audit.plan.one',
   subject: 'AnnualAuditPlan',
   routes: [toGovernor, throughDeputy],
-  href: planAddress,
+  href: planPath,
   draw: drawPlan,
   printed: planSheet,
   ended: planEnded,

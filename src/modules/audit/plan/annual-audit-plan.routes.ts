@@ -1,6 +1,6 @@
 import {type Action, can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {fiscalYearOf} from '#thai'
 import {
@@ -26,7 +26,7 @@ import {beginEdition, makePlan, proposePlan, publishPlan, settleFoundation} from
 import {planPage} from './annual-audit-plan.page.ts'
 import {planPaper, planSheet} from './annual-audit-plan.paper.ts'
 import {editionsOfPlans, visiblePlans} from './annual-audit-plan.store.ts'
-import {newEdition, newPlan, planAddress, planFoundation, planPublication, plansAddress} from './annual-audit-plan.ts'
+import {newEdition, newPlan, planFoundation, planPath, planPublication, plansPath} from './annual-audit-plan.ts'
 import {comparisonPage} from './plan-comparison.page.ts'
 import {editionForm, foundationForm, planYearForm} from './plan-form.page.ts'
 import {planItemRoutes} from './plan-item.routes.ts'
@@ -36,15 +36,15 @@ import {plansPage} from './plans.page.ts'
 import {draftedPlan, planOf, readComparison, readPlan} from './read-plan.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(planOf, planAddress)
+const change = changing(planOf, planPath)
 
-const one = `${plansAddress}/:id`
+const one = `${plansPath}/:id`
 
 export function planRoutes(router: Routes, deps: Deps): void {
-  router.get(plansAddress, (ctx) => showPlans(ctx as Ctx, deps))
+  router.get(plansPath, (ctx) => showPlans(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${plansAddress}/new`,
-    action: plansAddress,
+    path: `${plansPath}/new`,
+    action: plansPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -129,7 +129,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AnnualAuditPlan')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    planAddress(await makePlan(tx, unit.id, readForm(newPlan, ctx.state.body).year)),
+    planPath(await makePlan(tx, unit.id, readForm(newPlan, ctx.state.body).year)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
@@ -162,8 +162,8 @@ async function showOwnForm(
 }
 
 const above = (plan: AnnualAuditPlanTable, t: ReturnType<typeof wordsFor>) => [
-  {label: t('audit.plan.many'), href: plansAddress},
-  {label: t('audit.plan.ofYear', {year: plan.fiscalYear}), href: planAddress(plan.id)},
+  {label: t('audit.plan.many'), href: plansPath},
+  {label: t('audit.plan.ofYear', {year: plan.fiscalYear}), href: planPath(plan.id)},
 ]
 
 async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
@@ -176,7 +176,7 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const t = wordsFor(ctx)
   const name = t('audit.plan.ofYear', {year: plan.fiscalYear})
   const page = {
-    ...proposalForm({name, back: planAddress(plan.id), above: above(plan, t), routes: planPaper.routes}, given, t),
+    ...proposalForm({name, back: planPath(plan.id), above: above(plan, t), routes: planPaper.routes}, given, t),
     returned: returnedNotice(read.inner?.papers ?? [], isDraft, t),
     against: objectionsTo(read, await thingsOfItems(deps.db, read.edition.id), t),
     panels: read.inner?.panels ?? [],
@@ -185,7 +185,7 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 }
 
 const publicationForm: OwnForm = (plan, given, t) => {
-  const back = planAddress(plan.id)
+  const back = planPath(plan.id)
   const words = {
     title: t('audit.planForm.publication.title'),
     lead: t('audit.planForm.publication.lead', {year: plan.fiscalYear}),
@@ -197,7 +197,7 @@ const publicationForm: OwnForm = (plan, given, t) => {
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await planOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionAddress(await proposePlan(tx, deps, id, readForm(proposal, ctx.state.body))),
+    decisionPath(await proposePlan(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

@@ -1,7 +1,7 @@
 import {type Ability, entity, namesFrom, type Reader, type Writer, withEvents} from '#core'
 import {decided} from '../approval.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../tables.ts'
-import {planAddress} from './annual-audit-plan.ts'
+import {planPath} from './annual-audit-plan.ts'
 
 /** What the trail tells of a plan, its editions and their items. */
 export const toldOf = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
@@ -11,7 +11,7 @@ export const plans = entity('annualAuditPlan', {
   // whoever sees a plan because it was published does not see its drafts
   toldTo: 'inspect',
   name: namesFrom('annualAuditPlan', ({fiscalYear}) => `แผนการตรวจสอบประจำปี พ.ศ. ${fiscalYear}`),
-  page: {label: 'audit.record.plan', table: 'annual_audit_plan', href: planAddress},
+  page: {label: 'audit.record.plan', table: 'annual_audit_plan', href: planPath},
   own: ['recordedAt', 'recordedByName'],
 })
 

@@ -19,8 +19,8 @@ import {fiscalYear} from '../universe/auditable.ts'
 
 export const planMatter = 'annual-audit-plan'
 
-export const plansAddress = '/audit/plans'
-export const planAddress = (id: string): string => `${plansAddress}/${id}`
+export const plansPath = '/audit/plans'
+export const planPath = (id: string): string => `${plansPath}/${id}`
 
 /** The months in the order of a fiscal year. */
 export const fiscalMonths = [10, 11, 12, 1, 2, 3, 4, 5, 6, 7, 8, 9] as const

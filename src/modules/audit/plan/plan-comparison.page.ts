@@ -1,6 +1,6 @@
 import {formatBaht} from '#thai'
 import type {PageReader} from '../reader.ts'
-import {planAddress, plansAddress} from './annual-audit-plan.ts'
+import {planPath, plansPath} from './annual-audit-plan.ts'
 import type {PlanItemRow} from './plan-item.store.ts'
 import {matchItems} from './plan-matching.ts'
 import type {readComparison} from './read-plan.ts'
@@ -24,8 +24,8 @@ export function comparisonPage({now, before}: Awaited<ReturnType<typeof readComp
   return {
     title: t('audit.comparison.title', {year, before: year - 1}),
     crumbs: [
-      {label: t('audit.plan.many'), href: plansAddress},
-      {label: t('audit.plan.ofYear', {year}), href: planAddress(now.plan.id)},
+      {label: t('audit.plan.many'), href: plansPath},
+      {label: t('audit.plan.ofYear', {year}), href: planPath(now.plan.id)},
       {label: t('audit.comparison.short'), href: null},
     ],
     lead: before ? t('audit.comparison.lead') : t('audit.comparison.none', {before: year - 1}),

@@ -5,7 +5,7 @@ import {type Agency, agencyOptions} from '../agencies.ts'
 import {approvers} from '../approver.ts'
 import {auditKinds} from '../audit-kind.ts'
 import type {AnnualAuditPlanTable, AuditableTable, PlanEditionTable, PlanItemTable} from '../tables.ts'
-import {fiscalMonths, planAddress, plansAddress} from './annual-audit-plan.ts'
+import {fiscalMonths, planPath, plansPath} from './annual-audit-plan.ts'
 
 type Values = Record<string, string | string[]>
 
@@ -14,11 +14,11 @@ const place = (plan: AnnualAuditPlanTable, key: string, action: string, t: Trans
   lead: t(`audit.planForm.${key}.lead`, {year: plan.fiscalYear}),
   verb: t(`audit.planForm.${key}.submit`),
   above: [
-    {label: t('audit.plan.many'), href: plansAddress},
-    {label: t('audit.plan.ofYear', {year: plan.fiscalYear}), href: planAddress(plan.id)},
+    {label: t('audit.plan.many'), href: plansPath},
+    {label: t('audit.plan.ofYear', {year: plan.fiscalYear}), href: planPath(plan.id)},
   ],
-  action: `${planAddress(plan.id)}/${action}`,
-  back: planAddress(plan.id),
+  action: `${planPath(plan.id)}/${action}`,
+  back: planPath(plan.id),
   ...(version === undefined ? {} : {version}),
 })
 
@@ -28,9 +28,9 @@ export const planYearForm = (years: readonly number[], given: Given, t: Translat
       title: t('audit.planForm.new.title'),
       lead: t('audit.planForm.new.lead'),
       verb: t('audit.planForm.new.submit'),
-      above: [{label: t('audit.plan.many'), href: plansAddress}],
-      action: plansAddress,
-      back: plansAddress,
+      above: [{label: t('audit.plan.many'), href: plansPath}],
+      action: plansPath,
+      back: plansPath,
     },
     [
       {

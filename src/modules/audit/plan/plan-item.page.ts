@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {confirmButton} from '#web'
 import {riskBadge} from '../universe/auditable.page.ts'
-import {auditableAddress} from '../universe/auditable.ts'
+import {auditablePath} from '../universe/auditable.ts'
 import {fiscalMonths} from './annual-audit-plan.ts'
 import type {LeftOut, PlanItemRow} from './plan-item.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
@@ -12,7 +12,7 @@ export function itemOf(
   item: PlanItemRow,
   at: number,
   {names, basis, inner}: {names: ReadonlyMap<string, string>; basis: PlanningBasis; inner: object | null},
-  address: string,
+  path: string,
   edits: boolean,
   t: Translate,
 ) {
@@ -35,11 +35,11 @@ export function itemOf(
     budget: formatBaht(item.budget),
     risk: inner ? riskBadge(item.risk, basis, t) : null,
     ordered: item.orderedBy ? t('audit.plan.orderedBy', {name: item.orderedBy, letter: item.orderLetter ?? ''}) : null,
-    edit: edits ? `${address}/items/${item.id}/edit` : null,
+    edit: edits ? `${path}/items/${item.id}/edit` : null,
     removal: edits
       ? confirmButton(
           {
-            action: `${address}/items/${item.id}/removal`,
+            action: `${path}/items/${item.id}/removal`,
             label: t('audit.plan.removeItem'),
             what: t('audit.plan.removeItemWhat', {what: item.what}),
             danger: true,
@@ -51,12 +51,12 @@ export function itemOf(
 }
 
 /** A high-risk item that is not in the plan. */
-export const leftOutOf = (each: LeftOut, basis: PlanningBasis, address: string, edits: boolean, t: Translate) => ({
+export const leftOutOf = (each: LeftOut, basis: PlanningBasis, path: string, edits: boolean, t: Translate) => ({
   name: each.name,
-  href: auditableAddress(each.id),
+  href: auditablePath(each.id),
   agency: each.agencyName,
   risk: riskBadge(each.risk, basis, t),
   reason: each.reason,
-  plan: edits ? `${address}/items/new?thing=${each.id}` : null,
-  explain: edits ? `${address}/omissions/${each.id}` : null,
+  plan: edits ? `${path}/items/new?thing=${each.id}` : null,
+  explain: edits ? `${path}/omissions/${each.id}` : null,
 })

@@ -9,16 +9,16 @@ import {auditablesOfYear, visibleAuditable} from '../universe/auditable.store.ts
 import {readWithSubject} from '../universe/subject-choice.routes.ts'
 import {subjectField} from '../universe/subject-choice.ts'
 import {editionsOfPlans} from './annual-audit-plan.store.ts'
-import {omission, planAddress, planItem, plansAddress} from './annual-audit-plan.ts'
+import {omission, planItem, planPath, plansPath} from './annual-audit-plan.ts'
 import {itemForm, omissionForm} from './plan-form.page.ts'
 import {addItem, changeItem, leaveOut, removeItem} from './plan-item.actions.ts'
 import {itemsOf, omissionsOf} from './plan-item.store.ts'
 import {draftedPlan, planOf} from './read-plan.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(planOf, planAddress)
+const change = changing(planOf, planPath)
 
-const one = `${plansAddress}/:id`
+const one = `${plansPath}/:id`
 
 /** The items of the draft edition, and the reasons for leaving out high risks. */
 export function planItemRoutes(router: Routes, deps: Deps): void {

@@ -1,6 +1,6 @@
 import type {JudgedSubject} from '#core/rules'
 import {fiscalYearStart} from '#thai'
-import {planAddress} from './annual-audit-plan.ts'
+import {planPath} from './annual-audit-plan.ts'
 import {allPlanIds, planFacts} from './annual-audit-plan-facts.store.ts'
 import {annualAuditPlan} from './annual-audit-plan-facts.ts'
 
@@ -37,6 +37,6 @@ export const judgedPlan: JudgedSubject = {
       },
     }))
   },
-  mend: (id, fact) => `${planAddress(id)}${places[fact] ?? ''}`,
+  mend: (id, fact) => `${planPath(id)}${places[fact] ?? ''}`,
   touchedBy: {hears: ['RiskAssessment', 'Auditable', 'AuditUnit', 'LongTermAuditPlan'], ids: allPlanIds},
 }

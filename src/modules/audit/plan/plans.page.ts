@@ -5,7 +5,7 @@ import {auditTabs} from '../audit-tabs.ts'
 import type {PageReader} from '../reader.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {editionBadge, nameOf} from './annual-audit-plan.page.ts'
-import {planAddress, plansAddress} from './annual-audit-plan.ts'
+import {planPath, plansPath} from './annual-audit-plan.ts'
 
 /** The plans of all years, the latest first. */
 export function plansPage(plans: AnnualAuditPlanTable[], editions: PlanEditionTable[], {ability, lang, t}: PageReader) {
@@ -16,7 +16,7 @@ export function plansPage(plans: AnnualAuditPlanTable[], editions: PlanEditionTa
       title,
       lead: t('audit.plan.lead'),
       ...auditTabs('plans', ability, t),
-      add: canSome(ability, 'draft', 'AnnualAuditPlan') ? `${plansAddress}/new` : null,
+      add: canSome(ability, 'draft', 'AnnualAuditPlan') ? `${plansPath}/new` : null,
       addLabel: t('audit.planForm.new.title'),
       empty: {why: t('audit.plan.none'), todo: t('audit.plan.noneTodo'), action: null},
     },
@@ -27,7 +27,7 @@ export function plansPage(plans: AnnualAuditPlanTable[], editions: PlanEditionTa
       const edition = shown && shown.number > 1 ? t('audit.plan.editionNumber', {number: shown.number}) : null
       return {
         id: plan.id,
-        href: planAddress(plan.id),
+        href: planPath(plan.id),
         name: nameOf(plan.fiscalYear, t),
         badge: shown ? editionBadge(shown, t) : null,
         under: edition,

@@ -7,7 +7,7 @@ import type {Lang} from '#thai'
 import {type Ctx, type Given, panelsOf} from '#web'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import {longTermPlanById, longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
-import {longTermPlanAddress} from '../long-term-plan/long-term-audit-plan.ts'
+import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
 import {paperRefs} from '../paper-refs.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
@@ -82,7 +82,7 @@ async function innerOf(
     assessment: await assessmentOf(db, unitId, year),
     longTerm: cited
       ? {
-          href: longTermPlanAddress(cited.id),
+          href: longTermPlanPath(cited.id),
           name: translator(lang)('audit.plan.longTermOf', {from: cited.fromYear, to: cited.toYear}),
         }
       : null,

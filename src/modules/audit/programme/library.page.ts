@@ -3,15 +3,15 @@ import {can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {confirmButton, formModel, type Given} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
-import {addressWith, cursorOf} from '../universe/auditable.ts'
+import {cursorOf, pathWith} from '../universe/auditable.ts'
 import type {Period} from './due-days.ts'
-import {programmeAddress, sameProcedure, type Words} from './procedure.ts'
+import {programmePath, sameProcedure, type Words} from './procedure.ts'
 import {periodSaid, programmeCrumbs} from './procedure-form.page.ts'
 import {pageSize} from './procedure-template.store.ts'
-import {filterFields, type LibraryFilter, libraryAddress, templateAddress} from './procedure-template.ts'
+import {filterFields, type LibraryFilter, libraryPath, templatePath} from './procedure-template.ts'
 
 type Found = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
 
@@ -54,7 +54,7 @@ function tools(action: string, {filter, subjects}: Found, withState: boolean, t:
   )
   const sought = t('programme.library.search')
   const without = (name: string) =>
-    addressWith(
+    pathWith(
       action,
       filterFields(filter).filter(([each]) => each !== name),
     )
@@ -80,34 +80,33 @@ export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: Pag
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
   const fields = filterFields(filter)
-  const next =
-    rows.length > pageSize && last ? addressWith(libraryAddress, [...fields, ['after', cursorOf(last)]]) : null
+  const next = rows.length > pageSize && last ? pathWith(libraryPath, [...fields, ['after', cursorOf(last)]]) : null
   const narrowed = fields.length > 0
-  const add = canSome(ability, 'keep', 'ProcedureTemplate') ? `${libraryAddress}/new` : null
+  const add = canSome(ability, 'keep', 'ProcedureTemplate') ? `${libraryPath}/new` : null
   return {
     title,
     crumbs: [
-      {label: t('programme.engagements'), href: engagementsAddress},
+      {label: t('programme.engagements'), href: engagementsPath},
       {label: title, href: null},
     ],
     sentence: t(filter.withdrawn ? 'programme.library.countWithdrawn' : 'programme.library.count', {count: total}),
-    ...tools(libraryAddress, found, true, t),
+    ...tools(libraryPath, found, true, t),
     items: shown.map((row) => {
       const keeps = can(ability, 'keep', 'ProcedureTemplate', row)
       return {
         ...shownOf(row),
-        edit: keeps ? `${templateAddress(row.id)}/edit` : null,
+        edit: keeps ? `${templatePath(row.id)}/edit` : null,
         turn: keeps ? turn(row, t) : null,
       }
     }),
     next,
     total,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : addressWith(libraryAddress, fields), next},
+    pager: {more: next !== null || !onFirst, first: onFirst ? null : pathWith(libraryPath, fields), next},
     add,
     empty: {
       why: t(narrowed ? 'programme.library.noneFound' : 'programme.library.none'),
       todo: t(narrowed ? 'programme.library.searchOtherwise' : 'programme.library.noneTodo'),
-      action: narrowed ? {label: t('list.clear'), href: libraryAddress} : null,
+      action: narrowed ? {label: t('list.clear'), href: libraryPath} : null,
     },
   }
 }
@@ -125,7 +124,7 @@ function turn({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
   const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
   return confirmButton(
     {
-      action: `${templateAddress(id)}/${verb}`,
+      action: `${templatePath(id)}/${verb}`,
       label: t(`programme.${verb}.label`),
       what: t(`programme.${verb}.what`, {subject}),
       ...(withdrawn === 1 ? {} : {danger: true as const}),
@@ -142,7 +141,7 @@ type Taking = Found & {engagement: EngagementRow; period: Period | null; held: r
 export function takingPage(found: Taking, given: Given, t: Translate) {
   const {engagement, rows, held, total} = found
   const title = t('programme.form.library.title')
-  const back = programmeAddress(engagement.id)
+  const back = programmePath(engagement.id)
   const action = `${back}/library`
   const free = rows.filter((row) => !held.some((there) => sameProcedure(there, row)))
   const field = {

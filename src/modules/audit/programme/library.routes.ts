@@ -20,19 +20,19 @@ import {libraryPage} from './library.page.ts'
 import {templatePage} from './procedure-form.page.ts'
 import {addTemplate, changeTemplate, withdrawTemplate} from './procedure-template.actions.ts'
 import {countTemplates, library, listTemplates, pageSize, templateSubjects} from './procedure-template.store.ts'
-import {libraryAddress, readLibraryFilter, templateForm} from './procedure-template.ts'
+import {libraryPath, readLibraryFilter, templateForm} from './procedure-template.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(templateOf, () => libraryAddress, 'programme.said.')
+const change = changing(templateOf, () => libraryPath, 'programme.said.')
 
-const one = `${libraryAddress}/:id`
+const one = `${libraryPath}/:id`
 
 /** The library of procedures, ordered by subject. */
 export function libraryRoutes(router: Routes, deps: Deps): void {
-  router.get(libraryAddress, (ctx) => showLibrary(ctx as Ctx, deps))
+  router.get(libraryPath, (ctx) => showLibrary(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${libraryAddress}/new`,
-    action: libraryAddress,
+    path: `${libraryPath}/new`,
+    action: libraryPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -78,7 +78,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'ProcedureTemplate')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))
-    return libraryAddress
+    return libraryPath
   })
   return {location, said: {key: 'programme.said.templateAdded'}, created: true}
 }

@@ -4,8 +4,8 @@ import {type Crumb, type FieldDefinition, formPage, type Given, type Option} fro
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {AuditProcedureTable, ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {Period} from './due-days.ts'
-import {procedureAddress, programmeAddress, type Words} from './procedure.ts'
-import {libraryAddress, templateAddress} from './procedure-template.ts'
+import {procedurePath, programmePath, type Words} from './procedure.ts'
+import {libraryPath, templatePath} from './procedure-template.ts'
 import {above} from './programme-reading.ts'
 
 const label = (name: string) => `programme.field.${name}`
@@ -44,7 +44,7 @@ const valuesOf = (row: Words) => ({
 
 export const programmeCrumbs = (engagement: EngagementRow, t: Translate): Crumb[] => [
   ...above(engagement, t),
-  {label: t('programme.title'), href: programmeAddress(engagement.id)},
+  {label: t('programme.title'), href: programmePath(engagement.id)},
 ]
 
 /** Says beforehand which days procedures from elsewhere will get. */
@@ -57,7 +57,7 @@ type Of = {engagement: EngagementRow; row: AuditProcedureTable | null; team: Opt
 
 export function procedurePage({engagement, row, team}: Of, given: Given, t: Translate) {
   const key = row ? 'edit' : 'new'
-  const back = programmeAddress(engagement.id)
+  const back = programmePath(engagement.id)
   const fields: FieldDefinition[] = [
     ...wordFields('populationHelp'),
     {
@@ -76,7 +76,7 @@ export function procedurePage({engagement, row, team}: Of, given: Given, t: Tran
     lead: t(`programme.form.${key}.lead`),
     verb: t(`programme.form.${key}.submit`),
     above: programmeCrumbs(engagement, t),
-    action: row ? `${procedureAddress(engagement.id, row.id)}/edit` : `${back}/procedures`,
+    action: row ? `${procedurePath(engagement.id, row.id)}/edit` : `${back}/procedures`,
     back,
     version: row?.version ?? 0,
   }
@@ -91,14 +91,14 @@ export function procedurePage({engagement, row, team}: Of, given: Given, t: Tran
 }
 
 export function notDonePage(engagement: EngagementRow, row: AuditProcedureTable, given: Given, t: Translate) {
-  const back = programmeAddress(engagement.id)
+  const back = programmePath(engagement.id)
   return formPage(
     {
       title: t('programme.form.notDone.title'),
       lead: t('programme.form.notDone.lead', {subject: row.subject}),
       verb: t('programme.form.notDone.submit'),
       above: programmeCrumbs(engagement, t),
-      action: `${procedureAddress(engagement.id, row.id)}/not-done`,
+      action: `${procedurePath(engagement.id, row.id)}/not-done`,
       back,
       version: row.version,
     },
@@ -115,9 +115,9 @@ export function templatePage(row: ProcedureTemplateTable | null, given: Given, t
     title: t(`programme.form.${key}.title`),
     lead: t(`programme.form.${key}.lead`),
     verb: t(`programme.form.${key}.submit`),
-    above: [{label: t('programme.library.title'), href: libraryAddress}],
-    action: row ? templateAddress(row.id) : libraryAddress,
-    back: libraryAddress,
+    above: [{label: t('programme.library.title'), href: libraryPath}],
+    action: row ? templatePath(row.id) : libraryPath,
+    back: libraryPath,
     version: row?.version ?? 0,
   }
   return formPage(place, wordFields('populationKindHelp'), given, t, row ? valuesOf(row) : {})

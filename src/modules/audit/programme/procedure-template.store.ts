@@ -2,14 +2,14 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, entity, matches, type Reader, visible} from '#core'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {Words} from './procedure.ts'
-import {type LibraryFilter, libraryAddress} from './procedure-template.ts'
+import {type LibraryFilter, libraryPath} from './procedure-template.ts'
 
 /** Whoever may read the library may read the history of its procedures. */
 export const library = entity('procedureTemplate', {
   subject: 'ProcedureTemplate',
   event: 'audit.procedure-template',
   name: 'subject',
-  page: {label: 'programme.library.one', href: () => libraryAddress},
+  page: {label: 'programme.library.one', href: () => libraryPath},
   as: {subject: 'auditSubject', what: 'procedure'},
   known: ['subject'],
   // puts rows in order; the event's type

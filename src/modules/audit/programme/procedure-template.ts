@@ -3,8 +3,8 @@ import {z} from 'zod'
 import {idPattern} from '#lib'
 import {procedureWords} from './procedure.ts'
 
-export const libraryAddress = '/audit/procedures'
-export const templateAddress = (id: string): string => `${libraryAddress}/${id}`
+export const libraryPath = '/audit/procedures'
+export const templatePath = (id: string): string => `${libraryPath}/${id}`
 
 export const templateForm = z.object({...procedureWords, version: z.coerce.number().int().catch(0)})
 export type TemplateInput = z.output<typeof templateForm>

@@ -2,13 +2,13 @@
 import {z} from 'zod'
 import type {Day} from '#thai'
 import {choice, optionalText, optionalThaiDate, requiredText} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {PaperInFile} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 
-export const programmeAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/programme`
-export const procedureAddress = (engagementId: string, id: string): string =>
-  `${programmeAddress(engagementId)}/procedures/${id}`
+export const programmePath = (engagementId: string): string => `${engagementPath(engagementId)}/programme`
+export const procedurePath = (engagementId: string, id: string): string =>
+  `${programmePath(engagementId)}/procedures/${id}`
 
 const version = z.coerce.number().int().catch(0)
 

@@ -3,7 +3,7 @@ import {type Actor, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Crumb, Ctx} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
-import {engagementAddress, engagementsAddress, isOver} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from '../engagement/read-engagement.ts'
 import {type PageReader, readerOf} from '../reader.ts'
 
@@ -47,6 +47,6 @@ export function assertWorks({engagement, file}: FileRead, reader: EngagementRead
 }
 
 export const above = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate): Crumb[] => [
-  {label: t('programme.engagements'), href: engagementsAddress},
-  {label: title, href: engagementAddress(id)},
+  {label: t('programme.engagements'), href: engagementsPath},
+  {label: title, href: engagementPath(id)},
 ]

@@ -5,7 +5,7 @@ import {type FieldDefinition, formPage, type Given} from '#web'
 import {choices, optionalText, requiredText} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {programmeAddress} from './procedure.ts'
+import {programmePath} from './procedure.ts'
 import {programmeCrumbs} from './procedure-form.page.ts'
 import {contentOf} from './programme.ts'
 import {checklist, programmeSignOffs} from './programme-review.ts'
@@ -24,7 +24,7 @@ type Of = {engagement: EngagementRow; way: ReviewWay; content: string; edition: 
 
 /** The form for a reviewer's signature, in the way that is open to him. */
 export function reviewPage({engagement, way, content, edition, count, risks}: Of, given: Given, t: Translate) {
-  const back = programmeAddress(engagement.id)
+  const back = programmePath(engagement.id)
   const checks: FieldDefinition = {
     name: 'checks',
     kind: 'checkboxes',
@@ -63,7 +63,7 @@ export function returnPage(
   given: Given,
   t: Translate,
 ) {
-  const back = programmeAddress(engagement.id)
+  const back = programmePath(engagement.id)
   return formPage(
     {
       title: t('programme.form.return.title'),

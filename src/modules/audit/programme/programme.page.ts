@@ -4,17 +4,17 @@ import {can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {confirmButton, formModel} from '#web'
 import type {Earlier} from '../engagement/earlier.store.ts'
-import {engagementAddress, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
+import {engagementPath, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
-import {matrixAddress} from '../matrix/matrix.ts'
+import {matrixPath} from '../matrix/matrix.ts'
 import {rowLink} from '../matrix/matrix-words.ts'
-import {papersAddress, whyNotWritten} from '../paper/working-paper.ts'
+import {papersPath, whyNotWritten} from '../paper/working-paper.ts'
 import type {Period} from './due-days.ts'
-import {type Progress, procedureAddress, programmeAddress, progressOf, sameProcedure} from './procedure.ts'
+import {type Progress, procedurePath, programmePath, progressOf, sameProcedure} from './procedure.ts'
 import {periodSaid} from './procedure-form.page.ts'
-import {libraryAddress} from './procedure-template.ts'
+import {libraryPath} from './procedure-template.ts'
 import {above, type EngagementReader, type FileRead, mayWork} from './programme-reading.ts'
 import {signaturesOf} from './programme-review.page.ts'
 import {type ProgrammeState, preparersOf, programmeState, returnOf} from './programme-review.ts'
@@ -50,7 +50,7 @@ type Read = FileRead & {
 export function programmePage({engagement, file, asked, earlier}: Read, reader: EngagementReader) {
   const {ability, actor, t} = reader
   const {id} = engagement
-  const base = programmeAddress(id)
+  const base = programmePath(id)
   const state = programmeState(file)
   const works = mayWork(file, reader)
   const edits = works && !hasReached(engagement, 'final-report')
@@ -84,9 +84,9 @@ export function programmePage({engagement, file, asked, earlier}: Read, reader: 
     sendBack: reviews ? `${base}/return` : null,
     effect: works && takesEffect(file, reader) ? button('effect', `${base}/effect`) : null,
     print: file.procedures.length > 0 ? `${base}/print` : null,
-    all: canSome(ability, 'read', 'ProcedureTemplate') ? libraryAddress : null,
-    planPrint: `${engagementAddress(id)}/plan/print`,
-    matrix: isConsulting(engagement) ? null : {href: matrixAddress(id), count: file.matrix.length},
+    all: canSome(ability, 'read', 'ProcedureTemplate') ? libraryPath : null,
+    planPrint: `${engagementPath(id)}/plan/print`,
+    matrix: isConsulting(engagement) ? null : {href: matrixPath(id), count: file.matrix.length},
     notice: noticeOf(file, state, reader),
     ways: state === 'submitted' ? reviewWays(asked).map((found) => wayRow(found, t)) : [],
     own: state === 'submitted' && !reviews && preparersOf(file).includes(actor.accountId ?? ''),
@@ -142,13 +142,13 @@ function procedureOf(
   {today, t}: EngagementReader,
 ) {
   const {engagement, small, papers, procedures} = file
-  const address = procedureAddress(engagement.id, row.id)
+  const path = procedurePath(engagement.id, row.id)
   const progress = progressOf(row, papers, today)
   const own = papers.filter(({procedureId}) => procedureId === row.id)
   const move = (to: 'up' | 'down', possible: boolean) =>
     edits && possible
       ? {
-          action: `${address}/position`,
+          action: `${path}/position`,
           to,
           up: to === 'up',
           label: t(`programme.move.${to}`, {subject: row.subject}),
@@ -170,21 +170,21 @@ function procedureOf(
     risks: file.matrix.filter(({procedureIds}) => procedureIds.includes(row.id)).map((each) => rowLink(each, t)),
     papers: own.map(({id, reference, title}) => ({
       label: `${reference} ${title}`,
-      href: `${engagementAddress(engagement.id)}/papers/${id}`,
+      href: `${engagementPath(engagement.id)}/papers/${id}`,
     })),
     newPaper:
       writes && own.length === 0 && row.notDoneReason === null
-        ? `${papersAddress(engagement.id)}/new?procedure=${row.id}`
+        ? `${papersPath(engagement.id)}/new?procedure=${row.id}`
         : null,
-    edit: edits ? `${address}/edit` : null,
+    edit: edits ? `${path}/edit` : null,
     up: move('up', at > 0),
     down: move('down', at < procedures.length - 1),
-    notDone: edits && row.notDoneReason === null && own.length === 0 ? `${address}/not-done` : null,
+    notDone: edits && row.notDoneReason === null && own.length === 0 ? `${path}/not-done` : null,
     resume:
       edits && row.notDoneReason !== null
         ? confirmButton(
             {
-              action: `${address}/not-done/removal`,
+              action: `${path}/not-done/removal`,
               label: t('programme.resume.label'),
               what: t('programme.resume.what'),
               version: row.version,
@@ -193,16 +193,13 @@ function procedureOf(
           )
         : null,
     keep: keeps
-      ? confirmButton(
-          {action: `${address}/library`, label: t('programme.keep.label'), what: t('programme.keep.what')},
-          t,
-        )
+      ? confirmButton({action: `${path}/library`, label: t('programme.keep.label'), what: t('programme.keep.what')}, t)
       : null,
     removal:
       edits && own.length === 0
         ? confirmButton(
             {
-              action: `${address}/removal`,
+              action: `${path}/removal`,
               label: t('programme.removal.label'),
               what: t('programme.removal.what', {subject: row.subject}),
               danger: true,

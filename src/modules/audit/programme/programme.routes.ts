@@ -4,7 +4,7 @@ import {shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
-import {engagementsAddress, hasReached} from '../engagement/engagement.ts'
+import {engagementsPath, hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import {planSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
 import {teamOf} from '../engagement/read-engagement.ts'
@@ -19,7 +19,7 @@ import {
   removeProcedure,
 } from './procedure.actions.ts'
 import {earlierProgramme} from './procedure.store.ts'
-import {move, notDone, procedureForm, programmeAddress} from './procedure.ts'
+import {move, notDone, procedureForm, programmePath} from './procedure.ts'
 import {notDonePage, procedurePage} from './procedure-form.page.ts'
 import {keepInLibrary, takeFromLibrary} from './procedure-template.actions.ts'
 import {countTemplates, listTemplates, templateSubjects} from './procedure-template.store.ts'
@@ -32,9 +32,9 @@ import {editionOf, fingerprint, openWay} from './programme-review.ts'
 import {programmeReviewAsked} from './review-people.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(engagementOf, programmeAddress, 'programme.said.')
+const change = changing(engagementOf, programmePath, 'programme.said.')
 
-const one = `${engagementsAddress}/:id`
+const one = `${engagementsPath}/:id`
 const base = `${one}/programme`
 const row = `${base}/procedures/:procedure`
 

@@ -2,9 +2,9 @@
 import {can, canSome, translator} from '#core'
 import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
 import {issuedEnclosure, lastEdition} from '#services/documents'
-import {noticesAddress} from '../auditee/notice.ts'
+import {noticesPath} from '../auditee/notice.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import {isMember} from '../team/team.store.ts'
 import {distributions, distributionsOf} from './distribution.store.ts'
 import {issuedSince} from './distribution.ts'
@@ -34,12 +34,12 @@ export const auditMail: Dispatching = {
         label,
         edition: await lastEdition(db, kind, id),
         unitId: row.unitId,
-        back: engagementAddress(id),
+        back: engagementPath(id),
         recipients: () => holdersOver(deps, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
         contentFor: async () => ({
           subject: `${label} ${row.agencyName}`,
           enclosures: [await issuedEnclosure(db, kind, id)],
-          href: noticesAddress,
+          href: noticesPath,
         }),
       }
     })

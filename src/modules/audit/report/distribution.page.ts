@@ -6,7 +6,7 @@ import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
-import {distributionAddress, type IssuedPaper, issuedPapers, issuedSince, theAgency, ways} from './distribution.ts'
+import {distributionPath, type IssuedPaper, issuedPapers, issuedSince, theAgency, ways} from './distribution.ts'
 import {crumbsTo} from './report.page.ts'
 
 type Read = {engagement: EngagementRow; rows: DistributionTable[]; usual: ReadonlyMap<IssuedPaper, string[]>}
@@ -21,7 +21,7 @@ const withoutPaper = (named: readonly string[], received: readonly string[]): st
 
 /** `/audit/engagements/:id/distribution` */
 export function distributionPage({engagement, rows, usual}: Read, {ability, lang, t}: PageReader) {
-  const address = distributionAddress(engagement.id)
+  const path = distributionPath(engagement.id)
   const works = can(ability, 'work', 'Engagement', engagement) && engagement.state !== 'cancelled'
   const papers = issuedPapers.map((paper) => {
     const since = issuedSince(engagement, paper)
@@ -44,7 +44,7 @@ export function distributionPage({engagement, rows, usual}: Read, {ability, lang
         way: t(`distribution.way.${row.way}`),
       })),
       waiting: since === null || waiting.length === 0 ? null : waiting.join(', '),
-      record: open ? `${address}/${paper}/new` : null,
+      record: open ? `${path}/${paper}/new` : null,
     }
   })
   return {
@@ -55,7 +55,7 @@ export function distributionPage({engagement, rows, usual}: Read, {ability, lang
     items: rows.map(({paper, recipient, letter, sentOn, way}) => ({paper, recipient, letter, sentOn, way})),
     next: null,
     total: rows.length,
-    print: rows.length > 0 ? `${address}/print` : null,
+    print: rows.length > 0 ? `${path}/print` : null,
   }
 }
 
@@ -64,15 +64,15 @@ type Asked = {engagement: EngagementRow; paper: IssuedPaper; usual: string[]; gi
 /** All usual recipients who have not received it are ticked in advance. */
 export function distributionForm({engagement, paper, usual, given: had}: Asked, given: Given, t: Translate) {
   const named = namedRecipients(usual, engagement)
-  const address = distributionAddress(engagement.id)
+  const path = distributionPath(engagement.id)
   return formPage(
     {
       title: t('distribution.form.title', {paper: t(`distribution.paper.${paper}`)}),
       lead: engagement.title,
       verb: t('distribution.form.submit'),
-      above: [...crumbsTo(engagement, t), {label: t('distribution.title'), href: address}],
-      action: `${address}/${paper}`,
-      back: address,
+      above: [...crumbsTo(engagement, t), {label: t('distribution.title'), href: path}],
+      action: `${path}/${paper}`,
+      back: path,
     },
     [
       ...(named.length > 0

@@ -5,14 +5,14 @@ import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {readerOf} from '../reader.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
 import {distribute} from './distribution.actions.ts'
 import {distributionForm, distributionPage, distributionSheet} from './distribution.page.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {
-  distributionAddress,
+  distributionPath,
   type IssuedPaper,
   isIssuedPaper,
   issuedPapers,
@@ -21,7 +21,7 @@ import {
   usualRecipients,
 } from './distribution.ts'
 
-const one = `${engagementsAddress}/:id/distribution`
+const one = `${engagementsPath}/:id/distribution`
 
 export function distributionRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showList(ctx as Ctx, deps))
@@ -53,7 +53,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await inspectedEngagement(ctx, deps)
   const rows = await distributionsOf(deps.db, engagement.id)
   const document = shownDocument(distributionSheet({engagement, rows}))
-  const back = distributionAddress(engagement.id)
+  const back = distributionPath(engagement.id)
   await showDocument(ctx, deps, 'audit/finding/sheet', {title: 'บัญชีการแจกจ่ายเอกสาร', crumbs: [], document, back})
 }
 
@@ -77,7 +77,7 @@ async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
   const paper = paperOf(ctx)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await distribute(tx, id, paper, readForm(newDistribution, ctx.state.body))
-    return distributionAddress(id)
+    return distributionPath(id)
   })
   return {location, said: {key: 'distribution.said.recorded'}}
 }

@@ -2,10 +2,10 @@
 import {z} from 'zod'
 import type {SettingKey} from '#services/settings'
 import {choice, optionalText, requiredText, thaiDate} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 
-export const distributionAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/distribution`
+export const distributionPath = (engagementId: string): string => `${engagementPath(engagementId)}/distribution`
 
 /** Words `distribution.paper.<paper>`. */
 export const issuedPapers = ['notice', 'draft-report', 'report', 'follow-up-report'] as const

@@ -10,7 +10,7 @@ import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
 import {matrixOf} from '../matrix/matrix.store.ts'
 import {distributionsOf} from './distribution.store.ts'
-import {reportAddress} from './report.ts'
+import {reportPath} from './report.ts'
 
 export const draftReportLetter: PaperForm = {
   name: 'draft-report',
@@ -30,7 +30,7 @@ export const draftReportLetter: PaperForm = {
       day: engagement.draftIssuedOn,
       from,
     })
-    const model = {...sheet, signer: postOf('unit-head', names), back: reportAddress(id)}
+    const model = {...sheet, signer: postOf('unit-head', names), back: reportPath(id)}
     return {model, named: await partiesOf(deps, db, engagement)}
   },
   unkept: unkeptIn('draft-report', 'engagement', 'draftIssuedOn'),

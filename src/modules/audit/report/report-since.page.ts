@@ -7,7 +7,7 @@ import {answersIn} from '../finding/answer/answer.store.ts'
 import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
 import {editionNote} from '../finding/edition/edition.words.ts'
 import {findingsOf} from '../finding/finding.store.ts'
-import {findingAddress} from '../finding/finding.ts'
+import {findingPath} from '../finding/finding.ts'
 import type {EngagementTable} from '../tables.ts'
 
 type Reported = Pick<EngagementTable, 'id' | 'reportSubmittedOn'>
@@ -33,7 +33,7 @@ export async function sinceReport(db: Reader, engagement: Reported, t: Translate
   if (engagement.reportSubmittedOn === null) return []
   const answers = (await answersSince(db, engagement)).map(({finding, answer}) => ({
     text: t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''}),
-    href: findingAddress(finding.id),
+    href: findingPath(finding.id),
   }))
   return [...answers, ...(await editionsSince(db, engagement.id, t))]
 }

@@ -4,16 +4,16 @@ import {formatDay} from '#thai'
 import {confirmButton, type FieldDefinition, formPage, type Given, type Option} from '#web'
 import {reportTones} from '../approval.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {type Block, engagementAddress, engagementsAddress, isConsulting, isOver} from '../engagement/engagement.ts'
+import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {findingsOfAddress} from '../finding/finding.ts'
+import {findingsOfPath} from '../finding/finding.ts'
 import {findingsOfEngagement} from '../finding/finding-list.page.ts'
 import {gapsShown} from '../matrix/matrix-panels.page.ts'
 import type {PaperRef} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import type {OrderRow} from './report.store.ts'
-import {disclosureOf, reportAddress} from './report.ts'
+import {disclosureOf, reportPath} from './report.ts'
 
 export type ReportRead = {
   engagement: EngagementRow
@@ -28,8 +28,8 @@ export type ReportRead = {
 }
 
 export const crumbsTo = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
-  {label: t('finding.engagements'), href: engagementsAddress},
-  {label: title, href: engagementAddress(id)},
+  {label: t('finding.engagements'), href: engagementsPath},
+  {label: title, href: engagementPath(id)},
 ]
 
 /** `/audit/engagements/:id/report` */
@@ -37,7 +37,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
   const {ability, lang, t} = reader
   const {engagement, file, reports, orders} = read
   const [report] = reports
-  const address = reportAddress(engagement.id)
+  const path = reportPath(engagement.id)
   const may = (action: Action<'Engagement'>) => can(ability, action, 'Engagement', engagement) && !isOver(engagement)
   const draft = report === undefined || report.state === 'draft'
   const edits = draft && may('work') && !isOver(engagement)
@@ -69,19 +69,19 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       reader,
     ),
     gaps: gapsShown(file, t),
-    allFindings: findingsOfAddress(engagement.id),
+    allFindings: findingsOfPath(engagement.id),
     governorWords: report?.governorWords ?? null,
     ordersTitle: t(`report.orders.${ordersStand(report)}`),
     orders: orders.map((order) => ({
       agency: order.agencyName,
       what: order.what,
       byWhen: day(order.byWhen),
-      edit: edits && report ? `${address}/orders/${order.id}/edit` : null,
+      edit: edits && report ? `${path}/orders/${order.id}/edit` : null,
       removal:
         edits && report
           ? confirmButton(
               {
-                action: `${address}/orders/${order.id}/removal`,
+                action: `${path}/orders/${order.id}/removal`,
                 label: t('report.order.remove'),
                 what: t('report.order.removeWhat', {what: order.what}),
                 danger: true,
@@ -95,15 +95,15 @@ export function reportPage(read: ReportRead, reader: PageReader) {
         ? read.blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
         : [],
     since: read.since.length > 0 ? {tone: 'info', title: t('answer.sinceReport'), text: null, items: read.since} : null,
-    write: edits ? `${address}/edit` : null,
-    addOrder: edits && report ? `${address}/orders/new` : null,
-    propose: proposes ? `${address}/proposal` : null,
-    print: report ? `${address}/print` : null,
-    letter: engagement.draftIssuedOn === null ? null : `${address}/draft-letter`,
+    write: edits ? `${path}/edit` : null,
+    addOrder: edits && report ? `${path}/orders/new` : null,
+    propose: proposes ? `${path}/proposal` : null,
+    print: report ? `${path}/print` : null,
+    letter: engagement.draftIssuedOn === null ? null : `${path}/draft-letter`,
     editions: reports.map((each) => ({
       label: t('report.editionNumber', {number: each.edition}),
       badge: {tone: reportTones[each.state], label: t(`report.state.${each.state}`)},
-      href: each.id === report?.id ? address : `${address}/print?edition=${each.edition}`,
+      href: each.id === report?.id ? path : `${path}/print?edition=${each.edition}`,
       current: each.id === report?.id,
     })),
     papers: read.papers.map((paper) => ({...paper, badge: decisionBadge(paper.state, t)})),
@@ -120,9 +120,9 @@ const place = (engagement: EngagementRow, key: string, action: string, t: Transl
   title: t(`report.${key}.title`),
   lead: engagement.title,
   verb: t(`report.${key}.submit`),
-  above: [...crumbsTo(engagement, t), {label: t('report.one'), href: reportAddress(engagement.id)}],
-  action: `${reportAddress(engagement.id)}/${action}`,
-  back: reportAddress(engagement.id),
+  above: [...crumbsTo(engagement, t), {label: t('report.one'), href: reportPath(engagement.id)}],
+  action: `${reportPath(engagement.id)}/${action}`,
+  back: reportPath(engagement.id),
 })
 
 export function reportForm({engagement, report, ratings}: Asked, given: Given, t: Translate) {

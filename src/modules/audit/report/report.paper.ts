@@ -10,14 +10,14 @@ import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {memorandum} from '../memorandum.ts'
 import {reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
-import {disclosureOf, reportAddress, reportMatter} from './report.ts'
+import {disclosureOf, reportMatter, reportPath} from './report.ts'
 import {reportDocument} from './report-document.ts'
 import {editionsSince} from './report-since.page.ts'
 
 export const reportSheet = memorandum({
   matter: reportMatter,
   subject: 'Engagement',
-  back: reportAddress,
+  back: reportPath,
   draw: (db, id) => drawReport(db, id),
 })
 
@@ -25,7 +25,7 @@ export const reportPaper: PaperKind = {
   label: 'report.one',
   subject: 'Engagement',
   routes: [toGovernor, throughDeputy],
-  href: reportAddress,
+  href: reportPath,
   draw: drawReport,
   printed: reportSheet,
   since: editionsSince,

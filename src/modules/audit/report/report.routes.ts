@@ -1,6 +1,6 @@
 import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {contentOf, decisionAddress, decisionsOf, proposal} from '#services/approvals'
+import {contentOf, decisionPath, decisionsOf, proposal} from '#services/approvals'
 import {showDocument, showIssued} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {
@@ -18,7 +18,7 @@ import {
 } from '#web'
 import {readForm} from '#web/fields'
 import {agencies, agenciesById, agencyOptions} from '../agencies.ts'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
@@ -33,13 +33,13 @@ import {proposeReport, putOrder, removeOrder, writeReport} from './report.action
 import {crumbsTo, orderForm, reportForm, reportPage} from './report.page.ts'
 import {reportPaper, reportSheet} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
-import {reportAddress, reportOrder, reportText} from './report.ts'
+import {reportOrder, reportPath, reportText} from './report.ts'
 import {sinceReport} from './report-since.page.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(inspectedEngagement, reportAddress)
+const change = changing(inspectedEngagement, reportPath)
 
-const one = `${engagementsAddress}/:id/report`
+const one = `${engagementsPath}/:id/report`
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showReport(ctx as Ctx, deps))
@@ -109,7 +109,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
       since: await sinceReport(deps.db, engagement, wordsFor(ctx)),
     })
   const content = {...paper, document: contentOf(paper)}
-  const back = reportAddress(engagement.id)
+  const back = reportPath(engagement.id)
   const {model} = await memoToGovernor(deps, deps.db, content, {day: paper.proposedOn, back})
   await showDocument(ctx, deps, 'audit/print', model)
 }
@@ -151,7 +151,7 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const engagement = await inspectedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'Engagement', engagement)) throw forbidden()
   const t = wordsFor(ctx)
-  const back = reportAddress(engagement.id)
+  const back = reportPath(engagement.id)
   const above = [...crumbsTo(engagement, t), {label: t('report.one'), href: back}]
   const asked = {name: t('report.one'), back, above, routes: reportPaper.routes}
   show(ctx, deps, 'form', proposalForm(asked, given, t), given.status)
@@ -160,7 +160,7 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await inspectedEngagement(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionAddress(await proposeReport(tx, deps, id, readForm(proposal, ctx.state.body))),
+    decisionPath(await proposeReport(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

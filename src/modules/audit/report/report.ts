@@ -1,13 +1,13 @@
 // The report of an engagement: its forms, and how it discloses the review of the work.
 import {z} from 'zod'
 import {optionalText, optionalThaiDate, requiredText} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
 
 export const reportMatter = 'engagement-report'
 
-export const reportAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/report`
+export const reportPath = (engagementId: string): string => `${engagementPath(engagementId)}/report`
 
 const version = z.coerce.number().int().catch(0)
 

@@ -1,14 +1,14 @@
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
-import {lineAddress} from '#services/notifications'
+import {linePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
 import {formPage, type Given} from '#web'
-import {agencyRequestAddress} from '../auditee/notice.ts'
+import {agencyRequestPath} from '../auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementAddress, engagementsAddress} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
-import {requestsAddress, requestTones, standingOf} from './document-request.ts'
+import {requestsPath, requestTones, standingOf} from './document-request.ts'
 
 /** The state of a request in words. */
 export function requestBadge(row: DocumentRequestTable, today: Day, t: Translate) {
@@ -18,8 +18,8 @@ export function requestBadge(row: DocumentRequestTable, today: Day, t: Translate
 }
 
 export const crumbsOf = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
-  {label: t('auditee.request.engagements'), href: engagementsAddress},
-  {label: title, href: engagementAddress(id)},
+  {label: t('auditee.request.engagements'), href: engagementsPath},
+  {label: title, href: engagementPath(id)},
 ]
 
 type ListRead = {
@@ -32,7 +32,7 @@ type ListRead = {
 
 /** All requests to an agency in one engagement, those still waiting first. */
 export function requestsPage({engagement, rows, files, may}: ListRead, {lang, today, t}: PageReader) {
-  const address = requestsAddress(engagement.id)
+  const path = requestsPath(engagement.id)
   const items = rows.map((row) => {
     const open = row.deliveredOn === null && row.withdrawnReason === null
     return {
@@ -51,9 +51,9 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
       note: row.deliveryNote,
       withdrawnReason: row.withdrawnReason,
       files: files.get(row.id) ?? [],
-      delivery: open && may.ask ? `${address}/${row.id}/delivery` : null,
-      line: open && may.ask ? lineAddress('request', agencyRequestAddress(row.id), row.dueOn) : null,
-      withdrawal: open && may.ask ? `${address}/${row.id}/withdrawal` : null,
+      delivery: open && may.ask ? `${path}/${row.id}/delivery` : null,
+      line: open && may.ask ? linePath('request', agencyRequestPath(row.id), row.dueOn) : null,
+      withdrawal: open && may.ask ? `${path}/${row.id}/withdrawal` : null,
     }
   })
   const rank = {late: 0, due: 1, delivered: 2, withdrawn: 3}
@@ -66,7 +66,7 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
     crumbs: [...crumbsOf(engagement, t), {label: title, href: null}],
     lead: t('auditee.request.lead', {agency: engagement.agencyName, count: rows.length, open: open.length, late}),
     notNotified: may.notNotified ? t('auditee.problem.notNotified') : null,
-    ask: may.ask ? `${address}/new` : null,
+    ask: may.ask ? `${path}/new` : null,
     items: items.sort((a, b) => place(a.id) - place(b.id)),
     next: null,
     total: items.length,
@@ -75,7 +75,7 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
 }
 
 export function askForm(engagement: EngagementRow, given: Given, t: Translate, today: string) {
-  const back = requestsAddress(engagement.id)
+  const back = requestsPath(engagement.id)
   return formPage(
     {
       title: t('auditee.askForm.title'),
@@ -100,7 +100,7 @@ export function askForm(engagement: EngagementRow, given: Given, t: Translate, t
 type Place = {engagement: EngagementRow; row: DocumentRequestTable}
 
 const placeOf = ({engagement, row}: Place, form: 'withdrawalForm' | 'handForm', end: string, t: Translate) => {
-  const back = requestsAddress(engagement.id)
+  const back = requestsPath(engagement.id)
   return {
     title: t(`auditee.${form}.title`),
     lead: row.what,

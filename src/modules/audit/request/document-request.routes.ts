@@ -10,9 +10,9 @@ import {readerOf} from '../reader.ts'
 import {askForDocuments, recordDelivery, withdrawRequest} from './document-request.actions.ts'
 import {askForm, handForm, requestsPage, withdrawalForm} from './document-request.page.ts'
 import {requestsOf} from './document-request.store.ts'
-import {handDelivery, requestSubject, requestsAddress, requestsAsked, requestWithdrawal} from './document-request.ts'
+import {handDelivery, requestSubject, requestsAsked, requestsPath, requestWithdrawal} from './document-request.ts'
 
-const all = requestsAddress(':id')
+const all = requestsPath(':id')
 const one = `${all}/:request`
 
 /** The document requests of an engagement, on the audit unit's side. */
@@ -91,7 +91,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   let count = 0
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     count = await askForDocuments(tx, id, readForm(requestsAsked, ctx.state.body))
-    return requestsAddress(id)
+    return requestsPath(id)
   })
   return {location, said: {key: 'auditee.said.asked', values: {count}}, created: true}
 }
@@ -116,7 +116,7 @@ async function change(
   const {id} = await engagementOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id, String(ctx.params.request))
-    return requestsAddress(id)
+    return requestsPath(id)
   })
   return {location, said: {key: said}}
 }

@@ -2,10 +2,10 @@
 import {z} from 'zod'
 import {type Day, daysBetween} from '#thai'
 import {alsoBetween, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 
-export const requestsAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/requests`
+export const requestsPath = (engagementId: string): string => `${engagementPath(engagementId)}/requests`
 
 export const requestSubject = 'DocumentRequest'
 

@@ -7,12 +7,12 @@ import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {PageReader} from '../reader.ts'
 import type {RiskAssessmentTable} from '../tables.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
-import {addressWith, auditableAddress, auditableKinds, universeAddress} from '../universe/auditable.ts'
+import {auditableKinds, auditablePath, pathWith, universePath} from '../universe/auditable.ts'
 import {pageSize, type RankedAuditable} from '../universe/auditable-list.store.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import type {Heat} from './risk-assessment.store.ts'
-import {carryAddress, notWhole, riskAddress, sayRisk} from './risk-assessment.ts'
-import {gridAddressOf} from './risk-grid.ts'
+import {carryPath, notWhole, riskPath, sayRisk} from './risk-assessment.ts'
+import {gridPathOf} from './risk-grid.ts'
 
 export type RiskRead = {
   unitId: string
@@ -38,7 +38,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
   const last = shown.at(-1)
   const more = rows.length > pageSize && last
   const next = more
-    ? addressWith(riskAddress, [
+    ? pathWith(riskPath, [
         ['year', String(year)],
         ['after', `${last.risk}.${last.id}.${before + shown.length}`],
       ])
@@ -50,7 +50,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
     title,
     lead: t('audit.risk.lead', {year, count: assessed, of: things}),
     ...auditTabs('risk', ability, t),
-    years: yearLinks(riskAddress, year, read.years),
+    years: yearLinks(riskPath, year, read.years),
     progress: {
       id: 'assessed',
       label: t('audit.risk.progress', {count: assessed, of: things}),
@@ -61,20 +61,20 @@ export function riskPage(read: RiskRead, reader: PageReader) {
     stateTone: concluded && assessed === things ? 'good' : 'attention',
     summary: assessment?.summary ?? null,
     basis: basisFacts(basis, t),
-    basisHref: can(ability, 'settle', 'PlanningBasis', {unitId}) ? `${riskAddress}/basis?year=${year}` : null,
+    basisHref: can(ability, 'settle', 'PlanningBasis', {unitId}) ? `${riskPath}/basis?year=${year}` : null,
     heat: heatMap(read, t),
     items: shown.map((row, at) => ranked(row, before + at + 1, read, t)),
     next,
     total: assessed,
-    pager: {more: next !== null || before > 0, first: before > 0 ? `${riskAddress}?year=${year}` : null, next},
-    toScore: gridAddressOf(year, {show: 'none'}),
-    grid: things > 0 ? gridAddressOf(year) : null,
+    pager: {more: next !== null || before > 0, first: before > 0 ? `${riskPath}?year=${year}` : null, next},
+    toScore: gridPathOf(year, {show: 'none'}),
+    grid: things > 0 ? gridPathOf(year) : null,
     scores: !frozen && !concluded && can(ability, 'draft', 'Auditable', {unitId}),
-    carry: may && !concluded && assessed < things ? `${carryAddress}?year=${year}` : null,
+    carry: may && !concluded && assessed < things ? `${carryPath}?year=${year}` : null,
     unscored: things - assessed,
-    conclude: may && !concluded && things > 0 && assessed === things ? `${riskAddress}/conclusion?year=${year}` : null,
+    conclude: may && !concluded && things > 0 && assessed === things ? `${riskPath}/conclusion?year=${year}` : null,
     reopen: may && concluded ? reopenButton(year, concluded, reader) : null,
-    print: assessed > 0 ? `${riskAddress}/print?year=${year}` : null,
+    print: assessed > 0 ? `${riskPath}/print?year=${year}` : null,
     empty: {why: t('audit.risk.none', {year}), todo: t('audit.risk.noneTodo'), action: null},
   }
 }
@@ -102,7 +102,7 @@ function basisFacts({scale, highFrom, factors, sources}: PlanningBasis, t: Trans
 /** One line of the ranking. */
 const ranked = (row: RankedAuditable, rank: number, {basis, agencies}: RiskRead, t: Translate) => ({
   rank,
-  href: auditableAddress(row.id),
+  href: auditablePath(row.id),
   name: row.name,
   agency: agencies.get(row.agencyId)?.name ?? '',
   kind: t(`audit.auditable.kind.${row.kind}`),
@@ -117,7 +117,7 @@ const ranked = (row: RankedAuditable, rank: number, {basis, agencies}: RiskRead,
 const reopenButton = (year: number, concluded: Day, {lang, t}: PageReader) =>
   confirmButton(
     {
-      action: `${riskAddress}/reopening/${year}`,
+      action: `${riskPath}/reopening/${year}`,
       label: t('audit.risk.reopen'),
       what: t('audit.risk.reopenWhat', {day: formatDay(concluded, lang, 'long')}),
     },
@@ -147,7 +147,7 @@ function heatMap({heat, agencies, basis, year}: RiskRead, t: Translate) {
       .sort((a, b) => worst(b) - worst(a))
       .map((cells) => ({
         agency: agencies.get(cells[0]?.agencyId ?? '')?.name ?? '',
-        href: addressWith(universeAddress, [
+        href: pathWith(universePath, [
           ['year', String(year)],
           ['agency', cells[0]?.agencyId ?? ''],
         ]),

@@ -24,32 +24,32 @@ import {boundsOf, newBasis} from '../plan/planning-basis.ts'
 import {readerOf} from '../reader.ts'
 import {assertYearOpen, auditableOf} from '../universe/auditable.routes.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
-import {auditableAddress, readUniverseFilter, universeAddress} from '../universe/auditable.ts'
+import {auditablePath, readUniverseFilter, universePath} from '../universe/auditable.ts'
 import {asked, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
 import {concludeAssessment, giveOpinion, reopenAssessment, settleBasis} from './risk-assessment.actions.ts'
 import {riskPage} from './risk-assessment.page.ts'
 import {riskDocument} from './risk-assessment.paper.ts'
 import {heatOf, opinionsOf} from './risk-assessment.store.ts'
-import {conclusion, newOpinion, reopening, riskAddress} from './risk-assessment.ts'
+import {conclusion, newOpinion, reopening, riskPath} from './risk-assessment.ts'
 import {basisForm, conclusionForm, opinionForm} from './risk-form.page.ts'
 import {groundsOf} from './risk-grounds.store.ts'
 
 export function riskRoutes(router: Routes, deps: Deps): void {
-  router.get(riskAddress, (ctx) => showRisk(ctx as Ctx, deps))
-  router.get(`${riskAddress}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(riskPath, (ctx) => showRisk(ctx as Ctx, deps))
+  router.get(`${riskPath}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${riskAddress}/conclusion`,
+    path: `${riskPath}/conclusion`,
     show: (ctx, given) => showConclusion(ctx, deps, given),
     submit: (ctx) => submitConclusion(ctx, deps),
   })
-  actionRoute(router, `${riskAddress}/reopening/:year`, (ctx) => submitReopening(ctx, deps))
+  actionRoute(router, `${riskPath}/reopening/:year`, (ctx) => submitReopening(ctx, deps))
   formRoute(router, {
-    path: `${riskAddress}/basis`,
+    path: `${riskPath}/basis`,
     show: (ctx, given) => showBasis(ctx, deps, given),
     submit: (ctx) => submitBasis(ctx, deps),
   })
   formRoute(router, {
-    path: `${universeAddress}/:id/risk`,
+    path: `${universePath}/:id/risk`,
     show: (ctx, given) => showOpinion(ctx, deps, given),
     submit: (ctx) => submitOpinion(ctx, deps),
   })
@@ -111,7 +111,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'audit/print', {
     ...sheet,
     signer: postOf('unit-head', names),
-    back: `${riskAddress}?year=${year}`,
+    back: `${riskPath}?year=${year}`,
   })
 }
 
@@ -127,7 +127,7 @@ async function submitConclusion(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(conclusion, ctx.state.body)
     await concludeAssessment(tx, unit.id, given)
-    return `${riskAddress}?year=${given.year}`
+    return `${riskPath}?year=${given.year}`
   })
   return {location, said: {key: 'audit.said.concluded'}}
 }
@@ -137,7 +137,7 @@ async function submitReopening(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(reopening, {year: String(ctx.params.year)})
     await reopenAssessment(tx, unit.id, given)
-    return `${riskAddress}?year=${given.year}`
+    return `${riskPath}?year=${given.year}`
   })
   return {location, said: {key: 'audit.said.reopened'}}
 }
@@ -154,7 +154,7 @@ async function submitBasis(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const given = readForm(newBasis, ctx.state.body)
     await settleBasis(tx, unit.id, given)
-    return `${riskAddress}?year=${given.fromYear}`
+    return `${riskPath}?year=${given.fromYear}`
   })
   return {location, said: {key: 'audit.said.settled'}}
 }
@@ -180,7 +180,7 @@ async function submitOpinion(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const basis = await basisOfYear(tx.db, row.unitId, row.fiscalYear)
     await giveOpinion(tx, row.id, readForm(newOpinion(basis), ctx.state.body))
-    return auditableAddress(row.id)
+    return auditablePath(row.id)
   })
   return {location, said: {key: 'audit.said.scored'}}
 }

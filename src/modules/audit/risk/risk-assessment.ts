@@ -7,9 +7,9 @@ import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-b
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import {fiscalYear} from '../universe/auditable.ts'
 
-export const riskAddress = '/audit/risk'
-export const gridAddress = `${riskAddress}/grid`
-export const carryAddress = `${riskAddress}/carry`
+export const riskPath = '/audit/risk'
+export const gridPath = `${riskPath}/grid`
+export const carryPath = `${riskPath}/carry`
 
 /** The score of each factor, from 1 to the end of the scale. */
 export function newOpinion({scale}: Pick<PlanningBasis, 'scale'>) {

@@ -22,12 +22,12 @@ import {trackWords} from '../universe/track-record.ts'
 import {lastScores} from './last-score.store.ts'
 import {yearAsked} from './risk-assessment.routes.ts'
 import {assessmentOf} from './risk-assessment.store.ts'
-import {carryAddress, carrying, riskAddress, sayRisk} from './risk-assessment.ts'
+import {carrying, carryPath, riskPath, sayRisk} from './risk-assessment.ts'
 import {carryScores} from './risk-carry.actions.ts'
 
 export function riskCarryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: carryAddress,
+    path: carryPath,
     show: (ctx, given) => showCarry(ctx, deps, given),
     submit: (ctx) => submitCarry(ctx, deps),
   })
@@ -54,7 +54,7 @@ async function showCarry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: sayRisk(last.risk)})} · ${trackWords(trackOf(thing), t)}`,
   }))
   const never = unscored.length - scoredOnce.length
-  const back = `${riskAddress}?year=${year}`
+  const back = `${riskPath}?year=${year}`
   const place = {
     title: t('risk.carry.title'),
     lead: [
@@ -63,7 +63,7 @@ async function showCarry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ].join(' '),
     verb: t('risk.carry.submit'),
     above: [{label: t('audit.risk.title'), href: back}],
-    action: carryAddress,
+    action: carryPath,
     back,
     hidden: [{name: 'year', value: String(year)}],
   }
@@ -79,7 +79,7 @@ async function submitCarry(ctx: Ctx, deps: Deps): Promise<Done> {
   const given = readForm(carrying, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await carryScores(tx, unit.id, given)
-    return `${riskAddress}?year=${given.year}`
+    return `${riskPath}?year=${given.year}`
   })
   return {location, said: {key: 'risk.carry.said', values: {count: given.things.length}}}
 }

@@ -3,10 +3,10 @@ import {type FieldDefinition, formPage, type Given} from '#web'
 import {budgetSources, factorKeys, type PlanningBasis, scales} from '../plan/planning-basis.ts'
 import type {PlanningBasisTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import type {AuditableRow} from '../universe/auditable.store.ts'
-import {auditableAddress, universeAddress} from '../universe/auditable.ts'
+import {auditablePath, universePath} from '../universe/auditable.ts'
 import {trackWords} from '../universe/track-record.ts'
-import {carryAddress, notWhole, riskAddress} from './risk-assessment.ts'
-import {gridAddressOf} from './risk-grid.ts'
+import {carryPath, notWhole, riskPath} from './risk-assessment.ts'
+import {gridPathOf} from './risk-grid.ts'
 import type {Grounded} from './risk-grounds.store.ts'
 
 /** The reader's own scores, beside those of the previous year. */
@@ -20,7 +20,7 @@ export function opinionForm(
   given: Given,
   t: Translate,
 ) {
-  const back = auditableAddress(row.id)
+  const back = auditablePath(row.id)
   const scores = own ? (JSON.parse(own.scores) as Record<string, number>) : {}
   const before = (last?.opinions ?? []).map(({scores: said, accountName}) => ({
     name: accountName,
@@ -64,7 +64,7 @@ export function opinionForm(
       lead: `${t('audit.risk.scoreLead', {name: row.name, agency: row.agencyName, year: row.fiscalYear})} · ${trackWords(track, t)}`,
       verb: t('audit.risk.scoreSubmit'),
       above: [
-        {label: t('audit.universe.title'), href: `${universeAddress}?year=${row.fiscalYear}`},
+        {label: t('audit.universe.title'), href: `${universePath}?year=${row.fiscalYear}`},
         {label: row.name, href: back},
       ],
       action: `${back}/risk`,
@@ -98,8 +98,8 @@ export function conclusionForm(assessment: RiskAssessmentTable, given: Given, t:
   const page = summaryForm(year, given, t)
   const title = assessment.completedOn || assessment.frozenAt ? null : notWhole(assessment, t)
   const items = [
-    {text: t('risk.grid.title'), href: gridAddressOf(year, {show: 'none'})},
-    {text: t('risk.carry.title'), href: `${carryAddress}?year=${year}`},
+    {text: t('risk.grid.title'), href: gridPathOf(year, {show: 'none'})},
+    {text: t('risk.carry.title'), href: `${carryPath}?year=${year}`},
   ]
   return title ? {...page, refused: {tone: 'attention', title, text: t('risk.problem.notWhole'), items}} : page
 }
@@ -110,9 +110,9 @@ const summaryForm = (year: number, given: Given, t: Translate) =>
       title: t('audit.risk.conclude'),
       lead: t('audit.risk.concludeLead', {year}),
       verb: t('audit.risk.conclude'),
-      above: [{label: t('audit.risk.title'), href: `${riskAddress}?year=${year}`}],
-      action: `${riskAddress}/conclusion`,
-      back: `${riskAddress}?year=${year}`,
+      above: [{label: t('audit.risk.title'), href: `${riskPath}?year=${year}`}],
+      action: `${riskPath}/conclusion`,
+      back: `${riskPath}?year=${year}`,
       hidden: [{name: 'year', value: String(year)}],
     },
     [
@@ -177,14 +177,14 @@ export function basisForm(
     highFrom: decimal(basis.highFrom),
     sources: basis.sources,
   }
-  const back = `${riskAddress}?year=${year}`
+  const back = `${riskPath}?year=${year}`
   return formPage(
     {
       title: t('audit.basis.title'),
       lead: t(rows.length > 0 ? 'audit.basis.lead' : 'audit.basis.leadShipped'),
       verb: t('audit.basis.submit'),
       above: [{label: t('audit.risk.title'), href: back}],
-      action: `${riskAddress}/basis`,
+      action: `${riskPath}/basis`,
       back,
     },
     fields,

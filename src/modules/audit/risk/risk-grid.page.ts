@@ -6,12 +6,12 @@ import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-b
 import type {PageReader} from '../reader.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
-import {auditableAddress, universeAddress} from '../universe/auditable.ts'
+import {auditablePath, universePath} from '../universe/auditable.ts'
 import {trackWords} from '../universe/track-record.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {changeOf} from './risk-assessment.page.ts'
-import {gridAddress, riskAddress, sayRisk, scoresOf} from './risk-assessment.ts'
-import {differing, type GridFilter, gridAddressOf, gridViews, markOfOpinion} from './risk-grid.ts'
+import {gridPath, riskPath, sayRisk, scoresOf} from './risk-assessment.ts'
+import {differing, type GridFilter, gridPathOf, gridViews, markOfOpinion} from './risk-grid.ts'
 import type {Grounded} from './risk-grounds.store.ts'
 
 type GridRead = {
@@ -41,25 +41,25 @@ export function gridPage(read: GridRead, given: Given, {ability, t}: PageReader)
   return {
     title,
     crumbs: [
-      {label: t('audit.risk.title'), href: `${riskAddress}?year=${year}`},
+      {label: t('audit.risk.title'), href: `${riskPath}?year=${year}`},
       {label: title, href: null},
     ],
     lead: t('audit.risk.lead', {year, count: assessed, of: things}),
     year,
-    years: yearLinks(gridAddress, year, read.years),
+    years: yearLinks(gridPath, year, read.years),
     views: gridViews
       .filter((show) => show !== 'mine' || edits)
       .map((show) => ({
         label: t(`risk.grid.show.${show}`, {count: read.countOf(show)}),
-        href: gridAddressOf(year, {show, q: filter.q}),
+        href: gridPathOf(year, {show, q: filter.q}),
         current: show === filter.show,
       })),
-    search: {action: gridAddress, q: filter.q, show: filter.show},
+    search: {action: gridPath, q: filter.q, show: filter.show},
     closed: given.refused ? t(given.refused.key, given.refused.values) : closed,
-    conclude: concludes ? `${riskAddress}/conclusion?year=${year}` : null,
+    conclude: concludes ? `${riskPath}/conclusion?year=${year}` : null,
     edits,
     scale: basis.scale,
-    action: gridAddressOf(year, filter),
+    action: gridPathOf(year, filter),
     factors: basis.factors.map(({key, weight}) => ({
       short: t(`risk.factor.${key}`),
       label: t(`audit.factor.${key}`),
@@ -72,13 +72,13 @@ export function gridPage(read: GridRead, given: Given, {ability, t}: PageReader)
     last,
     pager: {
       more: last !== null || filter.after !== '',
-      first: filter.after === '' ? null : gridAddressOf(year, {...filter, after: ''}),
-      next: last && gridAddressOf(year, {...filter, after: last}),
+      first: filter.after === '' ? null : gridPathOf(year, {...filter, after: ''}),
+      next: last && gridPathOf(year, {...filter, after: last}),
     },
     empty: {
       why: things === 0 ? t('audit.universe.none', {year}) : t('risk.grid.noneFound'),
       todo: null,
-      action: things === 0 ? {label: t('audit.universe.title'), href: `${universeAddress}?year=${year}`} : null,
+      action: things === 0 ? {label: t('audit.universe.title'), href: `${universePath}?year=${year}`} : null,
     },
   }
 }
@@ -119,7 +119,7 @@ function itemOf(row: Grounded, read: GridRead, given: Given | null, t: Translate
   ]
   return {
     id: thing.id,
-    href: auditableAddress(thing.id),
+    href: auditablePath(thing.id),
     name: thing.name,
     agency: read.agencies.get(thing.agencyId)?.name ?? '',
     outside: thing.withinRemit === 1 ? null : t('audit.universe.outside'),

@@ -11,15 +11,15 @@ import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {yearForm} from '../universe/auditable.ts'
 import {riskPanels, yearAsked} from './risk-assessment.routes.ts'
 import {opinionsOfYear} from './risk-assessment.store.ts'
-import {gridAddress} from './risk-assessment.ts'
+import {gridPath} from './risk-assessment.ts'
 import {scoreGrid} from './risk-grid.actions.ts'
 import {gridPage} from './risk-grid.page.ts'
-import {differing, type GridFilter, gridAddressOf, gridPageSize, readGridFilter, thingsSent} from './risk-grid.ts'
+import {differing, type GridFilter, gridPageSize, gridPathOf, readGridFilter, thingsSent} from './risk-grid.ts'
 import {groundsOf} from './risk-grounds.store.ts'
 
 export function riskGridRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: gridAddress,
+    path: gridPath,
     show: (ctx, given) => showGrid(ctx, deps, given),
     submit: (ctx) => submitGrid(ctx, deps),
   })
@@ -71,5 +71,5 @@ async function submitGrid(ctx: Ctx, deps: Deps): Promise<Done> {
   const {year} = readForm(yearForm, body)
   const filter = readGridFilter({...queryOf(ctx), ...(typeof body.after === 'string' && {after: body.after})})
   await transact(deps, callerOf(ctx), (tx) => scoreGrid(tx, unit.id, year, body))
-  return {location: gridAddressOf(year, filter), ...(filter.thing === '' && {said: {key: 'audit.said.scored'}})}
+  return {location: gridPathOf(year, filter), ...(filter.thing === '' && {said: {key: 'audit.said.scored'}})}
 }

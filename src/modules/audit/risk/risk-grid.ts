@@ -8,8 +8,8 @@ import type {State} from '#web'
 import {optionalText, zodProblems} from '#web/fields'
 import {type FactorKey, factorKeys} from '../plan/planning-basis.ts'
 import type {RiskOpinionTable} from '../tables.ts'
-import {addressWith} from '../universe/auditable.ts'
-import {gridAddress, scoresOf} from './risk-assessment.ts'
+import {pathWith} from '../universe/auditable.ts'
+import {gridPath, scoresOf} from './risk-assessment.ts'
 
 export const gridPageSize = 100
 const mostRowsSent = 500
@@ -27,8 +27,8 @@ export const readGridFilter = ({show, q = '', thing = '', after = ''}: Record<st
   after: idPattern.test(after) ? after : '',
 })
 
-export const gridAddressOf = (year: number, filter: Partial<GridFilter> = {}): string =>
-  addressWith(gridAddress, [
+export const gridPathOf = (year: number, filter: Partial<GridFilter> = {}): string =>
+  pathWith(gridPath, [
     ['year', String(year)],
     ...Object.entries(filter).filter(([name, value]) => value !== '' && !(name === 'show' && value === 'all')),
   ])

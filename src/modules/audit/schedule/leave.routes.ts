@@ -7,16 +7,16 @@ import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import type {AuditorLeaveTable} from '../engagement/tables.ts'
 import {changeLeave, recordLeave, removeLeave} from './leave.actions.ts'
 import {leaveById} from './leave.store.ts'
-import {leaveChange, leavesAddress, newLeave} from './leave.ts'
+import {leaveChange, leavesPath, newLeave} from './leave.ts'
 import {scheduleOf} from './slot.ts'
 import {leaveForm, newLeaveForm} from './slot-form.page.ts'
 
-const one = `${leavesAddress}/:leave`
+const one = `${leavesPath}/:leave`
 
 export function leaveRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${leavesAddress}/new`,
-    action: leavesAddress,
+    path: `${leavesPath}/new`,
+    action: leavesPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })

@@ -2,10 +2,10 @@
 import {z} from 'zod'
 import type {Day} from '#thai'
 import {alsoBetween, choice, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
-import {scheduleAddress} from './slot.ts'
+import {schedulePath} from './slot.ts'
 
-export const leavesAddress = `${scheduleAddress}/leaves`
-export const leaveAddress = (id: string): string => `${leavesAddress}/${id}`
+export const leavesPath = `${schedulePath}/leaves`
+export const leavePath = (id: string): string => `${leavesPath}/${id}`
 
 /** Words `schedule.leave.kind.<kind>`. */
 export const leaveKinds = ['vacation', 'sick', 'training', 'other-work'] as const

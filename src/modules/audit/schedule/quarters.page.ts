@@ -1,11 +1,11 @@
 import {fiscalYearOf} from '#thai'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
-import {planAddress} from '../plan/annual-audit-plan.ts'
+import {planPath} from '../plan/annual-audit-plan.ts'
 import type {PageReader} from '../reader.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {daysOfMinutes, hoursOfDay, type Quarter} from './quarters.ts'
-import {scheduleAddress, scheduleOf} from './slot.ts'
+import {scheduleOf, schedulePath} from './slot.ts'
 
 export type QuartersRead = {year: number; years: readonly number[]; planId: string | null; quarters: readonly Quarter[]}
 
@@ -37,15 +37,15 @@ export function quartersPage({year, years, planId, quarters}: QuartersRead, {abi
       {label: t('schedule.title'), href: scheduleOf(year)},
       {label: title, href: null},
     ],
-    years: yearLinks(`${scheduleAddress}/comparison`, year, known),
+    years: yearLinks(`${schedulePath}/comparison`, year, known),
     items: quarters.map((each) => row(t('schedule.comparison.quarter', {quarter: each.quarter}), each)),
     sum: row(t('schedule.comparison.sum'), total),
     next: null,
     total: quarters.length,
     chart: chartOf(quarters, t),
     note: t('schedule.comparison.note', {hours: hoursOfDay}),
-    plan: planId === null ? null : planAddress(planId),
-    engagements: `${engagementsAddress}?year=${year}`,
+    plan: planId === null ? null : planPath(planId),
+    engagements: `${engagementsPath}?year=${year}`,
     schedule: scheduleOf(year),
   }
 }

@@ -2,19 +2,19 @@ import {can, type Translate} from '#core'
 import {type Calendar, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
 import {confirmButton} from '#web'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
-import {auditorAddress} from '../auditor/auditor.ts'
+import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
-import {engagementAddress, isOver} from '../engagement/engagement.ts'
+import {engagementPath, isOver} from '../engagement/engagement.ts'
 import type {UnopenedItem} from '../engagement/engagement-list.store.ts'
 import type {AuditorLeaveTable} from '../engagement/tables.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
 import type {PageReader} from '../reader.ts'
 import {yearLinks} from '../universe/universe.page.ts'
-import {leaveAddress, leavesAddress} from './leave.ts'
+import {leavePath, leavesPath} from './leave.ts'
 import type {ToPlace} from './schedule.store.ts'
 import {type Away, holidaysIn, type MonthOf, monthsOf, type Shown, yearsWithoutTable} from './schedule.ts'
 import type {SlotRow} from './slot.store.ts'
-import {scheduleAddress, slotAddress} from './slot.ts'
+import {schedulePath, slotPath} from './slot.ts'
 import {type Month, monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
 
 export type ScheduleRead = {
@@ -47,7 +47,7 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
       open: unplaced.length,
     }),
     ...workTabs('schedule', ability, t),
-    years: yearLinks(scheduleAddress, year, years),
+    years: yearLinks(schedulePath, year, years),
     notices: noticesOf(months, calendar, t),
     months: months.map((month) => ({
       id: `month-${month.key}`,
@@ -62,10 +62,10 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
     unplaced,
     leaves: leavesOf(read, reader),
     holidays: months.flatMap((month) => holidaysOf(month, calendar, lang)),
-    place: leads ? `${scheduleAddress}/slots/new?year=${year}` : null,
-    addLeave: read.auditors.some((row) => can(ability, 'leave', 'Auditor', row)) ? `${leavesAddress}/new` : null,
-    comparison: `${scheduleAddress}/comparison?year=${year}`,
-    print: `${scheduleAddress}/print?year=${year}`,
+    place: leads ? `${schedulePath}/slots/new?year=${year}` : null,
+    addLeave: read.auditors.some((row) => can(ability, 'leave', 'Auditor', row)) ? `${leavesPath}/new` : null,
+    comparison: `${schedulePath}/comparison?year=${year}`,
+    print: `${schedulePath}/print?year=${year}`,
     empty: {why: t('audit.auditors.none'), todo: t('audit.auditors.noneTodo'), action: null},
   }
 }
@@ -91,7 +91,7 @@ function rowOf({id, name, former, months}: Row, leads: boolean, {lang, t}: PageR
   return {
     id,
     name,
-    href: former ? null : auditorAddress(id),
+    href: former ? null : auditorPath(id),
     former: former ? t('audit.plan.formerAuditor') : null,
     taken: sum('taken'),
     left: sum('left'),
@@ -125,19 +125,19 @@ function cellOf(
 const chipOf = ({slot, span, days}: Shown, leads: boolean, lang: Lang, t: Translate) => ({
   id: slot.id,
   title: slot.title,
-  href: engagementAddress(slot.engagementId),
+  href: engagementPath(slot.engagementId),
   when: sayWhen(span, lang),
   days: t('engagement.fact.days', {count: days}),
   tone: engagementBadge(slot, t).tone,
   despite: slot.reason === null ? null : t('schedule.despite'),
-  edit: leads ? slotAddress(slot.id) : null,
+  edit: leads ? slotPath(slot.id) : null,
   drag: leads && !isOver(slot) ? dragOf(slot) : null,
   editLabel: t('schedule.editSlot', {title: slot.title}),
 })
 
 /** What the form of a slot would send, for dragging it with the mouse. */
 const dragOf = ({id, fromDay, toDay, personDays, version}: SlotRow) => ({
-  action: slotAddress(id),
+  action: slotPath(id),
   from: fromDay,
   to: toDay,
   days: personDays,
@@ -178,13 +178,13 @@ const holidaysOf = (month: Month, calendar: Calendar, lang: Lang) =>
 /** Items of the plan without an engagement, and engagements with person-days still to be placed. */
 function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
   const say = (months: readonly number[]) => months.map((month) => t(`audit.month.${month}`)).join(' ')
-  const place = (key: string, id: string) => (leads ? `${scheduleAddress}/slots/new?year=${year}&${key}=${id}` : null)
+  const place = (key: string, id: string) => (leads ? `${schedulePath}/slots/new?year=${year}&${key}=${id}` : null)
   return [
     ...toPlace
       .filter(({personDays, placed}) => placed < personDays)
       .map((row) => ({
         title: row.title,
-        href: engagementAddress(row.id) as string | null,
+        href: engagementPath(row.id) as string | null,
         under: nameOf(row, t),
         months: say(row.months),
         personDays: row.personDays,
@@ -215,11 +215,11 @@ const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageRead
         kind: t(`schedule.leave.kind.${leave.kind}`),
         when: sayWhen(leave, lang),
         note: leave.note,
-        edit: may ? `${leaveAddress(leave.id)}/edit` : null,
+        edit: may ? `${leavePath(leave.id)}/edit` : null,
         removal: may
           ? confirmButton(
               {
-                action: `${leaveAddress(leave.id)}/removal`,
+                action: `${leavePath(leave.id)}/removal`,
                 label: t('schedule.leave.remove'),
                 what: t('schedule.leave.removeWhat', {name: fullName(row), when: sayWhen(leave, lang)}),
                 danger: true,

@@ -19,23 +19,23 @@ import {engagementDays, engagementsToPlace, minutesByDay, plannedItems} from './
 import {scheduleSheet} from './schedule-sheet.page.ts'
 import {slotRoutes} from './slot.routes.ts'
 import {slotsOfYear} from './slot.store.ts'
-import {scheduleAddress} from './slot.ts'
+import {schedulePath} from './slot.ts'
 
 export function scheduleRoutes(router: Routes, deps: Deps): void {
-  router.get(scheduleAddress, async (anyCtx) => {
+  router.get(schedulePath, async (anyCtx) => {
     const ctx = anyCtx as Ctx
     const [read, reader] = [await readSchedule(ctx, deps), readerOf(ctx, deps)]
     const since = {unitId: read.unitId, from: fiscalYearStart(read.year)}
     show(ctx, deps, 'audit/schedule/index', await sayingGap(schedulePage(read, reader), deps.db, since, reader.t))
   })
-  router.get(`${scheduleAddress}/print`, async (anyCtx) => {
+  router.get(`${schedulePath}/print`, async (anyCtx) => {
     const ctx = anyCtx as Ctx
     const read = await readSchedule(ctx, deps)
     const signer = postOf('unit-head', await officeNames(deps, deps.db, read.unitId))
     const gap = await hasGap(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
     await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer})
   })
-  router.get(`${scheduleAddress}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
+  router.get(`${schedulePath}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
   slotRoutes(router, deps)
   leaveRoutes(router, deps)
 }

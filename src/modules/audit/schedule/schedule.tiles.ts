@@ -1,7 +1,7 @@
 import {type Caller, canSome, type Deps} from '#core'
 import type {Tile} from '#services/tasks'
 import {addDays, fiscalYearOf} from '#thai'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import {ownSlots} from './schedule.store.ts'
 import {scheduleOf} from './slot.ts'
 
@@ -26,7 +26,7 @@ export async function scheduleTiles({db, clock}: Deps, {actor, ability}: Caller)
           {
             label: {key: 'schedule.tile.late'},
             count: late.length,
-            href: late.length === 1 && late[0] ? engagementAddress(late[0]) : year,
+            href: late.length === 1 && late[0] ? engagementPath(late[0]) : year,
             tone: 'due' as const,
           },
         ]

@@ -5,9 +5,9 @@ import {type Day, formatDay, fullName} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import type {AuditorLeaveTable} from '../engagement/tables.ts'
-import {type LeaveKind, leaveAddress, leaveKinds, leavesAddress} from './leave.ts'
+import {type LeaveKind, leaveKinds, leavePath, leavesPath} from './leave.ts'
 import type {SlotRow} from './slot.store.ts'
-import {scheduleAddress, slotAddress, type Warning} from './slot.ts'
+import {schedulePath, slotPath, type Warning} from './slot.ts'
 
 const wordsOf = (key: string, t: Translate) => ({
   title: t(`schedule.form.${key}.title`),
@@ -15,7 +15,7 @@ const wordsOf = (key: string, t: Translate) => ({
   verb: t(`schedule.form.${key}.submit`),
 })
 
-const above = (t: Translate) => [{label: t('schedule.title'), href: scheduleAddress}]
+const above = (t: Translate) => [{label: t('schedule.title'), href: schedulePath}]
 
 const typed = (day: Day | null): string => (day === null ? '' : formatDay(day, 'th', 'numeric'))
 
@@ -66,7 +66,7 @@ export function newSlotForm({placeables, chosen, auditors}: NewSlot, given: Give
     personDays: chosen ? String(chosen.personDays) : '',
   }
   return formPage(
-    {...wordsOf('place', t), above: above(t), action: `${scheduleAddress}/slots`, back: scheduleAddress},
+    {...wordsOf('place', t), above: above(t), action: `${schedulePath}/slots`, back: schedulePath},
     [what, auditorField(auditors), ...dayFields, ...warningFields(given, t)],
     given,
     t,
@@ -75,15 +75,15 @@ export function newSlotForm({placeables, chosen, auditors}: NewSlot, given: Give
 }
 
 const ofSlot = (slot: SlotRow, t: Translate) => ({
-  above: [...above(t), {label: slot.title, href: slotAddress(slot.id)}],
-  back: slotAddress(slot.id),
+  above: [...above(t), {label: slot.title, href: slotPath(slot.id)}],
+  back: slotPath(slot.id),
   version: slot.version,
 })
 
 export function moveForm(slot: SlotRow, auditors: readonly AuditorRow[], given: Given, t: Translate) {
   const {officialId, fromDay, toDay, personDays, reason} = slot
   return formPage(
-    {...wordsOf('move', t), ...ofSlot(slot, t), action: slotAddress(slot.id)},
+    {...wordsOf('move', t), ...ofSlot(slot, t), action: slotPath(slot.id)},
     [auditorField(auditors), ...dayFields, ...warningFields(given, t)],
     given,
     t,
@@ -99,7 +99,7 @@ export function moveForm(slot: SlotRow, auditors: readonly AuditorRow[], given: 
 
 export const splitForm = (slot: SlotRow, given: Given, t: Translate) =>
   formPage(
-    {...wordsOf('split', t), ...ofSlot(slot, t), action: `${slotAddress(slot.id)}/split`},
+    {...wordsOf('split', t), ...ofSlot(slot, t), action: `${slotPath(slot.id)}/split`},
     [{...date('onDay', 'schedule.slot.splitDay'), help: 'schedule.slot.splitHelp'}],
     given,
     t,
@@ -120,7 +120,7 @@ const leaveFields = (t: Translate): FieldDefinition[] => [
 /** `auditors`: those whose leave the reader may record. */
 export const newLeaveForm = (auditors: readonly AuditorRow[], given: Given, t: Translate) =>
   formPage(
-    {...wordsOf('leave', t), above: above(t), action: leavesAddress, back: scheduleAddress},
+    {...wordsOf('leave', t), above: above(t), action: leavesPath, back: schedulePath},
     [auditorField(auditors), ...leaveFields(t)],
     given,
     t,
@@ -132,8 +132,8 @@ export const leaveForm = (leave: AuditorLeaveTable, given: Given, t: Translate) 
     {
       ...wordsOf('leaveChange', t),
       above: above(t),
-      action: leaveAddress(leave.id),
-      back: scheduleAddress,
+      action: leavePath(leave.id),
+      back: schedulePath,
       version: leave.version,
     },
     leaveFields(t),

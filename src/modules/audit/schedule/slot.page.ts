@@ -1,12 +1,12 @@
 import {can} from '#core'
 import {type Calendar, fiscalYearOf, formatDay} from '#thai'
 import {confirmButton} from '#web'
-import {auditorAddress} from '../auditor/auditor.ts'
+import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
-import {engagementAddress, isOver} from '../engagement/engagement.ts'
+import {engagementPath, isOver} from '../engagement/engagement.ts'
 import type {PageReader} from '../reader.ts'
 import type {SlotRow} from './slot.store.ts'
-import {scheduleAddress, scheduleOf, slotAddress} from './slot.ts'
+import {scheduleOf, schedulePath, slotPath} from './slot.ts'
 import {workingDaysIn} from './working-time.ts'
 
 /** One slot: the auditor, the days, the reason, and what can be done with it. */
@@ -22,26 +22,26 @@ export function slotPage(slot: SlotRow, calendar: Calendar, {ability, lang, t}: 
   return {
     title,
     crumbs: [
-      {label: t('schedule.title'), href: scheduleAddress},
+      {label: t('schedule.title'), href: schedulePath},
       {label: title, href: null},
     ],
     badge: engagementBadge(slot, t),
     lead: nameOf(slot, t),
     facts: [
-      fact('engagement.one', title, engagementAddress(engagementId)),
-      fact('schedule.slot.auditor', name, auditorAddress(officialId)),
+      fact('engagement.one', title, engagementPath(engagementId)),
+      fact('schedule.slot.auditor', name, auditorPath(officialId)),
       fact('schedule.slot.fromDay', formatDay(fromDay, lang, 'long')),
       fact('schedule.slot.toDay', formatDay(toDay, lang, 'long')),
       fact('schedule.slot.personDays', t('engagement.fact.days', {count: personDays})),
       fact('schedule.slot.working', t('schedule.workingDays', {count: workingDaysIn({fromDay, toDay}, calendar)})),
       ...(reason === null ? [] : [fact('schedule.slot.reason', reason)]),
     ],
-    move: may ? `${slotAddress(id)}/edit` : null,
-    split: may && fromDay < toDay && personDays > 1 ? `${slotAddress(id)}/split` : null,
+    move: may ? `${slotPath(id)}/edit` : null,
+    split: may && fromDay < toDay && personDays > 1 ? `${slotPath(id)}/split` : null,
     removal: may
       ? confirmButton(
           {
-            action: `${slotAddress(id)}/removal`,
+            action: `${slotPath(id)}/removal`,
             label: t('schedule.remove'),
             what: t('schedule.removeWhat', {name}),
             follows: [t('schedule.removeFollows', {name})],

@@ -14,10 +14,10 @@ import {engagementsToPlace} from './schedule.store.ts'
 import {moveSlot, placeSlot, removeSlot, splitSlot} from './slot.actions.ts'
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
-import {newSlot, scheduleAddress, slotChange, slotSplit} from './slot.ts'
+import {newSlot, schedulePath, slotChange, slotSplit} from './slot.ts'
 import {moveForm, newSlotForm, splitForm} from './slot-form.page.ts'
 
-const slots = `${scheduleAddress}/slots`
+const slots = `${schedulePath}/slots`
 const one = `${slots}/:slot`
 
 export function slotRoutes(router: Routes, deps: Deps): void {

@@ -15,9 +15,9 @@ import {
   workingDaysInAny,
 } from './working-time.ts'
 
-export const scheduleAddress = '/audit/schedule'
-export const slotAddress = (id: string): string => `${scheduleAddress}/slots/${id}`
-export const scheduleOf = (year: number): string => `${scheduleAddress}?year=${year}`
+export const schedulePath = '/audit/schedule'
+export const slotPath = (id: string): string => `${schedulePath}/slots/${id}`
+export const scheduleOf = (year: number): string => `${schedulePath}?year=${year}`
 
 /** The warnings. Each has to be ticked, with one reason for all. Words `schedule.warning.<kind>`. */
 export const warningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths'] as const

@@ -3,14 +3,14 @@ import {type Day, formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given, type Option} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
-import {hoursAddress, isRemovable, sayDays, sayHours, workedBy} from './work-hours.ts'
+import {hoursPath, isRemovable, sayDays, sayHours, workedBy} from './work-hours.ts'
 
 export function hoursPage({engagement, file}: FileRead, reader: EngagementReader) {
   const {ability, actor, today, t} = reader
   const title = t('programme.hours.title')
   const works = mayWork(file, reader)
   const leads = can(ability, 'lead', 'Engagement', engagement)
-  const base = hoursAddress(engagement.id)
+  const base = hoursPath(engagement.id)
   const rows = [...file.small.hours].sort((a, b) => ((a.fromDay ?? '') < (b.fromDay ?? '') ? 1 : -1))
   const minutes = rows.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0)
   return {
@@ -55,7 +55,7 @@ type New = {engagement: EngagementRow; people: Option[]; own: string | null; tod
 
 /** `people`: those whose hours the reader may record, if there is a choice. */
 export function newHoursPage({engagement, people, own, today}: New, given: Given, t: Translate) {
-  const back = hoursAddress(engagement.id)
+  const back = hoursPath(engagement.id)
   const who: FieldDefinition = {name: 'officialId', kind: 'select', label: label('officialId'), options: people}
   const fields: FieldDefinition[] = [
     ...(people.length > 0 ? [who] : []),
@@ -82,7 +82,7 @@ export function newHoursPage({engagement, people, own, today}: New, given: Given
 type Taken = {engagement: EngagementRow; id: string; workedOn: Day; minutes: number; name: string}
 
 export function hoursRemovalPage({engagement, id, workedOn, minutes, name}: Taken, given: Given, t: Translate) {
-  const back = hoursAddress(engagement.id)
+  const back = hoursPath(engagement.id)
   return formPage(
     {
       title: t('programme.hours.removal.title'),

@@ -2,16 +2,16 @@ import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {assertWorks, engagementOf, engagementReaderOf, type FileRead, fileOf} from '../programme/programme-reading.ts'
 import {recordHours, removeHours} from './work-hours.actions.ts'
 import {hoursPage, hoursRemovalPage, newHoursPage} from './work-hours.page.ts'
-import {hoursAddress, hoursForm, hoursRemoval} from './work-hours.ts'
+import {hoursForm, hoursPath, hoursRemoval} from './work-hours.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(engagementOf, hoursAddress, 'programme.hours.said.')
+const change = changing(engagementOf, hoursPath, 'programme.hours.said.')
 
-const base = `${engagementsAddress}/:id/hours`
+const base = `${engagementsPath}/:id/hours`
 
 /** The hours worked on an engagement by each person, beside the person-days planned. */
 export function hoursRoutes(router: Routes, deps: Deps): void {

@@ -2,10 +2,10 @@
 import {z} from 'zod'
 import {addDays, arabicDigits, type Day} from '#thai'
 import {optionalText, requiredText, thaiDate} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {SmallRecord} from '../engagement/engagement-file.store.ts'
 
-export const hoursAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/hours`
+export const hoursPath = (engagementId: string): string => `${engagementPath(engagementId)}/hours`
 
 /** A working day of one person: seven hours, from 8.30 to 16.30 with an hour's break. */
 export const minutesOfDay = 7 * 60

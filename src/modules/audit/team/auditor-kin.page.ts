@@ -3,19 +3,19 @@ import {type Day, formatDay, fullName} from '#thai'
 import {formPage, type Given} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
-import {auditorAddress, auditorsAddress} from '../auditor/auditor.ts'
+import {auditorPath, auditorsPath} from '../auditor/auditor.ts'
 import type {PageReader} from '../reader.ts'
 import type {KinRow} from './auditor-kin.store.ts'
-import {kinAddress, relations} from './auditor-kin.ts'
+import {kinPath, relations} from './auditor-kin.ts'
 
 const above = (auditor: AuditorRow, t: Translate) => [
-  {label: t('audit.auditors.title'), href: auditorsAddress},
-  {label: fullName(auditor), href: auditorAddress(auditor.id)},
+  {label: t('audit.auditors.title'), href: auditorsPath},
+  {label: fullName(auditor), href: auditorPath(auditor.id)},
 ]
 
 /** The relatives of an auditor who work at agencies. */
 export function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, t}: PageReader) {
-  const address = kinAddress(auditor.id)
+  const path = kinPath(auditor.id)
   const keeps = can(ability, 'keep', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
   return {
     title: t('team.kinPage.title'),
@@ -28,17 +28,17 @@ export function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, 
       agency: agencyName,
       post,
       endedOn,
-      end: keeps && endedOn === null ? `${address}/${id}/end` : null,
+      end: keeps && endedOn === null ? `${path}/${id}/end` : null,
     })),
     next: null,
     total: rows.length,
-    add: keeps ? `${address}/new` : null,
+    add: keeps ? `${path}/new` : null,
     empty: {why: t('team.kinPage.none'), todo: t('team.kinPage.noneTodo'), action: null},
   }
 }
 
 function kinFormPage(auditor: AuditorRow, key: string, place: string, version: number, t: Translate) {
-  const back = kinAddress(auditor.id)
+  const back = kinPath(auditor.id)
   return {
     title: t(`team.form.${key}.title`),
     lead: t(`team.form.${key}.lead`),

@@ -4,14 +4,14 @@ import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show,
 import {readForm} from '#web/fields'
 import {agencies} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
-import {auditorsAddress} from '../auditor/auditor.ts'
+import {auditorsPath} from '../auditor/auditor.ts'
 import {readerOf} from '../reader.ts'
 import {endKin, noteKinViewed, recordKin} from './auditor-kin.actions.ts'
 import {kinEndForm, kinPage, newKinForm} from './auditor-kin.page.ts'
 import {kinOf} from './auditor-kin.store.ts'
-import {kinAddress, kinEnd, newKin} from './auditor-kin.ts'
+import {kinEnd, kinPath, newKin} from './auditor-kin.ts'
 
-const kin = `${auditorsAddress}/:id/kin`
+const kin = `${auditorsPath}/:id/kin`
 
 /** The relatives of an auditor, shown to him and to the head of his unit. */
 export function auditorKinRoutes(router: Routes, deps: Deps): void {
@@ -70,7 +70,7 @@ async function change(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: stri
   const row = await auditorOf(ctx, deps, 'keep')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, row.id)
-    return kinAddress(row.id)
+    return kinPath(row.id)
   })
   return {location, said: {key: said}}
 }

@@ -1,9 +1,9 @@
 // Relatives of an auditor who work at an agency. Kept only because independence requires it, and visible to few.
 import {z} from 'zod'
 import {choice, optionalText, requiredText, thaiDate} from '#web/fields'
-import {auditorAddress} from '../auditor/auditor.ts'
+import {auditorPath} from '../auditor/auditor.ts'
 
-export const kinAddress = (officialId: string): string => `${auditorAddress(officialId)}/kin`
+export const kinPath = (officialId: string): string => `${auditorPath(officialId)}/kin`
 
 export const relations = ['spouse', 'parent', 'child', 'sibling', 'in-law', 'other'] as const
 

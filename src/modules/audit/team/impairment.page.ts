@@ -6,9 +6,9 @@ import {formatDay} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {ImpairmentTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
-import {kinAddress} from './auditor-kin.ts'
+import {kinPath} from './auditor-kin.ts'
 import {type Impairment, keyOf, personal} from './impairment.ts'
-import {teamAddress} from './team.ts'
+import {teamPath} from './team.ts'
 
 /** `open`: changes are still possible; `ownId`: the reader's own id as an official. */
 export type ImpairmentPlace = {engagement: EngagementRow; address: string; open: boolean; ownId: string | null}
@@ -16,7 +16,7 @@ export type ImpairmentPlace = {engagement: EngagementRow; address: string; open:
 export const impairmentLines = (all: readonly Impairment[], place: ImpairmentPlace, reader: PageReader) =>
   all.map((impairment) => lineOf(impairment, place, reader))
 
-function lineOf(impairment: Impairment, {engagement, address, open, ownId}: ImpairmentPlace, reader: PageReader) {
+function lineOf(impairment: Impairment, {engagement, address: path, open, ownId}: ImpairmentPlace, reader: PageReader) {
   const {ability, lang, t} = reader
   const {officialId, kind, message, disclosed, bars, row} = impairment
   const whose = {officialId, unitId: engagement.unitId}
@@ -42,16 +42,16 @@ function lineOf(impairment: Impairment, {engagement, address, open, ownId}: Impa
             safeguard: row.safeguard ?? '',
           })
         : null,
-    kin: kind === 'kin' && may('read', 'AuditorKin') ? kinAddress(officialId) : null,
+    kin: kind === 'kin' && may('read', 'AuditorKin') ? kinPath(officialId) : null,
     end:
       isOwn && kind === 'declared' && row && row.endedOn === null && may('declare')
-        ? `${address}/impairments/${row.id}/end`
+        ? `${path}/impairments/${row.id}/end`
         : null,
     disclose:
       isOwn && kind !== 'look-back' && !disclosed && may('disclose')
-        ? `${address}/impairments/${keyOf(impairment)}/disclosure`
+        ? `${path}/impairments/${keyOf(impairment)}/disclosure`
         : null,
-    print: disclosed && row && may('read') ? `${address}/impairments/${row.id}/print` : null,
+    print: disclosed && row && may('read') ? `${path}/impairments/${row.id}/print` : null,
   }
 }
 
@@ -84,6 +84,6 @@ export function disclosureSheet(
   return {
     ...memo({title, day, to, from, document, letter: row.disclosureLetter}),
     signer: post,
-    back: teamAddress(engagement.id),
+    back: teamPath(engagement.id),
   }
 }

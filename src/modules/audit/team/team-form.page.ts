@@ -5,9 +5,9 @@ import {type Day, formatDay, fullName} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementAddress, engagementsAddress} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {Impairment} from './impairment.ts'
-import {memberRoles, teamAddress} from './team.ts'
+import {memberRoles, teamPath} from './team.ts'
 
 export type TeamForm = {
   key: string
@@ -25,15 +25,15 @@ export function teamForm(
   given: Given,
   t: Translate,
 ) {
-  const back = teamAddress(engagement.id)
+  const back = teamPath(engagement.id)
   return formPage(
     {
       title: t(`team.form.${key}.title`),
       lead: [t(`team.form.${key}.lead`), ...also].join(' '),
       verb: t(`team.form.${key}.submit`),
       above: [
-        {label: t('engagement.many'), href: engagementsAddress},
-        {label: engagement.title, href: engagementAddress(engagement.id)},
+        {label: t('engagement.many'), href: engagementsPath},
+        {label: engagement.title, href: engagementPath(engagement.id)},
         {label: t('team.title'), href: back},
       ],
       action: `${back}${place}`,

@@ -1,42 +1,42 @@
 import {can, type Translate} from '#core'
 import {formatDay, fullName} from '#thai'
 import {confirmButton} from '#web'
-import {auditorAddress} from '../auditor/auditor.ts'
+import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
-import {engagementAddress, engagementsAddress, isOver} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {SmallRecord} from '../engagement/engagement-file.store.ts'
 import type {PageReader} from '../reader.ts'
 import {type ImpairmentPlace, impairmentLines, tiedLine} from './impairment.page.ts'
 import type {Impairment} from './impairment.ts'
 import {type LeftOpen, leftOpenBy, type TeamRead} from './read-team.ts'
-import {isOn, isOnFrom, teamAddress} from './team.ts'
+import {isOn, isOnFrom, teamPath} from './team.ts'
 
 /** The team, its members' impairments, and the reviewers from outside. */
 export function teamPage(read: TeamRead, tied: ReadonlySet<string>, ownId: string | null, reader: PageReader) {
   const {engagement, file, auditors, impairments} = read
   const {ability, t} = reader
-  const address = teamAddress(engagement.id)
+  const path = teamPath(engagement.id)
   const open = !isOver(engagement)
   const heads = can(ability, 'lead', 'Engagement', engagement)
   const leads = open && heads
   const declares = open && can(ability, 'declare', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
-  const place: ImpairmentPlace = {engagement, address, open, ownId}
+  const place: ImpairmentPlace = {engagement, address: path, open, ownId}
   return {
     title: t('team.title'),
     crumbs: [
-      {label: t('engagement.many'), href: engagementsAddress},
-      {label: nameOf(engagement, t), href: engagementAddress(engagement.id)},
+      {label: t('engagement.many'), href: engagementsPath},
+      {label: nameOf(engagement, t), href: engagementPath(engagement.id)},
       {label: t('team.title'), href: null},
     ],
     badge: engagementBadge(engagement, t),
     lead: [engagement.title, engagement.agencyName].join(' · '),
     notices: noticesOf(read, reader),
     members: membersOf(read, leads, reader),
-    assign: leads ? `${address}/members/new` : null,
+    assign: leads ? `${path}/members/new` : null,
     inspects: auditors.length > 0,
     independence: auditors.map((auditor) => ({
       name: fullName(auditor),
-      href: auditorAddress(auditor.id),
+      href: auditorPath(auditor.id),
       own: auditor.id === ownId,
       impairments: [
         ...impairmentLines(
@@ -47,9 +47,9 @@ export function teamPage(read: TeamRead, tied: ReadonlySet<string>, ownId: strin
         ...(tied.has(auditor.id) ? [tiedLine(t)] : []),
       ],
     })),
-    declare: declares ? `${address}/impairments/new` : null,
-    peers: [...file.small.peer].reverse().map((peer) => peerLine(peer, heads ? address : null, reader)),
-    namePeer: leads ? `${address}/peers/new` : null,
+    declare: declares ? `${path}/impairments/new` : null,
+    peers: [...file.small.peer].reverse().map((peer) => peerLine(peer, heads ? path : null, reader)),
+    namePeer: leads ? `${path}/peers/new` : null,
   }
 }
 
@@ -75,7 +75,7 @@ function noticesOf({file, impairments}: TeamRead, {today, t}: PageReader) {
 /** Present members first, then future ones, then those who left. */
 function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader) {
   const {member} = read.file.small
-  const address = teamAddress(read.engagement.id)
+  const path = teamPath(read.engagement.id)
   const rank = (each: SmallRecord) => (isNow(each, today) ? 0 : isOnFrom(each, today) ? 1 : 2)
   const sorted = [...member].sort((a, b) => rank(a) - rank(b) || Number(b.more === 'lead') - Number(a.more === 'lead'))
   const stays = new Set(member.filter((each) => isOnFrom(each, today)).map(({who}) => who))
@@ -100,7 +100,7 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
         leads && at === 0 && more !== 'lead'
           ? confirmButton(
               {
-                action: `${address}/members/${id}/lead`,
+                action: `${path}/members/${id}/lead`,
                 label: t('team.makeLead'),
                 what: t('team.makeLeadWhat', {name: whoName ?? '', day: formatDay(today, lang, 'long')}),
                 ...(version === null ? {} : {version}),
@@ -108,7 +108,7 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
               t,
             )
           : null,
-      removal: leads && at < 2 && toDay === null ? `${address}/members/${id}/removal` : null,
+      removal: leads && at < 2 && toDay === null ? `${path}/members/${id}/removal` : null,
     }
   })
 }
@@ -118,7 +118,7 @@ export const sayLeftOpen = (left: LeftOpen, t: Translate): string[] =>
     .filter((kind) => left[kind] > 0)
     .map((kind) => t(`team.open.${kind}`, {count: left[kind]}))
 
-function peerLine(peer: SmallRecord, address: string | null, {today, t}: PageReader) {
+function peerLine(peer: SmallRecord, path: string | null, {today, t}: PageReader) {
   const {id, whoName, words, more: reason, fromDay, toDay} = peer
   const at = reason !== null ? 'over' : isNow(peer, today) ? 'on' : isOnFrom(peer, today) ? 'toCome' : 'over'
   return {
@@ -128,6 +128,6 @@ function peerLine(peer: SmallRecord, address: string | null, {today, t}: PageRea
     fromDay,
     toDay,
     state: {label: t(`team.peer.${at}`), tone: at === 'on' ? 'good' : at === 'toCome' ? 'info' : 'neutral'},
-    end: address !== null && at !== 'over' ? `${address}/peers/${id}/end` : null,
+    end: path !== null && at !== 'over' ? `${path}/peers/${id}/end` : null,
   }
 }

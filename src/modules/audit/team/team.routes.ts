@@ -7,7 +7,7 @@ import {readForm} from '#web/fields'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementOf} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementsAddress} from '../engagement/engagement.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {readerOf} from '../reader.ts'
 import {declareImpairment, discloseImpairment, endImpairment} from './impairment.actions.ts'
 import {disclosureSheet} from './impairment.page.ts'
@@ -25,7 +25,7 @@ import {
   newMember,
   newPeer,
   peerEnd,
-  teamAddress,
+  teamPath,
 } from './team.ts'
 import {
   declarationEndForm,
@@ -39,7 +39,7 @@ import {
   teamForm,
 } from './team-form.page.ts'
 
-const team = `${engagementsAddress}/:id/team`
+const team = `${engagementsPath}/:id/team`
 
 export function teamRoutes(router: Routes, deps: Deps): void {
   router.get(team, (ctx) => showTeam(ctx as Ctx, deps))
@@ -207,7 +207,7 @@ async function changeTeam(ctx: Ctx, deps: Deps, said: string, act: Act): Promise
   const {id} = await engagementOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id, ctx)
-    return teamAddress(id)
+    return teamPath(id)
   })
   return {location, said: {key: said}}
 }

@@ -4,7 +4,7 @@ import {can, type Tx} from '#core'
 import {forbidden} from '#lib'
 import type {Day} from '#thai'
 import {alsoBetween, choice, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
-import {engagementAddress} from '../engagement/engagement.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {isMember} from './team.store.ts'
 import {requireUnimpaired} from './unimpaired.ts'
@@ -16,7 +16,7 @@ export async function requireTeam(tx: Tx, engagement: EngagementTable): Promise<
   await requireUnimpaired(tx, engagement)
 }
 
-export const teamAddress = (id: string): string => `${engagementAddress(id)}/team`
+export const teamPath = (id: string): string => `${engagementPath(id)}/team`
 
 type Dated = Pick<EngagementMemberTable, 'fromDay' | 'toDay'>
 

@@ -4,7 +4,7 @@ import {formatBaht, formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given, type Option} from '#web'
 import type {StepKind, TortStepTable} from './tables.ts'
 import {type TortRead, tortCrumb} from './tort.page.ts'
-import {counting, moneyOf, nextStage, tortAddress} from './tort.ts'
+import {counting, moneyOf, nextStage, tortPath} from './tort.ts'
 import {longest, outcomes, type Part, partsOf} from './tort-step.ts'
 
 type Form = {
@@ -17,7 +17,7 @@ type Form = {
 }
 
 function formOf({finding, row}: TortRead, {end, fields, values, ...words}: Form, given: Given, t: Translate) {
-  const back = tortAddress(finding.id)
+  const back = tortPath(finding.id)
   const above = [tortCrumb(t), {label: finding.title, href: back}]
   const place = {...words, above, action: `${back}/${end}`, back, version: row?.version ?? 0}
   return formPage(place, fields, given, t, values)

@@ -5,10 +5,10 @@ import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
 import {listPage, type PanelsFor} from '#web'
 import type {Agency} from '../agencies.ts'
 import {findings} from '../finding/finding.store.ts'
-import {findingsAddress} from '../finding/finding.ts'
+import {findingsPath} from '../finding/finding.ts'
 import type {PageReader} from '../reader.ts'
 import {type Tort, tortsOf} from './tort.store.ts'
-import {hasDamage, type Standing, tortAddress, tortsAddress} from './tort.ts'
+import {hasDamage, type Standing, tortPath, tortsPath} from './tort.ts'
 
 export const fact = (label: string, value: string | null, note: string | null = null) => ({
   label,
@@ -59,20 +59,20 @@ export function tortsPage(
   const place = {
     title: t('tort.many'),
     crumbs: [
-      {label: t('followUp.board.title'), href: findingsAddress},
+      {label: t('followUp.board.title'), href: findingsPath},
       {label: t('tort.many'), href: null},
     ],
     lead: closed ? t('tort.list.leadClosed', sums) : t('tort.list.lead', {...sums, late}),
     tabsLabel: t('tort.many'),
     tabs: [
-      {label: t('tort.list.open'), href: tortsAddress, current: !closed},
-      {label: t('tort.state.closed'), href: `${tortsAddress}?state=closed`, current: closed},
+      {label: t('tort.list.open'), href: tortsPath, current: !closed},
+      {label: t('tort.state.closed'), href: `${tortsPath}?state=closed`, current: closed},
     ],
     empty: {why: t(closed ? 'tort.list.noneClosed' : 'tort.list.none'), todo: t('tort.list.todo'), action: null},
   }
   const items = torts
     .map((tort) => ({
-      href: tortAddress(tort.id),
+      href: tortPath(tort.id),
       name: tort.title,
       under: [agencies.get(tort.agencyId)?.name, groundlessWords(tort, t)].filter(Boolean).join(' · '),
       next: tort.next,
@@ -118,7 +118,7 @@ export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id
       ]
     : []
   const model = {
-    href: tortAddress(id),
+    href: tortPath(id),
     badge: tortBadge(tort ?? {next: 'report', due: null, caseId: null}, today, t),
     groundless: groundlessWords(finding, t),
     facts: tort ? [...next, ...moneyFacts(tort, t)] : [],

@@ -3,7 +3,7 @@ import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import type {FindingRow} from '../finding/finding.store.ts'
-import {findingAddress} from '../finding/finding.ts'
+import {findingPath} from '../finding/finding.ts'
 import type {PageReader} from '../reader.ts'
 import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
 import {
@@ -16,8 +16,8 @@ import {
   type Standing,
   stages,
   standingOf,
-  tortAddress,
-  tortsAddress,
+  tortPath,
+  tortsPath,
 } from './tort.ts'
 import {daysWords, fact, groundlessWords, moneyFacts, tortBadge} from './tort-standing.page.ts'
 
@@ -38,7 +38,7 @@ type Beside = {
   history: {events: TimelineEvent[]; all: string | null}
 }
 
-export const tortCrumb = (t: Translate) => ({label: t('tort.many'), href: tortsAddress})
+export const tortCrumb = (t: Translate) => ({label: t('tort.many'), href: tortsPath})
 
 const limitValue = (name: Limit, limits: Limits, t: Translate) =>
   t(`setting.known.audit.tort.${name}.unit`, {count: limits[name]})
@@ -49,12 +49,12 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const {ability, lang, today, t} = reader
   const {limits} = beside
   const may = (action: Action<'TortCase'>) => can(ability, action, 'TortCase', of)
-  const address = tortAddress(finding.id)
+  const path = tortPath(finding.id)
   const taken = counting(steps)
   const standing = standingOf(finding, taken, limits)
   const expected: readonly StepKind[] = standing.next === null ? [] : stages[standing.next]
   const possible = may('keep') ? possibleSteps(finding, taken) : []
-  const way = (kind: StepKind, label: string) => ({label: t(label), href: `${address}/steps/new/${kind}`})
+  const way = (kind: StepKind, label: string) => ({label: t(label), href: `${path}/steps/new/${kind}`})
   const confided = may('confide')
   const groundless = groundlessWords(finding, t)
   const returned = finding.returned ? t('audit.baht', {amount: formatBaht(finding.returned)}) : null
@@ -80,8 +80,8 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
       ...possible
         .filter((kind) => !expected.includes(kind) && (kind !== 'closed' || may('settle')))
         .map((kind) => way(kind, kind === 'closed' ? 'tort.record.early' : `tort.record.${kind}`)),
-      ...(may('keep') && taken.length > 0 ? [{label: t('tort.withdrawal.title'), href: `${address}/withdrawal`}] : []),
-      ...(row && may('settle') ? [{label: t('tort.handover.title'), href: `${address}/handover`}] : []),
+      ...(may('keep') && taken.length > 0 ? [{label: t('tort.withdrawal.title'), href: `${path}/withdrawal`}] : []),
+      ...(row && may('settle') ? [{label: t('tort.handover.title'), href: `${path}/handover`}] : []),
     ],
     secrecy: t(confided ? 'tort.secret' : 'tort.withheld'),
     steps: steps.toReversed().map((step) => ({
@@ -100,7 +100,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
       persons: confided ? step.persons : null,
       words: confided ? step.words : null,
       files: (confided && beside.files.get(step.id)) || [],
-      correct: may('keep') && step.withdrawnReason === null ? `${address}/steps/${step.id}` : null,
+      correct: may('keep') && step.withdrawnReason === null ? `${path}/steps/${step.id}` : null,
     })),
     amount: standing.amount,
     recovered: standing.recovered,
@@ -110,7 +110,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
       ...(returned ? [fact(t('tort.returned'), returned, t('tort.returnedNote'))] : []),
     ],
     facts: [
-      {...fact(t('finding.one'), finding.title), href: findingAddress(finding.id)},
+      {...fact(t('finding.one'), finding.title), href: findingPath(finding.id)},
       fact(t('audit.agency'), finding.agencyName),
       fact(t('tort.field.auditorId'), beside.auditorName),
     ],

@@ -16,18 +16,18 @@ import type {StepKind} from './tables.ts'
 import {correctStep, handOver, recordStep, withdrawStep} from './tort.actions.ts'
 import {type TortRead, tortPage} from './tort.page.ts'
 import {caseOf, cases, limitsOn, stepFiles, stepsOf, tortsOf} from './tort.store.ts'
-import {counting, hasDamage, nextStage, possibleSteps, stepKinds, tortAddress, tortsAddress} from './tort.ts'
+import {counting, hasDamage, nextStage, possibleSteps, stepKinds, tortPath, tortsPath} from './tort.ts'
 import {handoverPage, newStepPage, stepCorrectionPage, stepWithdrawalPage} from './tort-form.page.ts'
 import {tortsPage} from './tort-standing.page.ts'
 import {handover, withReason} from './tort-step.ts'
 
-const one = tortAddress(':id')
-const change = changing(findingOf, tortAddress, 'tort.said.')
+const one = tortPath(':id')
+const change = changing(findingOf, tortPath, 'tort.said.')
 
 /** The cases of tort liability. Each stands under the address of its finding. */
 export function tortRoutes(router: Routes, deps: Deps): void {
-  router.get(tortsAddress, (ctx) => showList(ctx as Ctx, deps))
-  router.get(`${tortsAddress}/:id`, (ctx) => leadToCase(ctx as Ctx, deps))
+  router.get(tortsPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(`${tortsPath}/:id`, (ctx) => leadToCase(ctx as Ctx, deps))
   router.get(one, (ctx) => showCase(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/steps/new/:kind`,
@@ -111,7 +111,7 @@ async function leadToCase(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await cases.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   ctx.status = 303
-  ctx.redirect(tortAddress(row.findingId))
+  ctx.redirect(tortPath(row.findingId))
 }
 
 async function showCase(ctx: Ctx, deps: Deps): Promise<void> {

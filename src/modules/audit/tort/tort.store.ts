@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {openStates} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepTable} from './tables.ts'
-import {type Limits, limitNames, type Standing, standingOf, tortsAddress} from './tort.ts'
+import {type Limits, limitNames, type Standing, standingOf, tortsPath} from './tort.ts'
 
 declare module '#core' {
   interface TieLists {
@@ -43,7 +43,7 @@ export const cases = entity('tortCase', {
   page: {
     label: 'tort.one',
     words: 'tort',
-    href: (id) => `${tortsAddress}/${id}`,
+    href: (id) => `${tortsPath}/${id}`,
     routine: ['audit.tort.viewed'],
     abilities({actor, allow, forbid, has, tied, units}) {
       if (actor.kind !== 'account') return

@@ -1,12 +1,12 @@
 // Tort liability for a finding's damage. The agency and the Ministry of Finance take the steps; the auditors follow them.
 
 import {addDays, addYears, type Day} from '#thai'
-import {findingAddress} from '../finding/finding.ts'
+import {findingPath} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {StepKind, TortStepTable} from './tables.ts'
 
-export const tortsAddress = '/audit/torts'
-export const tortAddress = (findingId: string): string => `${findingAddress(findingId)}/tort`
+export const tortsPath = '/audit/torts'
+export const tortPath = (findingId: string): string => `${findingPath(findingId)}/tort`
 
 /** The time limits, which are all settings `audit.tort.<limit>`: none of them was read in the law. */
 export const limitNames = [

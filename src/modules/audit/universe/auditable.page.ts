@@ -4,13 +4,13 @@ import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {confirmButton, type FieldDefinition, formPage, type Given, type Option} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
-import {planAddress} from '../plan/annual-audit-plan.ts'
+import {planPath} from '../plan/annual-audit-plan.ts'
 import {budgetSources, factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {PageReader} from '../reader.ts'
 import {sayRisk} from '../risk/risk-assessment.ts'
 import type {AuditableTable, RiskOpinionTable} from '../tables.ts'
 import type {AuditableRow} from './auditable.store.ts'
-import {auditableAddress, auditableKinds, universeAddress} from './auditable.ts'
+import {auditableKinds, auditablePath, universePath} from './auditable.ts'
 import {dutyWords} from './office-duties.ts'
 import {trackCards} from './track-record.page.ts'
 import type {TrackRecord} from './track-record.ts'
@@ -56,7 +56,7 @@ type OneRead = {
 /** The page of one item: its money, each auditor's assessment of its risk, and its history. */
 export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
   const {row, track, drafted, opinions, basis, past, plans, open, concluded, history} = read
-  const address = auditableAddress(row.id)
+  const path = auditablePath(row.id)
   const may = can(ability, 'draft', 'Auditable', row)
   const draft = open && may
   const fact = (label: string, value: string | null, note: string | null = null) => ({
@@ -68,7 +68,7 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
   return {
     title: row.name,
     crumbs: [
-      {label: t('audit.universe.title'), href: `${universeAddress}?year=${row.fiscalYear}`},
+      {label: t('audit.universe.title'), href: `${universePath}?year=${row.fiscalYear}`},
       {label: row.name, href: null},
     ],
     lead: [row.agencyName, t('audit.year', {year: row.fiscalYear})].join(' · '),
@@ -91,8 +91,8 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
       ),
     ],
     ...trackCards(track, t),
-    tie: may ? `${address}/audits` : null,
-    putIn: may && drafted && row.withinRemit === 1 ? `${planAddress(drafted)}/items/new?thing=${row.id}` : null,
+    tie: may ? `${path}/audits` : null,
+    putIn: may && drafted && row.withinRemit === 1 ? `${planPath(drafted)}/items/new?thing=${row.id}` : null,
     carried: row.carriedFromYear && {words: t('risk.carried', {year: row.carriedFromYear}), reason: row.carriedReason},
     detail: row.detail,
     factors: factorKeys.map((key) => ({
@@ -112,12 +112,12 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
     })),
     lastYear:
       row.lastRisk === null ? null : t('audit.risk.lastYear', {year: row.fiscalYear - 1, risk: sayRisk(row.lastRisk)}),
-    score: draft && !concluded ? `${address}/risk` : null,
-    edit: draft ? `${address}/edit` : null,
+    score: draft && !concluded ? `${path}/risk` : null,
+    edit: draft ? `${path}/edit` : null,
     removal: draft
       ? confirmButton(
           {
-            action: `${address}/removal`,
+            action: `${path}/removal`,
             label: t('audit.auditable.remove'),
             what: t('audit.auditable.removeWhat'),
             danger: true,
@@ -127,7 +127,7 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
       : null,
     past: past.map((each) => ({
       year: t('audit.year', {year: each.fiscalYear}),
-      href: auditableAddress(each.id),
+      href: auditablePath(each.id),
       risk: each.risk === null ? null : sayRisk(each.risk),
     })),
     plans: plans.map(({fiscalYear, href, what}) => ({year: t('audit.year', {year: fiscalYear}), href, what})),
@@ -200,9 +200,9 @@ export function auditableForm(
   given: Given,
   t: Translate,
 ) {
-  const back = row ? auditableAddress(row.id) : `${universeAddress}?year=${year}`
+  const back = row ? auditablePath(row.id) : `${universePath}?year=${year}`
   const above = [
-    {label: t('audit.universe.title'), href: `${universeAddress}?year=${year}`},
+    {label: t('audit.universe.title'), href: `${universePath}?year=${year}`},
     ...(row ? [{label: row.name, href: back}] : []),
   ]
   const key = row ? 'edit' : 'new'
@@ -225,7 +225,7 @@ export function auditableForm(
         detail: row.detail ?? '',
       }
     : {}
-  const action = row ? auditableAddress(row.id) : universeAddress
+  const action = row ? auditablePath(row.id) : universePath
   const version = row ? {version: row.version} : {}
   const hidden = row ? [] : [{name: 'year', value: String(year)}]
   const fields = fieldsOf(agencies, row?.agencyId ?? null, t)

@@ -19,7 +19,7 @@ import {readForm} from '#web/fields'
 import {agencies, agenciesById} from '../agencies.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
-import {planAddress} from '../plan/annual-audit-plan.ts'
+import {planPath} from '../plan/annual-audit-plan.ts'
 import {plansWith} from '../plan/plan-item.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
 import {readerOf} from '../reader.ts'
@@ -28,14 +28,14 @@ import {addAuditable, changeAuditable, copyFromLastYear, removeAuditable} from '
 import {auditableForm, auditablePage} from './auditable.page.ts'
 import {type AuditableRow, sameElsewhere, visibleAuditable} from './auditable.store.ts'
 import {
-  auditableAddress,
   auditableChange,
+  auditablePath,
   newAuditable,
   readUniverseFilter,
   readUniversePlace,
   type UniversePlace,
-  universeAddress,
-  universeFiltersAddress,
+  universeFiltersPath,
+  universePath,
   yearForm,
 } from './auditable.ts'
 import {auditablesToExport, countAuditables, listAuditables, mostCounted, pageSize} from './auditable-list.store.ts'
@@ -45,17 +45,17 @@ import {universeAsked} from './universe-asked.ts'
 import {someLeftToCopy} from './universe-copy.store.ts'
 import {universeSheet} from './universe-workbook.ts'
 
-const one = `${universeAddress}/:id`
+const one = `${universePath}/:id`
 
 /** The audit universe. Register after its import, whose addresses `:id` would match too. */
 export function universeRoutes(router: Routes, deps: Deps): void {
-  router.get(universeAddress, (ctx) => showUniverse(ctx as Ctx, deps))
-  router.get(universeFiltersAddress, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${universeAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
-  actionRoute(router, `${universeAddress}/copies/:year`, (ctx) => submitCopy(ctx, deps))
+  router.get(universePath, (ctx) => showUniverse(ctx as Ctx, deps))
+  router.get(universeFiltersPath, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${universePath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  actionRoute(router, `${universePath}/copies/:year`, (ctx) => submitCopy(ctx, deps))
   formRoute(router, {
-    path: `${universeAddress}/new`,
-    action: universeAddress,
+    path: `${universePath}/new`,
+    action: universePath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -158,7 +158,7 @@ async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {
       opinions: await opinionsOf(deps.db, row.id),
       basis: await basisOfYear(deps.db, row.unitId, row.fiscalYear),
       past: await sameElsewhere(deps.db, row),
-      plans: plans.map(({planId, fiscalYear, what}) => ({fiscalYear, what, href: planAddress(planId)})),
+      plans: plans.map(({planId, fiscalYear, what}) => ({fiscalYear, what, href: planPath(planId)})),
       open: !assessment?.frozenAt,
       concluded: Boolean(assessment?.completedOn),
       history: await timelineFor(deps, caller, 'Auditable', row.id, lang),
@@ -193,7 +193,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {year, ...input} = readForm(newAuditable, ctx.state.body)
-    return auditableAddress(await addAuditable(tx, unit.id, year, input))
+    return auditablePath(await addAuditable(tx, unit.id, year, input))
   })
   return {location, said: {key: 'audit.said.added'}, created: true}
 }
@@ -211,7 +211,7 @@ async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await auditableOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await changeAuditable(tx, id, readForm(auditableChange, ctx.state.body))
-    return auditableAddress(id)
+    return auditablePath(id)
   })
   return {location, said: {key: 'audit.said.edited'}}
 }
@@ -220,7 +220,7 @@ async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id, fiscalYear} = await auditableOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await removeAuditable(tx, id)
-    return `${universeAddress}?year=${fiscalYear}`
+    return `${universePath}?year=${fiscalYear}`
   })
   return {location, said: {key: 'audit.said.removed'}}
 }
@@ -231,7 +231,7 @@ async function submitCopy(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {year} = readForm(yearForm, {year: String(ctx.params.year)})
     count = await copyFromLastYear(tx, unit.id, year)
-    return `${universeAddress}?year=${year}`
+    return `${universePath}?year=${year}`
   })
   return {location, said: {key: 'audit.said.copied', values: {count}}}
 }

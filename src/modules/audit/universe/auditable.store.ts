@@ -3,14 +3,14 @@ import {type Ability, entity, type Reader, visible, type Writer} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {stampYears} from '../audit-year.store.ts'
 import type {AuditableTable} from '../tables.ts'
-import {auditableAddress, lineOf} from './auditable.ts'
+import {auditablePath, lineOf} from './auditable.ts'
 
 /** Whoever adds, changes or removes an item also recounts its year. */
 export const auditables = entity('auditable', {
   subject: 'Auditable',
   event: 'audit.auditable',
   name: 'name',
-  page: {label: 'audit.record.auditable', table: 'auditable', href: auditableAddress},
+  page: {label: 'audit.record.auditable', table: 'auditable', href: auditablePath},
   as: {name: 'auditableName', kind: 'auditableKind'},
   // these follow from others; the event of an opinion, or of a score carried on, tells its risk and reason
   untold: [

@@ -31,9 +31,9 @@ export type AuditableKind = (typeof auditableKinds)[number]
 /** For projects and funds, the source of the money must be given. */
 const withMoney: readonly AuditableKind[] = ['project', 'fund']
 
-export const universeAddress = '/audit/universe'
-export const universeFiltersAddress = `${universeAddress}/filters`
-export const auditableAddress = (id: string): string => `${universeAddress}/${id}`
+export const universePath = '/audit/universe'
+export const universeFiltersPath = `${universePath}/filters`
+export const auditablePath = (id: string): string => `${universePath}/${id}`
 
 /** The fiscal years (Buddhist Era) that can be planned for. */
 export const fiscalYear = () => wholeNumber(2550, 2650)
@@ -127,7 +127,7 @@ export const filterFields = (filter: UniverseFilter, without?: keyof UniverseFil
     return value === undefined || key === without ? [] : [[key === 'text' ? 'q' : key, String(value)]]
   })
 
-export const addressWith = (path: string, of: [string, string][]): string =>
+export const pathWith = (path: string, of: [string, string][]): string =>
   of.length === 0 ? path : `${path}?${new URLSearchParams(of)}`
 
 /** A place in the list: a sort key and an id. */

@@ -17,11 +17,11 @@ import {agencies} from '../agencies.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {assertYearOpen} from './auditable.routes.ts'
 import {auditablesOfYear} from './auditable.store.ts'
-import {addressWith, readUniverseFilter, universeAddress, yearForm} from './auditable.ts'
+import {pathWith, readUniverseFilter, universePath, yearForm} from './auditable.ts'
 import {addOfficeDuties} from './office-duties.actions.ts'
 import {type DutyGroup, officeDuties} from './office-duties.ts'
 
-export const dutiesAddress = `${universeAddress}/duties`
+export const dutiesPath = `${universePath}/duties`
 
 /**
  * Adds several duties of the Provincial Office in one step. Register before the routes of a single item, whose `:id`
@@ -29,7 +29,7 @@ export const dutiesAddress = `${universeAddress}/duties`
  */
 export function officeDutyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: dutiesAddress,
+    path: dutiesPath,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) => submit(ctx, deps),
   })
@@ -44,13 +44,13 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const unit = await ownAuditUnit(db, ability, 'draft', 'Auditable')
   await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, given)
   const groups = officeDuties(await agencies(db, ability), await auditablesOfYear(db, unit.id, year))
-  const back = `${universeAddress}?year=${year}`
+  const back = `${universePath}?year=${year}`
   const place = {
     title: t('audit.officeDuties.title'),
     lead: t(groups.length > 0 ? 'audit.officeDuties.lead' : 'audit.officeDuties.noOffice', {year}),
     verb: t('audit.officeDuties.submit'),
     above: [{label: t('audit.universe.title'), href: back}],
-    action: dutiesAddress,
+    action: dutiesPath,
     back,
     hidden: [{name: 'year', value: String(year)}],
   }
@@ -79,7 +79,7 @@ async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {year} = readForm(yearForm, body)
     count = await addOfficeDuties(tx, unit.id, year, new Set(Object.values(body).flat()))
-    return addressWith(universeAddress, [
+    return pathWith(universePath, [
       ['year', String(year)],
       ['kind', 'duty'],
     ])

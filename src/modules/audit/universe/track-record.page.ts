@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {formPage, type Given} from '#web'
-import {engagementAddress} from '../engagement/engagement.ts'
-import {findingAddress} from '../finding/finding.ts'
+import {engagementPath} from '../engagement/engagement.ts'
+import {findingPath} from '../finding/finding.ts'
 import type {AuditableTable} from '../tables.ts'
-import {auditableAddress, universeAddress} from './auditable.ts'
+import {auditablePath, universePath} from './auditable.ts'
 import type {Audit, FoundByOthers, TrackRecord} from './track-record.ts'
 
 const whenOf = ({fiscalYear, auditedOn}: Omit<Audit, 'open'>, t: Translate): string =>
@@ -14,7 +14,7 @@ const whenOf = ({fiscalYear, auditedOn}: Omit<Audit, 'open'>, t: Translate): str
 export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Translate) {
   const found = ({id, title, source, money}: FoundByOthers) => ({
     title,
-    href: findingAddress(id),
+    href: findingPath(id),
     source: t(`followUp.source.${source}`),
     about: t(others.some((each) => each.id === id) ? 'track.aboutThing' : 'track.aboutAgency'),
     money: money > 0 ? formatBaht(money) : null,
@@ -24,7 +24,7 @@ export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Tra
       .toSorted((a, b) => b.fiscalYear - a.fiscalYear || (a.id < b.id ? 1 : -1))
       .map((audit) => ({
         title: audit.title,
-        href: engagementAddress(audit.id),
+        href: engagementPath(audit.id),
         when: whenOf(audit, t),
         open: audit.open,
       })),
@@ -35,7 +35,7 @@ export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Tra
 type Tying = {thing: AuditableTable; offered: Omit<Audit, 'open'>[]; tied: string[]}
 
 export function tieForm({thing, offered, tied}: Tying, given: Given, t: Translate) {
-  const back = auditableAddress(thing.id)
+  const back = auditablePath(thing.id)
   const was = given.values ? [given.values.was ?? []].flat() : tied
   const options = offered.map((audit) => ({value: audit.id, label: audit.title, help: whenOf(audit, t)}))
   return formPage(
@@ -44,7 +44,7 @@ export function tieForm({thing, offered, tied}: Tying, given: Given, t: Translat
       lead: t(offered.length > 0 ? 'track.tie.lead' : 'track.tie.none', {name: thing.name}),
       verb: t('track.tie.submit'),
       above: [
-        {label: t('audit.universe.title'), href: `${universeAddress}?year=${thing.fiscalYear}`},
+        {label: t('audit.universe.title'), href: `${universePath}?year=${thing.fiscalYear}`},
         {label: thing.name, href: back},
       ],
       action: `${back}/audits`,

@@ -2,16 +2,16 @@ import {can, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {auditableOf} from './auditable.routes.ts'
-import {auditableAddress, universeAddress} from './auditable.ts'
+import {auditablePath, universePath} from './auditable.ts'
 import {tieAudits} from './track-record.actions.ts'
 import {tieForm} from './track-record.page.ts'
 import {auditsAt, readTrackRecords, tiesOf} from './track-record.store.ts'
 
-const change = changing(auditableOf, auditableAddress)
+const change = changing(auditableOf, auditablePath)
 
 export function trackRecordRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${universeAddress}/:id/audits`,
+    path: `${universePath}/:id/audits`,
     show: (ctx, given) => showTies(ctx, deps, given),
     submit: (ctx) => {
       const {engagements = [], was = []} = ctx.state.body

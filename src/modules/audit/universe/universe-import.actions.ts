@@ -9,7 +9,7 @@ import {ownAuditUnit} from '../own-unit.ts'
 import type {UniverseImportTable} from '../tables.ts'
 import {columnsOf, newRow, openYear} from './auditable.actions.ts'
 import {auditables, auditablesOfYear} from './auditable.store.ts'
-import {sameness, universeAddress} from './auditable.ts'
+import {sameness, universePath} from './auditable.ts'
 import {mostRows} from './universe-columns.ts'
 import {
   deleteUniverseImport,
@@ -46,11 +46,11 @@ export async function universeIntake({db}: Deps, {ability}: Caller, {year}: Abou
   const units = unitsFor((await directoryFor(db, ability)).values(), () => true)
   return {
     office: {area: 'audit', unitId},
-    from: {label: 'audit.import.title', href: `${universeAddress}/import?year=${year}`},
+    from: {label: 'audit.import.title', href: `${universePath}/import?year=${year}`},
     form: universeForm(unitWords(units).unit),
     async take(tx, taken, table) {
       await keepImport(tx, {...taken, unitId, year: Number(year)}, table)
-      return {location: `${universeAddress}/imports/${taken.id}`}
+      return {location: `${universePath}/imports/${taken.id}`}
     },
   }
 }

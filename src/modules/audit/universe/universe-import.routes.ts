@@ -19,13 +19,13 @@ import {
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
 import type {UniverseImportTable} from '../tables.ts'
-import {readUniverseFilter, universeAddress, yearForm} from './auditable.ts'
+import {readUniverseFilter, universePath, yearForm} from './auditable.ts'
 import {mostRows, universeColumns} from './universe-columns.ts'
 import {applyImport, countRows, discardImport, rowsOf} from './universe-import.actions.ts'
 import {visibleUniverseImport} from './universe-import.store.ts'
 
-const address = `${universeAddress}/import`
-const one = `${universeAddress}/imports/:import`
+const path = `${universePath}/import`
+const one = `${universePath}/imports/:import`
 
 /**
  * Imports a workbook into the universe: upload, preview, apply. Register before the routes of a single item, whose
@@ -33,11 +33,11 @@ const one = `${universeAddress}/imports/:import`
  */
 export function universeImportRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: address,
+    path,
     show: (ctx, given) => showUpload(ctx, deps, given),
     submit: (ctx) => submitUpload(ctx, deps),
   })
-  router.get(`${universeAddress}/import/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
+  router.get(`${universePath}/import/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
   router.get(one, (ctx) => showPreview(ctx as Ctx, deps))
   actionRoute(router, `${one}/application`, (ctx) => submitApplication(ctx, deps))
   actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, deps))
@@ -49,14 +49,14 @@ async function showUpload(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
   const {year} = readUniverseFilter(asks, fiscalYearOf(deps.clock.today()))
   const t = wordsFor(ctx)
-  const back = `${universeAddress}?year=${year}`
+  const back = `${universePath}?year=${year}`
   const page = formPage(
     {
       title: t('audit.import.title'),
       lead: t('audit.import.lead', {year, columns: universeColumns.map(({heading}) => heading).join(', ')}),
       verb: t('audit.import.submit'),
       above: [{label: t('audit.universe.title'), href: back}],
-      action: address,
+      action: path,
       back,
       hidden: [{name: 'year', value: String(year)}],
     },
@@ -64,7 +64,7 @@ async function showUpload(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     given,
     t,
   )
-  show(ctx, deps, 'audit/universe/upload', {...page, example: `${address}/example.xlsx`}, given.status)
+  show(ctx, deps, 'audit/universe/upload', {...page, example: `${path}/example.xlsx`}, given.status)
 }
 
 async function submitUpload(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -100,8 +100,8 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
   const order = {refused: 0, new: 1, same: 2}
   const tones = {refused: 'danger', new: 'good', same: 'neutral'} as const
   const open = row.state === 'read' && can(ctx.state.caller.ability, 'draft', 'Auditable', row)
-  const here = `${universeAddress}/imports/${row.id}`
-  const back = `${universeAddress}?year=${row.fiscalYear}`
+  const here = `${universePath}/imports/${row.id}`
+  const back = `${universePath}?year=${row.fiscalYear}`
   show(ctx, deps, 'audit/universe/preview', {
     title: t('audit.import.previewTitle', {file: row.fileName}),
     crumbs: [
@@ -160,7 +160,7 @@ async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const done = await applyImport(tx, id, versionSeen(ctx.state.body))
     count = done.count
-    return `${universeAddress}?year=${done.year}`
+    return `${universePath}?year=${done.year}`
   })
   return {location, said: {key: 'audit.said.imported', values: {count}}}
 }
@@ -170,7 +170,7 @@ async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(
     deps,
     callerOf(ctx),
-    async (tx) => `${universeAddress}?year=${await discardImport(tx, id)}`,
+    async (tx) => `${universePath}?year=${await discardImport(tx, id)}`,
   )
   return {location, said: {key: 'audit.said.discarded'}}
 }

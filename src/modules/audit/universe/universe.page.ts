@@ -9,15 +9,15 @@ import {budgetSources, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {PageReader} from '../reader.ts'
 import {options, riskBadge} from './auditable.page.ts'
 import {
-  addressWith,
-  auditableAddress,
   auditableKinds,
+  auditablePath,
   cursorOf,
   filterFields,
+  pathWith,
   riskLevels,
   type UniverseFilter,
-  universeAddress,
-  universeFiltersAddress,
+  universeFiltersPath,
+  universePath,
 } from './auditable.ts'
 import {type ListedAuditable, mostCounted, pageSize} from './auditable-list.store.ts'
 import type {TrackOf} from './track-record.ts'
@@ -54,7 +54,7 @@ function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: P
   const title = t('audit.universe.title')
   const fields = filterFields(filter)
   const narrowed = filterFields(filter, 'text').slice(1)
-  const clear = addressWith(universeAddress, [['year', String(filter.year)]])
+  const clear = pathWith(universePath, [['year', String(filter.year)]])
   const isNarrowed = fields.length > 1
   return {
     title,
@@ -63,19 +63,19 @@ function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: P
       year: filter.year,
     }),
     ...auditTabs('universe', ability, t),
-    years: yearLinks(universeAddress, filter.year, years),
+    years: yearLinks(universePath, filter.year, years),
     search: {
-      action: universeAddress,
+      action: universePath,
       q: filter.text ?? '',
       label: t('audit.universe.search'),
       placeholder: t('audit.universe.search'),
       keep: filterFields(filter, 'text').map(([name, value]) => ({name, value})),
     },
-    filters: {href: addressWith(universeFiltersAddress, fields), count: narrowed.length},
+    filters: {href: pathWith(universeFiltersPath, fields), count: narrowed.length},
     chips: chipsOf(filter, agencies, t),
     clear,
-    address: addressWith(universeAddress, fields),
-    workbook: addressWith(`${universeAddress}/export.xlsx`, fields),
+    address: pathWith(universePath, fields),
+    workbook: pathWith(`${universePath}/export.xlsx`, fields),
     empty: {
       why: t(isNarrowed ? 'audit.universe.noneFound' : 'audit.universe.none', {year: filter.year}),
       todo: t(isNarrowed ? 'audit.universe.searchOtherwise' : 'audit.universe.noneTodo'),
@@ -100,14 +100,14 @@ export function universePage(read: ListRead, reader: PageReader) {
     total: counted > mostCounted ? null : counted,
     pager: {more: next !== null || !onFirst, first: onFirst ? null : address, next},
     export: shown.length > 0 ? {href: workbook, count: counted} : null,
-    add: draft ? `${universeAddress}/new?year=${filter.year}` : null,
-    duties: draft ? `${universeAddress}/duties?year=${filter.year}` : null,
-    upload: draft ? `${universeAddress}/import?year=${filter.year}` : null,
+    add: draft ? `${universePath}/new?year=${filter.year}` : null,
+    duties: draft ? `${universePath}/duties?year=${filter.year}` : null,
+    upload: draft ? `${universePath}/import?year=${filter.year}` : null,
     copy:
       draft && may.copy
         ? confirmButton(
             {
-              action: `${universeAddress}/copies/${filter.year}`,
+              action: `${universePath}/copies/${filter.year}`,
               label: t('audit.universe.copy', {year: filter.year - 1}),
               what: t('audit.universe.copyWhat', {from: filter.year - 1, year: filter.year}),
             },
@@ -118,12 +118,12 @@ export function universePage(read: ListRead, reader: PageReader) {
 }
 
 /** Tabs for the years that have data, the year asked for and the next one. */
-export function yearLinks(address: string, current: number, known: readonly number[]) {
+export function yearLinks(path: string, current: number, known: readonly number[]) {
   const all = [...new Set([...known, current, Math.max(current, ...known) + (known.includes(current) ? 1 : 0)])]
   return all
     .sort((a, b) => b - a)
     .slice(0, 8)
-    .map((year) => ({label: String(year), href: `${address}?year=${year}`, current: year === current}))
+    .map((year) => ({label: String(year), href: `${path}?year=${year}`, current: year === current}))
 }
 
 function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, {lang, t}: PageReader) {
@@ -133,7 +133,7 @@ function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, 
     const {lastAuditedOn, openFindings} = trackOf(row)
     return {
       id: row.id,
-      href: auditableAddress(row.id),
+      href: auditablePath(row.id),
       name: row.name,
       agency: agency?.name ?? '',
       closed: agency?.closedOn ? closed : null,
@@ -170,7 +170,7 @@ const chipWords = {kind: 'audit.auditable.kind', source: 'audit.source', level: 
 function chipsOf(filter: UniverseFilter, agencies: ReadonlyMap<string, Agency>, t: Translate) {
   const chip = (key: keyof UniverseFilter, label: string) => ({
     label,
-    href: addressWith(universeAddress, filterFields(filter, key)),
+    href: pathWith(universePath, filterFields(filter, key)),
   })
   const {agency} = filter
   return [
@@ -186,8 +186,8 @@ export function universeFiltersPage(filter: UniverseFilter, agencies: Agency[], 
   const {year, text, ...chosen} = filter
   const place = {
     list: t('audit.universe.title'),
-    action: universeAddress,
-    back: addressWith(universeAddress, filterFields(filter)),
+    action: universePath,
+    back: pathWith(universePath, filterFields(filter)),
     chosen,
     count: Object.keys(chosen).length,
     keep: [{name: 'year', value: String(year)}, ...(text ? [{name: 'q', value: text}] : [])],

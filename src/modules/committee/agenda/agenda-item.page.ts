@@ -3,12 +3,12 @@ import type {TimelineEvent} from '#services/history'
 import {confirmButton, type FieldDefinition, formPage, type Given, type Panel} from '#web'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {isOver, meetingAddress, roomAddress} from '../meeting/meeting.ts'
+import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {type MeetingReader, mayKeep, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
 import {type DecisionRead, decisionOf} from '../resolution/decision.page.ts'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
-import {itemAddress, parts, secrecies} from './agenda-item.ts'
+import {itemPath, parts, secrecies} from './agenda-item.ts'
 import {copiesCard} from './item-copy.page.ts'
 import {isOut} from './recusal.ts'
 import type {ItemCopyTable, KeeperRecusalTable} from './tables.ts'
@@ -26,7 +26,7 @@ type Form = {
 
 export function itemFormPage({row, item, parties, part, fromRoom = false}: Form, given: Given, {t}: MeetingReader) {
   const kinds = kindOn(row.committeeKind, row.heldOn).itemKinds
-  const back = item ? itemAddress(item) : meetingAddress(row.id)
+  const back = item ? itemPath(item) : meetingPath(row.id)
   const key = item ? 'edit' : 'new'
   const fields: FieldDefinition[] = [
     {
@@ -67,7 +67,7 @@ export function itemFormPage({row, item, parties, part, fromRoom = false}: Form,
       verb: t(`agenda.${key}.submit`),
       above: meetingCrumbs(row, t),
       action: item ? `${back}/edit` : `${back}/items`,
-      back: fromRoom ? roomAddress(row.id) : back,
+      back: fromRoom ? roomPath(row.id) : back,
       hidden: fromRoom ? [{name: 'from', value: 'room'}] : [],
       ...(item ? {version: item.version} : {}),
     },
@@ -92,9 +92,9 @@ const placeOf = ({row, item}: Place, form: string, end: string, t: MeetingReader
   title: t(`agenda.${form}.title`),
   lead: item.title,
   verb: t(`agenda.${form}.submit`),
-  above: [...meetingCrumbs(row, t), {label: item.title, href: itemAddress(item)}],
-  action: `${itemAddress(item)}/${end}`,
-  back: itemAddress(item),
+  above: [...meetingCrumbs(row, t), {label: item.title, href: itemPath(item)}],
+  action: `${itemPath(item)}/${end}`,
+  back: itemPath(item),
   version: item.version,
 })
 
@@ -136,7 +136,7 @@ export function itemPage(read: ItemRead, reader: MeetingReader) {
   const {row} = sitting
   const keeps = mayKeep(row, reader)
   const prepares = keeps && !isOver(row) && item.state === 'waiting'
-  const address = itemAddress(item)
+  const path = itemPath(item)
   return {
     title: item.title,
     crumbs: [...meetingCrumbs(row, t), {label: sitting.numbers.get(item.id) ?? item.title, href: null}],
@@ -147,21 +147,21 @@ export function itemPage(read: ItemRead, reader: MeetingReader) {
       secrecy: t(`agenda.secrecy.${item.secrecy}`),
     }),
     from: from ? {href: from.href, label: t('agenda.from', {number: from.number, year: from.year})} : null,
-    edit: prepares ? `${address}/edit` : null,
-    menu: prepares ? [{label: t('agenda.withdrawal.title'), href: `${address}/withdrawal`, icon: 'close'}] : [],
-    room: keeps && (row.state === 'open' || row.state === 'called') ? `${meetingAddress(row.id)}/room` : null,
+    edit: prepares ? `${path}/edit` : null,
+    menu: prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : [],
+    room: keeps && (row.state === 'open' || row.state === 'called') ? `${meetingPath(row.id)}/room` : null,
     kind: item.kind ? t(`agenda.kind.${item.kind}`) : null,
     background: item.background,
     proposal: item.proposal,
-    note: {text: read.note, edit: `${address}/note`},
+    note: {text: read.note, edit: `${path}/note`},
     papers,
-    addPapers: keeps && !isOver(row) ? `${address}/papers` : null,
+    addPapers: keeps && !isOver(row) ? `${path}/papers` : null,
     removals:
       keeps && !isOver(row)
         ? papers.map((paper) =>
             confirmButton(
               {
-                action: `${address}/papers/${paper.id}/removal`,
+                action: `${path}/papers/${paper.id}/removal`,
                 label: t('agenda.removePaper', {name: paper.name}),
                 what: t('agenda.removePaperWhat'),
                 danger: true,
@@ -192,7 +192,7 @@ function concernedOf({sitting, item, parties, keepers, leaders}: ItemRead, {t}: 
       if (!deals || !seat || !party || own.some(({memberId}) => memberId === seat.id)) return []
       return [t('room.perhapsSuperior', {name: seat.name, party: party.name})]
     }),
-    recuse: deals ? `${itemAddress(item)}/recusals` : null,
+    recuse: deals ? `${itemPath(item)}/recusals` : null,
     keepers: keepers
       .filter(({liftedAt}) => liftedAt === null)
       .map(({name, ground}) => t('agenda.keptByAnother', {name, ground: t(`meeting.ground.${ground}`)})),
@@ -211,7 +211,7 @@ function concernedOf({sitting, item, parties, keepers, leaders}: ItemRead, {t}: 
           deals && isOut(each) && !(each.way === 'found' && each.ground === 'party')
             ? confirmButton(
                 {
-                  action: `${itemAddress(item)}/recusals/${each.id}/lifting`,
+                  action: `${itemPath(item)}/recusals/${each.id}/lifting`,
                   label: t('room.lift.label'),
                   what: t('room.lift.what', {name}),
                 },

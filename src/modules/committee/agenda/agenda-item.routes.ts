@@ -4,7 +4,7 @@ import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
-import {meetingAddress, reasonForm, roomAddress} from '../meeting/meeting.ts'
+import {meetingPath, reasonForm, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {isFirstShown, keptMeetingOf, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
@@ -13,7 +13,7 @@ import {resolutionSubject} from '../resolution/resolution.ts'
 import {addItem, changeItem, moveItem, withdrawItem} from './agenda-item.actions.ts'
 import {itemFormPage, itemPage, papersFormPage, withdrawalFormPage} from './agenda-item.page.ts'
 import {carriedFrom, itemPlaces, partiesOf, visibleItem} from './agenda-item.store.ts'
-import {parts as agendaParts, itemAddress, itemForm, itemNumbers, itemSubject, moveForm} from './agenda-item.ts'
+import {parts as agendaParts, itemForm, itemNumbers, itemPath, itemSubject, moveForm} from './agenda-item.ts'
 import {addPapers, removePaper} from './agenda-papers.actions.ts'
 import {copiesOf} from './item-copy.store.ts'
 import {ownNote} from './item-note.store.ts'
@@ -22,7 +22,7 @@ import {keeperRecusalsOf} from './keeper-recusal.store.ts'
 import {leadersOf} from './recusal.store.ts'
 import {tiedMembers} from './tied-members.ts'
 
-const items = `${meetingAddress(':id')}/items`
+const items = `${meetingPath(':id')}/items`
 const one = `${items}/:item`
 
 export function agendaRoutes(router: Routes, deps: Deps): void {
@@ -52,7 +52,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     const {id} = await meetingOf(ctx, deps)
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       await moveItem(tx, id, String(ctx.params.item), readForm(moveForm, ctx.state.body).to)
-      return meetingAddress(id)
+      return meetingPath(id)
     })
     return {location}
   })
@@ -66,7 +66,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       const done = await changeOfItem(ctx, deps, 'agenda.said.withdrawn', (tx, id, item) =>
         withdrawItem(tx, id, item, readForm(reasonForm, ctx.state.body)),
       )
-      return {...done, location: meetingAddress(String(ctx.params.id))}
+      return {...done, location: meetingPath(String(ctx.params.id))}
     },
   })
   formRoute(router, {
@@ -106,17 +106,17 @@ export async function changeOfItem(
   const item = String(ctx.params.item)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id, item)
-    return itemAddress({id: item, meetingId: id})
+    return itemPath({id: item, meetingId: id})
   })
   return {location, said: {key: said}}
 }
 
 /** A secretary who enters himself as concerned loses the item at once. He is told so and led to the meeting instead. */
 export async function unlessConcerned(ctx: Ctx, deps: Deps, done: Done): Promise<Done> {
-  const [meetingId = '', id = ''] = done.location.slice(meetingAddress('').length).split('/items/')
+  const [meetingId = '', id = ''] = done.location.slice(meetingPath('').length).split('/items/')
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   if (await visibleItem(deps.db, ability, meetingId, id)) return done
-  return {...done, location: meetingAddress(meetingId), said: {key: 'agenda.said.concernsYou'}}
+  return {...done, location: meetingPath(meetingId), said: {key: 'agenda.said.concernsYou'}}
 }
 
 /** The item of the address, if the reader may see it. */
@@ -149,10 +149,10 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await keptMeetingOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    itemAddress({id: await addItem(tx, id, readForm(itemForm, ctx.state.body)), meetingId: id}),
+    itemPath({id: await addItem(tx, id, readForm(itemForm, ctx.state.body)), meetingId: id}),
   )
   const done = await unlessConcerned(ctx, deps, {location, said: {key: 'agenda.said.added'}, created: true})
-  return ctx.state.body.from === 'room' ? {...done, location: roomAddress(id)} : done
+  return ctx.state.body.from === 'room' ? {...done, location: roomPath(id)} : done
 }
 
 async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
@@ -176,7 +176,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     parties,
     copies: await copiesOf(deps.db, item.id),
     leaders: await leadersOf(deps.db, officials(sitting.seats), officials(parties)),
-    from: before ? {...before, href: itemAddress(before)} : null,
+    from: before ? {...before, href: itemPath(before)} : null,
     ballots: resolution ? await ballotsOf(deps.db, resolution.id) : [],
     confirmed: (await visibleMinutes(deps.db, caller.ability, row.id))?.state === 'confirmed',
     tasks: resolution ? await tasksOf(deps.db, resolution.id) : [],

@@ -2,13 +2,13 @@
 // them.
 import {z} from 'zod'
 import {choice, optionalChoice, optionalText, requiredText} from '#web/fields'
-import {meetingAddress} from '../meeting/meeting.ts'
+import {meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemState} from '../tables.ts'
 
 export const itemSubject = 'AgendaItem'
 
-export const itemAddress = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
-  `${meetingAddress(meetingId)}/items/${id}`
+export const itemPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${meetingPath(meetingId)}/items/${id}`
 
 /** Messages `agenda.part.<part>`. */
 export const parts = ['1', '2', '3', '4', '5'] as const

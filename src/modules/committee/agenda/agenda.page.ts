@@ -1,11 +1,11 @@
 // The agenda in its five parts, as the page of a meeting shows it.
-import {isOver, meetingAddress} from '../meeting/meeting.ts'
+import {isOver, meetingPath} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import {confirmationOf, itemBadge, outcomeOf} from '../meeting/now.page.ts'
 import {press} from '../meeting/press.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
-import {itemAddress, parts} from './agenda-item.ts'
+import {itemPath, parts} from './agenda-item.ts'
 import {withheldIn} from './withheld-item.ts'
 
 export function agendaOf(
@@ -19,7 +19,7 @@ export function agendaOf(
   return parts.map((part) => ({
     part,
     name: reader.t(`agenda.part.${part}`),
-    add: changes ? `${meetingAddress(row.id)}/items/new?part=${part}` : null,
+    add: changes ? `${meetingPath(row.id)}/items/new?part=${part}` : null,
     withheld: withheldIn(file.withheld, reader.t, Number(part)),
     items: file.items
       .filter((item) => item.part === Number(part) && (item.state !== 'withdrawn' || item.toldOn !== null))
@@ -28,13 +28,13 @@ export function agendaOf(
 }
 
 function lineOf(file: MeetingFile, item: AgendaItemTable, keeps: boolean, {t}: MeetingReader) {
-  const address = itemAddress(item)
+  const path = itemPath(item)
   const parties = file.recusals.filter(
     ({itemId, liftedAt, kept}) => itemId === item.id && liftedAt === null && kept === 0,
   )
   return {
     id: item.id,
-    href: address,
+    href: path,
     place: file.numbers.get(item.id) ?? '',
     title: item.title,
     kind: item.kind ? t(`agenda.kind.${item.kind}`) : null,
@@ -44,7 +44,7 @@ function lineOf(file: MeetingFile, item: AgendaItemTable, keeps: boolean, {t}: M
     papers: file.files.get(item.id) ?? [],
     out: keeps && parties.length > 0 ? t('agenda.out', {count: parties.length}) : null,
     moves: (keeps && file.row.state === 'draft' ? waysToMove(file, item) : []).map((to) =>
-      press({action: `${address}/place`, label: t(`agenda.move.${to}`), hidden: {to}}, t),
+      press({action: `${path}/place`, label: t(`agenda.move.${to}`), hidden: {to}}, t),
     ),
   }
 }

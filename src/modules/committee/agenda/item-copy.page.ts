@@ -6,9 +6,9 @@ import {isOver} from '../meeting/meeting.ts'
 import {type MeetingReader, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {itemAddress} from './agenda-item.ts'
+import {itemPath} from './agenda-item.ts'
 import type {CopyOut} from './item-copy.store.ts'
-import {copiesAddress} from './item-copy.ts'
+import {copiesPath} from './item-copy.ts'
 import type {ItemCopyTable} from './tables.ts'
 
 type Of = {row: MeetingRow; item: AgendaItemTable}
@@ -16,11 +16,11 @@ type Of = {row: MeetingRow; item: AgendaItemTable}
 /** The register of copies on the item's page; null if the item was never secret. */
 export function copiesCard({row, item}: Of, copies: readonly ItemCopyTable[]) {
   if (item.secrecy === 'open' && copies.length === 0) return null
-  const address = copiesAddress(item)
+  const path = copiesPath(item)
   return {
-    give: item.secrecy !== 'open' && !isOver(row) ? address : null,
-    takeBack: copies.some(({returnedOn}) => returnedOn === null) ? `${address}/returns` : null,
-    print: copies.some(({returnedOn}) => returnedOn === null) ? `${address}/print` : null,
+    give: item.secrecy !== 'open' && !isOver(row) ? path : null,
+    takeBack: copies.some(({returnedOn}) => returnedOn === null) ? `${path}/returns` : null,
+    print: copies.some(({returnedOn}) => returnedOn === null) ? `${path}/print` : null,
     rows: copies.map(({number, memberName, givenOn, returnedOn}) => ({number, name: memberName, givenOn, returnedOn})),
   }
 }
@@ -32,7 +32,7 @@ export const copiesNotice = (out: readonly CopyOut[], t: Translate) => ({
   text: null,
   items: out.map(({itemId, meetingId, number, memberName, title}) => ({
     text: t('agenda.copy.outWith', {number, name: memberName, title}),
-    href: `${itemAddress({id: itemId, meetingId})}#copies`,
+    href: `${itemPath({id: itemId, meetingId})}#copies`,
   })),
 })
 
@@ -44,9 +44,9 @@ const copyForm = ({row, item, form, action, fields, day}: Shown, given: Given, {
       title: t(`agenda.copy.${form}.title`),
       lead: t(`agenda.copy.${form}.lead`),
       verb: t(`agenda.copy.${form}.submit`),
-      above: [...meetingCrumbs(row, t), {label: item.title, href: itemAddress(item)}],
+      above: [...meetingCrumbs(row, t), {label: item.title, href: itemPath(item)}],
       action,
-      back: itemAddress(item),
+      back: itemPath(item),
     },
     [...fields, {name: day, kind: 'date', label: `agenda.copy.${day}`}],
     given,
@@ -59,7 +59,7 @@ export const givingPage = (of: Of, seats: readonly Seat[], given: Given, reader:
     {
       ...of,
       form: 'give',
-      action: copiesAddress(of.item),
+      action: copiesPath(of.item),
       day: 'givenOn',
       fields: [
         {
@@ -79,7 +79,7 @@ export const returnPage = (of: Of, out: readonly ItemCopyTable[], given: Given, 
     {
       ...of,
       form: 'takeBack',
-      action: `${copiesAddress(of.item)}/returns`,
+      action: `${copiesPath(of.item)}/returns`,
       day: 'returnedOn',
       fields: [
         {

@@ -13,10 +13,10 @@ import {itemNumbers} from './agenda-item.ts'
 import {giveCopies, takeBackCopies} from './item-copy.actions.ts'
 import {givingPage, returnPage} from './item-copy.page.ts'
 import {copiesOf} from './item-copy.store.ts'
-import {copiesAddress, givingForm, returnForm, withoutCopy} from './item-copy.ts'
+import {copiesPath, givingForm, returnForm, withoutCopy} from './item-copy.ts'
 import {recusalsOf} from './recusal.store.ts'
 
-const path = copiesAddress({meetingId: ':id', id: ':item'})
+const path = copiesPath({meetingId: ':id', id: ':item'})
 
 export function copyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {

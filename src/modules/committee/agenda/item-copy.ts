@@ -2,11 +2,11 @@
 import {z} from 'zod'
 import {thaiDate, ticked} from '#web/fields'
 import type {AgendaItemTable, RecusalTable} from '../tables.ts'
-import {itemAddress} from './agenda-item.ts'
+import {itemPath} from './agenda-item.ts'
 import {isOut} from './recusal.ts'
 import type {ItemCopyTable} from './tables.ts'
 
-export const copiesAddress = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemAddress(item)}/copies`
+export const copiesPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/copies`
 
 export const givingForm = z.object({memberIds: ticked(), givenOn: thaiDate()})
 export type GivingInput = z.output<typeof givingForm>

@@ -1,17 +1,17 @@
 import type {Deps} from '#core'
 import {type Ctx, formPage, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
-import {meetingAddress} from '../meeting/meeting.ts'
+import {meetingPath} from '../meeting/meeting.ts'
 import {meetingCrumbs, meetingReader} from '../meeting/meeting-reading.ts'
 import {changeOfItem, itemOf} from './agenda-item.routes.ts'
-import {itemAddress} from './agenda-item.ts'
+import {itemPath} from './agenda-item.ts'
 import {writeNote} from './item-note.actions.ts'
 import {ownNote} from './item-note.store.ts'
 import {noteForm, readableNote} from './item-note.ts'
 
 export function noteRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${meetingAddress(':id')}/items/:item/note`,
+    path: `${meetingPath(':id')}/items/:item/note`,
     show: (ctx, given) => showNote(ctx, deps, given),
     submit: (ctx) =>
       changeOfItem(ctx, deps, 'agenda.note.said', (tx, meetingId, itemId) =>
@@ -24,15 +24,15 @@ async function showNote(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {row, item} = await itemOf(ctx, deps)
   const {accountId, t} = meetingReader(ctx, deps)
   const note = accountId === null ? undefined : await ownNote(deps.db, item.id, accountId)
-  const address = itemAddress(item)
+  const path = itemPath(item)
   const page = formPage(
     {
       title: t('agenda.note.title'),
       lead: t('agenda.note.lead'),
       verb: t('agenda.note.submit'),
-      above: [...meetingCrumbs(row, t), {label: item.title, href: address}],
-      action: `${address}/note`,
-      back: address,
+      above: [...meetingCrumbs(row, t), {label: item.title, href: path}],
+      action: `${path}/note`,
+      back: path,
       version: note?.version ?? 0,
     },
     [{name: 'text', kind: 'textarea', label: 'agenda.note.text', optional: true, max: 20_000, rows: 10}],

@@ -1,7 +1,7 @@
 import {formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given, type Option} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {committeeAddress, committeesAddress} from './committee.ts'
+import {committeePath, committeesPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
 import type {PageReader} from './committees.page.ts'
 
@@ -21,13 +21,13 @@ const headFields = [
 ]
 
 export const placeOf = (form: string, committee: CommitteeTable, {t}: FormReader, action = form) => {
-  const back = committeeAddress(committee.id)
+  const back = committeePath(committee.id)
   return {
     title: t(`committee.form.${form}.title`),
     lead: t(`committee.form.${form}.lead`),
     verb: t(`committee.form.${form}.submit`),
     above: [
-      {label: t('committee.many'), href: committeesAddress},
+      {label: t('committee.many'), href: committeesPath},
       {label: committee.name, href: back},
     ],
     action: `${back}/${action}`,
@@ -41,9 +41,9 @@ export function establishmentForm(offices: readonly Option[], given: Given, {lan
     title: t('committee.form.new.title'),
     lead: t('committee.form.new.lead'),
     verb: t('committee.form.new.submit'),
-    above: [{label: t('committee.many'), href: committeesAddress}],
-    action: committeesAddress,
-    back: committeesAddress,
+    above: [{label: t('committee.many'), href: committeesPath}],
+    action: committeesPath,
+    back: committeesPath,
   }
   const fields = [
     field('kind', 'select', {

@@ -3,7 +3,7 @@ import type {JudgedSubject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
-import {committeeAddress, standsOn} from './committee.ts'
+import {committeePath, standsOn} from './committee.ts'
 import {committeeSubject, judgedKinds} from './committee-facts.ts'
 import {seatsOf} from './member.store.ts'
 import {sitsOn} from './member.ts'
@@ -98,5 +98,5 @@ export const judgedCommittee: JudgedSubject = {
       facts: factsOf(row, byCommittee.get(row.id) ?? [], civilServants, day),
     }))
   },
-  mend: (id) => `${committeeAddress(id)}#seats`,
+  mend: (id) => `${committeePath(id)}#seats`,
 }

@@ -3,7 +3,7 @@ import type {TimelineEvent} from '#services/history'
 import {addDays, type Day, formatDay} from '#thai'
 import {formModel, type Panel} from '#web'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {committeeAddress, committeesAddress} from './committee.ts'
+import {committeePath, committeesPath} from './committee.ts'
 import {kindName} from './committee-kind.ts'
 import type {PageReader} from './committees.page.ts'
 import type {Seated} from './member.store.ts'
@@ -29,7 +29,7 @@ type Around = {
 export function committeePage(read: CommitteeRead, {asked, office, panels, history}: Around, reader: PageReader) {
   const {row, kind, seats, members, counts, warnings} = read
   const {ability, lang, today, t} = reader
-  const address = committeeAddress(row.id)
+  const path = committeePath(row.id)
   const isNow = asked.day === today
   const keeps = can(ability, 'keep', 'Committee', row) && row.closedOn === null && isNow
   const past = seats.filter((seat) => !sitsOn(seat, asked.day) && seat.fromDay <= asked.day)
@@ -38,25 +38,23 @@ export function committeePage(read: CommitteeRead, {asked, office, panels, histo
   return {
     title: row.name,
     crumbs: [
-      {label: t('committee.many'), href: committeesAddress},
+      {label: t('committee.many'), href: committeesPath},
       {label: row.name, href: null},
     ],
     lead: t('committee.lead', {kind: kindName(row.kind, lang), count: members.filter(({counted}) => counted).length}),
     status: row.closedOn === null ? null : {tone: 'neutral', label: t('committee.closed')},
-    add: keeps ? `${address}/members/new` : null,
+    add: keeps ? `${path}/members/new` : null,
     menu: keeps
       ? [
-          {label: t('committee.form.change.title'), href: `${address}/change`, icon: 'pencil'},
-          {label: t('committee.form.closure.title'), href: `${address}/closure`, icon: 'circle-minus'},
+          {label: t('committee.form.change.title'), href: `${path}/change`, icon: 'pencil'},
+          {label: t('committee.form.closure.title'), href: `${path}/closure`, icon: 'circle-minus'},
         ]
       : [],
-    past: isNow ? null : {day: asked.day, back: address},
+    past: isNow ? null : {day: asked.day, back: path},
     warnings:
-      isNow && row.closedOn === null
-        ? warnings.map((warning) => warningOf(warning, keeps ? address : null, reader))
-        : [],
-    groups: counts.map((count) => groupOf(count, keeps ? address : null, reader)),
-    members: members.map((member) => memberOf(member, read, keeps ? address : null, reader)),
+      isNow && row.closedOn === null ? warnings.map((warning) => warningOf(warning, keeps ? path : null, reader)) : [],
+    groups: counts.map((count) => groupOf(count, keeps ? path : null, reader)),
+    members: members.map((member) => memberOf(member, read, keeps ? path : null, reader)),
     law: {
       citation: kind.citation.instrument ?? t('committee.law.office'),
       certainty: kind.citation.certainty === 'office' ? null : t(`rules.certainty.${kind.citation.certainty}`),
@@ -65,7 +63,7 @@ export function committeePage(read: CommitteeRead, {asked, office, panels, histo
     coming: coming.map((seat) => stayOf(seat, null, reader)),
     former: past
       .sort((a, b) => (b.endedOn ?? '').localeCompare(a.endedOn ?? ''))
-      .map((seat) => stayOf(seat, keeps && !followed.has(seat.id) ? address : null, reader)),
+      .map((seat) => stayOf(seat, keeps && !followed.has(seat.id) ? path : null, reader)),
     facts: [
       {label: t('committee.kind'), value: kindName(row.kind, lang), href: null, note: null},
       {label: t('committee.unitId'), value: office, href: null, note: null},
@@ -87,7 +85,7 @@ export function committeePage(read: CommitteeRead, {asked, office, panels, histo
         : []),
     ],
     asOf: {
-      action: address,
+      action: path,
       form: formModel(
         {fields: [{name: 'on', kind: 'date', label: 'committee.asOf'}], submission: null},
         {on: isNow || asked.problem ? asked.typed : formatDay(asked.day, lang, 'numeric')},

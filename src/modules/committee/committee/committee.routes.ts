@@ -20,7 +20,7 @@ import type {CommitteeTable} from '../tables.ts'
 import {changeCommittee, closeCommittee, establishCommittee} from './committee.actions.ts'
 import {committeePage, type DayAsked} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
-import {committeeAddress, committeeChange, committeeClosure, committeesAddress, newCommittee} from './committee.ts'
+import {committeeChange, committeeClosure, committeePath, committeesPath, newCommittee} from './committee.ts'
 import {changeForm, closureForm, establishmentForm} from './committee-form.page.ts'
 import {committeeKinds} from './committee-kind.ts'
 import {committeesPage, type PageReader} from './committees.page.ts'
@@ -33,14 +33,14 @@ export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
   t: wordsFor(ctx),
 })
 
-const one = `${committeesAddress}/:id`
-const change = changing(committeeOf, committeeAddress, 'committee.said.')
+const one = `${committeesPath}/:id`
+const change = changing(committeeOf, committeePath, 'committee.said.')
 
 export function committeeRoutes(router: Routes, deps: Deps): void {
-  router.get(committeesAddress, (ctx) => showCommittees(ctx as Ctx, deps))
+  router.get(committeesPath, (ctx) => showCommittees(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${committeesAddress}/new`,
-    action: committeesAddress,
+    path: `${committeesPath}/new`,
+    action: committeesPath,
     show: (ctx, given) => showEstablishment(ctx, deps, given),
     submit: (ctx) => submitEstablishment(ctx, deps),
   })
@@ -136,7 +136,7 @@ async function showEstablishment(ctx: Ctx, deps: Deps, given: Given): Promise<vo
 async function submitEstablishment(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Committee')) throw forbidden()
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    committeeAddress(await establishCommittee(tx, readForm(newCommittee, ctx.state.body))),
+    committeePath(await establishCommittee(tx, readForm(newCommittee, ctx.state.body))),
   )
   return {location, said: {key: 'committee.said.established'}, created: true}
 }

@@ -1,13 +1,13 @@
 import {type Ability, entity, matches, type Reader} from '#core'
 import type {CommitteeTable} from '../tables.ts'
-import {committeeAddress} from './committee.ts'
+import {committeePath} from './committee.ts'
 
 /** Whoever may read a committee may also read the history of its members. */
 export const committees = entity('committee', {
   subject: 'Committee',
   event: 'committee.committee',
   name: 'name',
-  page: {label: 'committee.one', table: 'committee', href: committeeAddress},
+  page: {label: 'committee.one', table: 'committee', href: committeePath},
   as: {kind: 'committeeKind'},
   // the event's reason
   untold: ['closedReason'],

@@ -1,6 +1,6 @@
 import {can, canSome, type Module} from '#core'
 import {visibleCommittees} from './committee.store.ts'
-import {committeesAddress} from './committee.ts'
+import {committeesPath} from './committee.ts'
 import {readCommittees} from './read-committee.ts'
 
 /** Tells a secretary of vacant seats and of terms about to end. */
@@ -16,7 +16,7 @@ export const committeeTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
     {
       label: {key: 'committee.tile'},
       count: warnings.length,
-      href: committeesAddress,
+      href: committeesPath,
       tone: isLate ? 'breached' : 'due',
     },
   ]

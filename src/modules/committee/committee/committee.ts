@@ -8,8 +8,8 @@ import {committeeKinds} from './committee-kind.ts'
 /** Job that runs every night, because terms begin and posts change hands without anybody entering it here. */
 export const followSeatsJob = 'committee.follow-seats'
 
-export const committeesAddress = '/committees'
-export const committeeAddress = (id: string): string => `${committeesAddress}/${id}`
+export const committeesPath = '/committees'
+export const committeePath = (id: string): string => `${committeesPath}/${id}`
 
 /**
  * The name as it follows a Thai word. An abbreviation is set apart by a space: ประธาน อ.ก.พ.จังหวัด, but

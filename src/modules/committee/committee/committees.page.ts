@@ -2,19 +2,19 @@ import {type Ability, can, canSome, type Translate} from '#core'
 import type {Day, Lang} from '#thai'
 import {formModel} from '#web'
 import type {CommitteeFilter} from './committee.store.ts'
-import {committeeAddress, committeesAddress} from './committee.ts'
+import {committeePath, committeesPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
 import {type CommitteeRead, vacant} from './read-committee.ts'
 
 export type PageReader = {ability: Ability; lang: Lang; today: Day; t: Translate}
 
-const addressOf = ({kind, closed, text}: CommitteeFilter): string => {
+const pathOf = ({kind, closed, text}: CommitteeFilter): string => {
   const asked = [
     ...(text ? [['q', text]] : []),
     ...(kind ? [['kind', kind]] : []),
     ...(closed ? [['closed', 'yes']] : []),
   ] as string[][]
-  return asked.length === 0 ? committeesAddress : `${committeesAddress}?${new URLSearchParams(asked)}`
+  return asked.length === 0 ? committeesPath : `${committeesPath}?${new URLSearchParams(asked)}`
 }
 
 /** `/committees` */
@@ -28,9 +28,9 @@ export function committeesPage(read: readonly CommitteeRead[], filter: Committee
     title,
     crumbs: [{label: title, href: null}],
     lead: t(closed ? 'committee.list.closedLead' : 'committee.list.lead', {count: read.length}),
-    add: keeps ? `${committeesAddress}/new` : null,
+    add: keeps ? `${committeesPath}/new` : null,
     search: {
-      action: committeesAddress,
+      action: committeesPath,
       q: text,
       label: t('committee.list.search'),
       placeholder: t('committee.list.search'),
@@ -38,15 +38,15 @@ export function committeesPage(read: readonly CommitteeRead[], filter: Committee
     },
     filters: {
       fields: kindFilter(kind, reader),
-      action: committeesAddress,
+      action: committeesPath,
       count: kind === null ? 0 : 1,
       keep: [...(text ? [{name: 'q', value: text}] : []), ...(closed ? [{name: 'closed', value: 'yes'}] : [])],
     },
-    chips: kind ? [{label: kindName(kind, lang), href: addressOf({...filter, kind: null})}] : [],
-    clear: addressOf({...filter, kind: null, text: ''}),
+    chips: kind ? [{label: kindName(kind, lang), href: pathOf({...filter, kind: null})}] : [],
+    clear: pathOf({...filter, kind: null, text: ''}),
     tabs: [false, true].map((each) => ({
       label: t(each ? 'committee.list.closed' : 'committee.list.open'),
-      href: addressOf({...filter, closed: each}),
+      href: pathOf({...filter, closed: each}),
       current: each === closed,
     })),
     tabsLabel: title,
@@ -87,7 +87,7 @@ function itemOf(read: CommitteeRead, {ability, lang, t}: PageReader) {
   const missing = vacant(read)
   return {
     id: row.id,
-    href: committeeAddress(row.id),
+    href: committeePath(row.id),
     name: row.name,
     kind: kindName(row.kind, lang),
     members: members.filter(({counted}) => counted).length,

@@ -3,7 +3,7 @@
 import {formatDay} from '#thai'
 import {type FieldDefinition, formModel, formPage, type Given, type Option} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {committeeAddress} from './committee.ts'
+import {committeePath} from './committee.ts'
 import {type FormReader, placeOf, seatChangePlace} from './committee-form.page.ts'
 import type {KindVersion} from './committee-kind.ts'
 import {type Asked, ways} from './member-form.ts'
@@ -142,7 +142,7 @@ export function memberForm(
       way === 'person'
         ? null
         : {
-            action: `${committeeAddress(committee.id)}/members/new`,
+            action: `${committeePath(committee.id)}/members/new`,
             q,
             label,
             placeholder: label,

@@ -6,7 +6,7 @@ import {type Ctx, changing, type Done, formRoute, type Given, type Routes, show}
 import {readForm} from '#web/fields'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {committeeOf, committeeToKeep, readerOf} from './committee.routes.ts'
-import {committeeAddress, committeesAddress, memberEnd, termRenewal} from './committee.ts'
+import {committeePath, committeesPath, memberEnd, termRenewal} from './committee.ts'
 import {endForm, renewalForm} from './committee-form.page.ts'
 import {kindOn} from './committee-kind.ts'
 import {changeMember, endMember, nameMember, renewMember} from './member.actions.ts'
@@ -15,8 +15,8 @@ import {chooseForm, memberChangeForm, memberForm} from './member-form.page.ts'
 import {type Asked, askedOf, governorPost, memberChange, newMember} from './member-form.ts'
 import {accountNameOf, officialsToSeat} from './member-record.store.ts'
 
-const members = `${committeesAddress}/:id/members`
-const change = changing(committeeOf, committeeAddress, 'committee.said.')
+const members = `${committeesPath}/:id/members`
+const change = changing(committeeOf, committeePath, 'committee.said.')
 const offered = 20
 
 export function memberRoutes(router: Routes, deps: Deps): void {

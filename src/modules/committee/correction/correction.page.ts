@@ -1,12 +1,12 @@
 import {formPage, type Given} from '#web'
-import {itemAddress} from '../agenda/agenda-item.ts'
-import {meetingAddress} from '../meeting/meeting.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
+import {meetingPath} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {type MeetingReader, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {voteFields} from '../resolution/resolution.page.ts'
 import {tookPart} from '../room/sitting.ts'
 import type {AgendaItemTable, BallotTable, ResolutionTable} from '../tables.ts'
-import {recordAddress, voteAddress} from './correction.ts'
+import {recordPath, votePath} from './correction.ts'
 
 const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: '2-digit', minute: '2-digit'})
 const hourOf = (instant: string | null): string => (instant === null ? '' : hours.format(new Date(instant)))
@@ -22,8 +22,8 @@ export function recordPage({row, seats, stays}: Sitting, given: Given, {t}: Meet
       lead: t('correction.record.lead'),
       verb: t('correction.submit'),
       above: meetingCrumbs(row, t),
-      action: recordAddress(row.id),
-      back: meetingAddress(row.id),
+      action: recordPath(row.id),
+      back: meetingPath(row.id),
       version: row.version,
     },
     [
@@ -57,9 +57,9 @@ export function voteCorrectionPage({sitting, item, resolution, ballots}: Decided
       title: t('correction.vote.title'),
       lead: item.title,
       verb: t('correction.submit'),
-      above: [...meetingCrumbs(sitting.row, t), {label: item.title, href: itemAddress(item)}],
-      action: voteAddress(item),
-      back: itemAddress(item),
+      above: [...meetingCrumbs(sitting.row, t), {label: item.title, href: itemPath(item)}],
+      action: votePath(item),
+      back: itemPath(item),
       version: item.version,
       hidden: [{name: 'way', value: way}],
     },

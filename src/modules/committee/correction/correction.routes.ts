@@ -10,11 +10,11 @@ import {decidedItem} from '../resolution/resolution.routes.ts'
 import {ballotsOf} from '../resolution/resolution.store.ts'
 import {correctRecord, correctVote} from './correction.actions.ts'
 import {recordPage, voteCorrectionPage} from './correction.page.ts'
-import {recordAddress, recordForm, voteAddress, voteCorrection} from './correction.ts'
+import {recordForm, recordPath, voteCorrection, votePath} from './correction.ts'
 
 export function correctionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: recordAddress(':id'),
+    path: recordPath(':id'),
     show: async (ctx, given) => {
       const row = await keptMeetingOf(ctx, deps)
       const reader = meetingReader(ctx, deps)
@@ -25,7 +25,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       changeOfMeeting(ctx, deps, 'corrected', (tx, id) => correctRecord(tx, id, readForm(recordForm, ctx.state.body))),
   })
   formRoute(router, {
-    path: voteAddress({meetingId: ':id', id: ':item'}),
+    path: votePath({meetingId: ':id', id: ':item'}),
     show: async (ctx, given) => {
       const read = await decidedItem(ctx, deps)
       if (isFirstShown(given)) await assertOpen(ctx, deps, read.sitting.row)

@@ -1,13 +1,13 @@
 // What was recorded in the room can be corrected until the minutes are confirmed.
 import type {z} from 'zod'
 import {requiredText, ticked} from '#web/fields'
-import {itemAddress} from '../agenda/agenda-item.ts'
-import {hour, meetingAddress, reasonForm} from '../meeting/meeting.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
+import {hour, meetingPath, reasonForm} from '../meeting/meeting.ts'
 import {voteForm} from '../resolution/resolution.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
-export const recordAddress = (meetingId: string): string => `${meetingAddress(meetingId)}/record`
-export const voteAddress = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemAddress(item)}/vote`
+export const recordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
+export const votePath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/vote`
 
 export const recordForm = reasonForm.extend({opened: hour, ended: hour, came: ticked()})
 export type RecordInput = z.output<typeof recordForm>

@@ -4,12 +4,12 @@ import {translator} from '#core'
 import {type Named, type PaperForm, unkeptIn, withheld} from '#services/documents'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
-import {itemAddress, itemNumbers, parts, secrecies} from '../agenda/agenda-item.ts'
+import {itemNumbers, itemPath, parts, secrecies} from '../agenda/agenda-item.ts'
 import type {ItemCopyTable} from '../agenda/tables.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {type MeetingRow, meetingById} from './meeting.store.ts'
-import {meetingAddress} from './meeting.ts'
+import {meetingPath} from './meeting.ts'
 
 const thai = translator('th')
 
@@ -55,7 +55,7 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[]) {
     ...paperHead(row),
     title: `ระเบียบวาระการประชุม${afterWord(row.committeeName)}`,
     crumbs: [],
-    back: meetingAddress(row.id),
+    back: meetingPath(row.id),
     secrecy: null,
     agenda: parts.map((part) => {
       const own = items.filter((item) => item.part === Number(part) && item.state !== 'withdrawn')
@@ -90,7 +90,7 @@ export function enclosureSheet({row, item, number, copies}: Enclosed) {
     ...paperHead(row),
     title: `เอกสารประกอบวาระที่ ${number} การประชุม${afterWord(row.committeeName)}`,
     crumbs: [],
-    back: itemAddress(item),
+    back: itemPath(item),
     secrecy: thai(`agenda.secrecy.${item.secrecy}`),
     copies: copies.map((copy, at) => ({
       isFirst: at === 0,

@@ -4,7 +4,7 @@ import {afterWord} from '../committee/committee.ts'
 import type {MeetingReplyTable} from '../tables.ts'
 import {paperHead} from './agenda.paper.ts'
 import type {MeetingRow} from './meeting.store.ts'
-import {meetingAddress} from './meeting.ts'
+import {meetingPath} from './meeting.ts'
 import type {Seat} from './seat.store.ts'
 
 const thai = translator('th')
@@ -27,7 +27,7 @@ export function attendanceSheet({row, seats, replies}: Called) {
   return {
     title: `ใบลงชื่อผู้มาประชุม${afterWord(row.committeeName)}`,
     crumbs: [],
-    back: meetingAddress(row.id),
+    back: meetingPath(row.id),
     ...paperHead(row),
     groups: [
       lines(

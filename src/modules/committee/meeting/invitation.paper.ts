@@ -7,7 +7,7 @@ import {afterWord} from '../committee/committee.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {committeeOf, paperHead, secrecyMark} from './agenda.paper.ts'
 import {type MeetingRow, meetingById} from './meeting.store.ts'
-import {meetingAddress} from './meeting.ts'
+import {meetingPath} from './meeting.ts'
 
 export const invitation: PaperForm = {
   name: 'invitation',
@@ -27,7 +27,7 @@ function invitationSheet(row: MeetingRow, office: string, secrecy: string | null
   return {
     title: `${row.postponedFrom === null ? 'ขอเชิญประชุม' : 'ขอเลื่อนการประชุม'}${committee} ${nth}`,
     crumbs: [],
-    back: meetingAddress(row.id),
+    back: meetingPath(row.id),
     // it encloses the papers of secret items
     secrecy,
     letter: row.noticeLetter,

@@ -4,7 +4,7 @@ import {type FieldDefinition, formPage, type Given} from '#web'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingReplyTable} from '../tables.ts'
 import type {CommitteeRef, MeetingRow} from './meeting.store.ts'
-import {answers, electronicControls, lastNoticeDay, lastRecallDay, meetingAddress, meetingsAddress} from './meeting.ts'
+import {answers, electronicControls, lastNoticeDay, lastRecallDay, meetingPath, meetingsPath} from './meeting.ts'
 import {type MeetingReader, meetingCrumbs} from './meeting-reading.ts'
 import type {Seat} from './seat.store.ts'
 
@@ -55,9 +55,9 @@ export function newMeetingForm({committees, chosen, number, recall}: New, given:
       title: t(recall ? 'meeting.recall.title' : 'meeting.new.title'),
       lead: last ? t('meeting.recall.lead', {last}) : t('meeting.new.lead'),
       verb: t('meeting.new.submit'),
-      above: [{label: t('meeting.many'), href: meetingsAddress}],
-      action: meetingsAddress,
-      back: recall ? meetingAddress(recall.id) : meetingsAddress,
+      above: [{label: t('meeting.many'), href: meetingsPath}],
+      action: meetingsPath,
+      back: recall ? meetingPath(recall.id) : meetingsPath,
       hidden: recall ? [{name: 'recallOf', value: recall.id}] : [],
     },
     [
@@ -91,8 +91,8 @@ export const editMeetingForm = (row: MeetingRow, given: Given, {t, lang}: Meetin
       lead: t('meeting.edit.lead'),
       verb: t('meeting.edit.submit'),
       above: above(row, t),
-      action: `${meetingAddress(row.id)}/edit`,
-      back: meetingAddress(row.id),
+      action: `${meetingPath(row.id)}/edit`,
+      back: meetingPath(row.id),
       version: row.version,
     },
     [numberField, ...placeFields(t)],
@@ -116,8 +116,8 @@ export function noticeFormPage(row: MeetingRow, today: Day, given: Given, {t, la
       lead: t('meeting.notice.lead', {days: law.noticeDays, last: lastNoticeDay(row.heldOn, law)}),
       verb: t('meeting.notice.submit'),
       above: above(row, t),
-      action: `${meetingAddress(row.id)}/notice`,
-      back: meetingAddress(row.id),
+      action: `${meetingPath(row.id)}/notice`,
+      back: meetingPath(row.id),
       version: row.version,
     },
     [
@@ -150,8 +150,8 @@ export function postponementFormPage(row: MeetingRow, today: Day, given: Given, 
       lead: t('meeting.postpone.lead', {days}),
       verb: t('meeting.postpone.submit'),
       above: above(row, t),
-      action: `${meetingAddress(row.id)}/postponement`,
-      back: meetingAddress(row.id),
+      action: `${meetingPath(row.id)}/postponement`,
+      back: meetingPath(row.id),
       version: row.version,
     },
     [
@@ -180,8 +180,8 @@ export function replyFormPage({row, seat, reply, own}: Reply, given: Given, {t}:
         : t('meeting.reply.lead', {name: seat.name}),
       verb: t('meeting.reply.submit'),
       above: above(row, t),
-      action: `${meetingAddress(row.id)}/members/${seat.id}/reply`,
-      back: meetingAddress(row.id),
+      action: `${meetingPath(row.id)}/members/${seat.id}/reply`,
+      back: meetingPath(row.id),
     },
     [
       {
@@ -210,8 +210,8 @@ export const cancelFormPage = (row: MeetingRow, given: Given, {t}: MeetingReader
       lead: t('meeting.cancel.lead'),
       verb: t('meeting.cancel.submit'),
       above: above(row, t),
-      action: `${meetingAddress(row.id)}/cancellation`,
-      back: meetingAddress(row.id),
+      action: `${meetingPath(row.id)}/cancellation`,
+      back: meetingPath(row.id),
       version: row.version,
       grave: true,
     },

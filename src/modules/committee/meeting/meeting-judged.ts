@@ -1,6 +1,6 @@
 import type {JudgedSubject} from '#core/rules'
 import {kindOn} from '../committee/committee-kind.ts'
-import {electronicControls, meetingAddress, meetingSubject} from './meeting.ts'
+import {electronicControls, meetingPath, meetingSubject} from './meeting.ts'
 import {accountedFor, daysOfMeetings, heldMeetings, meetingsTouched} from './meeting-facts.store.ts'
 import {meetingFacts} from './meeting-facts.ts'
 
@@ -63,6 +63,6 @@ export const judgedMeeting: JudgedSubject = {
       }
     })
   },
-  mend: meetingAddress,
+  mend: meetingPath,
   touchedBy: {hears: [meetingSubject, 'Minutes'], ids: meetingsTouched},
 }

@@ -4,7 +4,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import type {Day, Lang} from '#thai'
 import {type Ctx, changing, type Given, wordsFor} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
-import {meetingAddress, meetingSubject, meetingsAddress} from './meeting.ts'
+import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
 export type MeetingReader = {ability: Ability; accountId: string | null; lang: Lang; today: Day; t: Translate}
 
@@ -35,14 +35,14 @@ export async function keptMeetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
 }
 
 /** Changes the meeting of the address and leads back to its page. */
-export const changeOfMeeting = changing(meetingOf, meetingAddress, 'meeting.said.')
+export const changeOfMeeting = changing(meetingOf, meetingPath, 'meeting.said.')
 
 export const meetingName = ({committeeName, number, year}: MeetingRow, t: Translate): string =>
   t('meeting.named', {committee: committeeName, number, year})
 
 export const meetingCrumbs = (row: MeetingRow, t: Translate) => [
-  {label: t('meeting.many'), href: meetingsAddress},
-  {label: meetingName(row, t), href: meetingAddress(row.id)},
+  {label: t('meeting.many'), href: meetingsPath},
+  {label: meetingName(row, t), href: meetingPath(row.id)},
 ]
 
 export const isFirstShown = ({values}: Given): boolean => values === null

@@ -2,7 +2,7 @@
 import {type Caller, canSome, type Deps, type Reader} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {type MeetingRow, meetingById, meetingsBetween} from './meeting.store.ts'
-import {isInquiry, meetingAddress, meetingSubject} from './meeting.ts'
+import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
 
 function entryOf(row: MeetingRow): CalendarEntry {
   const {id, committeeName: committee, number, year, heldOn: day, startsAt, state} = row
@@ -11,7 +11,7 @@ function entryOf(row: MeetingRow): CalendarEntry {
     kind: 'meeting',
     label: {key: 'calendar.meeting.nameless'},
     note: {key: 'calendar.meeting.note', values: {day, startsAt}},
-    href: meetingAddress(id),
+    href: meetingPath(id),
     day,
     startsAt,
     sequence: row.version,

@@ -8,12 +8,12 @@ import {itemNumbers} from '../agenda/agenda-item.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
-import {minutesAddress, minutesSubject} from '../minutes/minutes.ts'
+import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {keptMinutes} from '../minutes/minutes-document.ts'
 import {paperHead, secrecyMark} from './agenda.paper.ts'
 import {meetingEntry} from './meeting.calendar.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
-import {isInquiry, meetingAddress, meetingSubject} from './meeting.ts'
+import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
 import {meetingName} from './meeting-reading.ts'
 import {seatsOn} from './seat.store.ts'
 
@@ -25,9 +25,7 @@ export const meetingMail: Dispatching = {
     if (!row?.noticeSentOn || !can(ability, 'keep', meetingSubject, row)) return []
     const papers = [await invitationOf(deps, row, ability), await minutesOf(deps, row, ability)]
     const recipients = () => seatsOn(deps.db, row.committeeId, row.heldOn)
-    return papers.flatMap((paper) =>
-      paper ? {...paper, unitId: row.unitId, back: meetingAddress(id), recipients} : [],
-    )
+    return papers.flatMap((paper) => (paper ? {...paper, unitId: row.unitId, back: meetingPath(id), recipients} : []))
   },
 }
 
@@ -61,7 +59,7 @@ async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promi
       enclosures: await Promise.all(letters.map((kind) => issuedEnclosure(db, kind, id, {may: (it) => open.has(it)}))),
       entry,
       discreet: isInquiry(row),
-      href: meetingAddress(id),
+      href: meetingPath(id),
     }
   }
   const help = `dispatch.help.${isBare ? 'entry' : isMarked ? 'marked' : 'invitation'}`
@@ -91,7 +89,7 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
     return {
       subject,
       enclosures: [drawnEnclosure(deps, 'committee/minutes/print', sheet)],
-      href: minutesAddress(row.id),
+      href: minutesPath(row.id),
     }
   }
   const edition = state === 'sent' ? 1 : 2

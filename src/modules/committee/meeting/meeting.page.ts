@@ -1,13 +1,13 @@
 import type {TimelineEvent} from '#services/history'
-import {lineAddress} from '#services/notifications'
+import {linePath} from '#services/notifications'
 import type {Panel} from '#web'
 import {agendaOf} from '../agenda/agenda.page.ts'
 import {copiesNotice} from '../agenda/item-copy.page.ts'
 import type {CopyOut} from '../agenda/item-copy.store.ts'
 import {kindOn} from '../committee/committee-kind.ts'
-import {minutesAddress} from '../minutes/minutes.ts'
+import {minutesPath} from '../minutes/minutes.ts'
 import type {MeetingReplyTable, MinutesTable} from '../tables.ts'
-import {lastNoticeDay, lastRecallDay, meetingAddress, meetingsAddress, roomAddress} from './meeting.ts'
+import {lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
 import {type MeetingReader, mayKeep, meetingCrumbs, meetingName} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
@@ -33,13 +33,13 @@ export function meetingPage({file, minutes, unconfirmed, out, panels, history}: 
   const {row, seats, replies, changes} = file
   const {t, accountId} = reader
   const keeps = mayKeep(row, reader)
-  const address = meetingAddress(row.id)
+  const path = meetingPath(row.id)
   const own = seats.find((seat) => accountId !== null && seat.accountId === accountId)
   const asked = row.state === 'called'
   const came = new Set(file.stays.map(({memberId}) => memberId))
   // after the meeting only the reasons for absence are still recorded
   const asksFor = ({id, counts}: Seat) => keeps && counts && (asked || (row.state === 'ended' && !came.has(id)))
-  const asks = {address, label: asked ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
+  const asks = {address: path, label: asked ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
   const begins = keeps && row.state === 'ended' && minutes === null
   const crumbs = meetingCrumbs(row, t)
   return {
@@ -53,14 +53,14 @@ export function meetingPage({file, minutes, unconfirmed, out, panels, history}: 
       ...(out.length > 0 ? [copiesNotice(out, t)] : []),
     ],
     main: minutes
-      ? {href: minutesAddress(row.id), label: t('minutes.link'), icon: 'file'}
+      ? {href: minutesPath(row.id), label: t('minutes.link'), icon: 'file'}
       : keeps
-        ? mainAction(row.state, address, row.id, t)
+        ? mainAction(row.state, path, row.id, t)
         : null,
-    begin: begins ? press({action: minutesAddress(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
-    menu: menuOf(row, address, keeps, row.state === 'ended' && minutes?.state !== 'confirmed', t),
+    begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
+    menu: menuOf(row, path, keeps, row.state === 'ended' && minutes?.state !== 'confirmed', t),
     now: row.state === 'open' ? nowOf(file, reader) : null,
-    reply: own?.counts && asked ? replyOf(own, replies, address, t) : null,
+    reply: own?.counts && asked ? replyOf(own, replies, path, t) : null,
     changes: changes.map((change) => ({
       what: t(
         `agenda.change.${change.kind === 'paperWithdrawn' && !change.titleBefore ? 'secretWithdrawn' : change.kind}`,
@@ -121,43 +121,41 @@ function noticesOf({row}: MeetingFile, keeps: boolean, {today, t}: MeetingReader
 }
 
 /** The secretary's next step. */
-function mainAction(state: string, address: string, id: string, t: MeetingReader['t']) {
-  if (state === 'draft') return {href: `${address}/notice`, label: t('meeting.notice.title'), icon: 'mail'}
-  if (state === 'called' || state === 'open') return {href: roomAddress(id), label: t('room.enter'), icon: 'people'}
+function mainAction(state: string, path: string, id: string, t: MeetingReader['t']) {
+  if (state === 'draft') return {href: `${path}/notice`, label: t('meeting.notice.title'), icon: 'mail'}
+  if (state === 'called' || state === 'open') return {href: roomPath(id), label: t('room.enter'), icon: 'people'}
   if (state === 'failed')
-    return {href: `${meetingsAddress}/new?recall=${id}`, label: t('meeting.recall.title'), icon: 'calendar'}
+    return {href: `${meetingsPath}/new?recall=${id}`, label: t('meeting.recall.title'), icon: 'calendar'}
   return null
 }
 
 function menuOf(
   {state, heldOn}: MeetingFile['row'],
-  address: string,
+  path: string,
   keeps: boolean,
   corrects: boolean,
   t: MeetingReader['t'],
 ) {
   const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
   return [
-    ...(keeps && state !== 'cancelled' ? [entry('meeting.printInvitation', `${address}/invitation`, 'printer')] : []),
-    entry('meeting.print', `${address}/print`, 'printer'),
-    ...(keeps && state !== 'cancelled' ? [entry('meeting.printAttendance', `${address}/attendance`, 'printer')] : []),
-    ...(keeps && state === 'draft' ? [entry('meeting.edit.title', `${address}/edit`, 'pencil')] : []),
-    ...(keeps && state === 'ended' ? [entry('room.look', `${address}/room`, 'people')] : []),
-    ...(keeps && corrects ? [entry('correction.record.title', `${address}/record`, 'pencil')] : []),
-    ...(keeps && state === 'called'
-      ? [entry('notice.line.other', lineAddress('meeting', address, heldOn), 'link')]
-      : []),
-    ...(keeps && state === 'called' ? [entry('meeting.postpone.title', `${address}/postponement`, 'calendar')] : []),
+    ...(keeps && state !== 'cancelled' ? [entry('meeting.printInvitation', `${path}/invitation`, 'printer')] : []),
+    entry('meeting.print', `${path}/print`, 'printer'),
+    ...(keeps && state !== 'cancelled' ? [entry('meeting.printAttendance', `${path}/attendance`, 'printer')] : []),
+    ...(keeps && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
+    ...(keeps && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
+    ...(keeps && corrects ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
+    ...(keeps && state === 'called' ? [entry('notice.line.other', linePath('meeting', path, heldOn), 'link')] : []),
+    ...(keeps && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),
     ...(keeps && (state === 'draft' || state === 'called')
-      ? [entry('meeting.cancel.title', `${address}/cancellation`, 'close')]
+      ? [entry('meeting.cancel.title', `${path}/cancellation`, 'close')]
       : []),
   ]
 }
 
 /** A member accepts at one press; any other answer has a form. */
-function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], address: string, t: MeetingReader['t']) {
+function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], path: string, t: MeetingReader['t']) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
-  const action = `${address}/members/${seat.id}/reply`
+  const action = `${path}/members/${seat.id}/reply`
   return {
     title: t(reply ? `meeting.said.${reply.answer}` : 'meeting.reply.asked'),
     tone: reply ? answerTones[reply.answer] : 'attention',

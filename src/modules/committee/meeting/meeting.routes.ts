@@ -25,10 +25,10 @@ import {
 } from './meeting.store.ts'
 import {
   isOver,
-  meetingAddress,
   meetingForm,
+  meetingPath,
   meetingSubject,
-  meetingsAddress,
+  meetingsPath,
   meetingYearOf,
   noticeForm,
   postponementForm,
@@ -50,13 +50,13 @@ import {postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
 import {nowPage} from './now.page.ts'
 import {seatsOn} from './seat.store.ts'
 
-const one = meetingAddress(':id')
+const one = meetingPath(':id')
 
 export function meetingRoutes(router: Routes, deps: Deps): void {
-  router.get(meetingsAddress, (ctx) => showMeetings(ctx as Ctx, deps))
+  router.get(meetingsPath, (ctx) => showMeetings(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${meetingsAddress}/new`,
-    action: meetingsAddress,
+    path: `${meetingsPath}/new`,
+    action: meetingsPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -168,7 +168,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     if (!canSome(tx.ability, 'keep', meetingSubject)) throw forbidden()
-    return meetingAddress(await planMeeting(tx, readForm(meetingForm, ctx.state.body)))
+    return meetingPath(await planMeeting(tx, readForm(meetingForm, ctx.state.body)))
   })
   return {location, said: {key: 'meeting.said.planned'}, created: true}
 }

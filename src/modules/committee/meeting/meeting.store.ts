@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, entity, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
-import {meetingAddress, meetingSubject} from './meeting.ts'
+import {meetingPath, meetingSubject} from './meeting.ts'
 
 export type MeetingRow = MeetingTable & {committeeName: string; committeeKind: string; failedOn: string | null}
 
@@ -14,7 +14,7 @@ export const meetings = entity('meeting', {
     label: 'meeting.one',
     words: 'meeting',
     table: 'meeting',
-    href: meetingAddress,
+    href: meetingPath,
     routine: ['committee.meeting.arrived', 'committee.meeting.left'],
   },
   as: {heldOn: 'day', electronicControls: 'control', noticeLetter: 'publishedLetter', noticeSentOn: 'sentOn'},

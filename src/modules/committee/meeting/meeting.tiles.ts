@@ -1,6 +1,6 @@
 import {canSome, type Module} from '#core'
 import {nextMeetings, repliesOf} from './meeting.store.ts'
-import {isInquiry, meetingAddress, meetingSubject, roomAddress} from './meeting.ts'
+import {isInquiry, meetingPath, meetingSubject, roomPath} from './meeting.ts'
 import {mayKeep} from './meeting-reading.ts'
 import {seatsOn} from './seat.store.ts'
 
@@ -26,7 +26,7 @@ export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {a
       tiles.push({
         label: {key: 'meeting.tile.today', values},
         count: null,
-        href: roomAddress(row.id),
+        href: roomPath(row.id),
         tone: 'due' as const,
         unlisted,
       })
@@ -39,7 +39,7 @@ export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {a
     tiles.push({
       label: {key: `meeting.tile.${asks ? 'answer' : 'next'}`, values},
       count: null,
-      href: `${meetingAddress(row.id)}${asks ? '#reply' : ''}`,
+      href: `${meetingPath(row.id)}${asks ? '#reply' : ''}`,
       tone: asks ? ('due' as const) : ('neutral' as const),
       ...(asks ? {notice: 'meeting' as const, dueOn: row.heldOn, latest, unlisted} : {icon: 'calendar'}),
     })

@@ -5,9 +5,9 @@ import {choice, choices, flag, optionalText, optionalWholeNumber, requiredText, 
 import type {KindVersion} from '../committee/committee-kind.ts'
 import type {MeetingState, MeetingTable} from '../tables.ts'
 
-export const meetingsAddress = '/meetings'
-export const meetingAddress = (id: string): string => `${meetingsAddress}/${id}`
-export const roomAddress = (id: string): string => `${meetingAddress(id)}/room`
+export const meetingsPath = '/meetings'
+export const meetingPath = (id: string): string => `${meetingsPath}/${id}`
+export const roomPath = (id: string): string => `${meetingPath(id)}/room`
 
 export const meetingSubject = 'Meeting'
 

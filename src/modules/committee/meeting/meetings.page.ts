@@ -2,7 +2,7 @@ import {canSome, type Translate} from '#core'
 import {keptFor} from '#lib'
 import {daysBetween} from '#thai'
 import type {CommitteeRef, MeetingLine} from './meeting.store.ts'
-import {meetingAddress, meetingsAddress, meetingTones} from './meeting.ts'
+import {meetingPath, meetingsPath, meetingTones} from './meeting.ts'
 import type {MeetingReader} from './meeting-reading.ts'
 
 export const meetingBadge = ({state}: Pick<MeetingLine, 'state'>, t: Translate) => ({
@@ -21,20 +21,20 @@ export type ListRead = {
   years: number[]
 }
 
-const addressOf = ({committeeId, year, before}: Partial<Asked>) => {
+const pathOf = ({committeeId, year, before}: Partial<Asked>) => {
   const asked = [
     committeeId ? `committee=${committeeId}` : '',
     year ? `year=${year}` : '',
     before ? `before=${before.replace(' ', '+')}` : '',
   ].filter(Boolean)
-  return asked.length > 0 ? `${meetingsAddress}?${asked.join('&')}` : meetingsAddress
+  return asked.length > 0 ? `${meetingsPath}?${asked.join('&')}` : meetingsPath
 }
 
 const keptBadges = keptFor<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
 
 const lineOf = (row: MeetingLine, t: Translate) => ({
   id: row.id,
-  href: meetingAddress(row.id),
+  href: meetingPath(row.id),
   name: t('meeting.number', {number: row.number, year: row.year}),
   committee: row.committeeName,
   heldOn: row.heldOn,
@@ -55,7 +55,7 @@ export function meetingsPage({asked, rows, more, next, committees, years}: ListR
     title,
     crumbs: [{label: title, href: null}],
     lead: t('meeting.lead', {count: committees.length}),
-    add: plans ? `${meetingsAddress}/new${committeeId ? `?committee=${committeeId}` : ''}` : null,
+    add: plans ? `${meetingsPath}/new${committeeId ? `?committee=${committeeId}` : ''}` : null,
     coming: next.map((row) => ({
       ...lineOf(row, t),
       days: row.heldOn === today ? t('meeting.today') : t('meeting.inDays', {count: daysBetween(today, row.heldOn)}),
@@ -63,25 +63,25 @@ export function meetingsPage({asked, rows, more, next, committees, years}: ListR
     committeesLabel: t('meeting.field.committee'),
     yearsLabel: t('meeting.year'),
     committees: [
-      tab(t('meeting.allCommittees'), addressOf({year}), committeeId === null),
-      ...committees.map(({id, name}) => tab(name, addressOf({committeeId: id, year}), id === committeeId)),
+      tab(t('meeting.allCommittees'), pathOf({year}), committeeId === null),
+      ...committees.map(({id, name}) => tab(name, pathOf({committeeId: id, year}), id === committeeId)),
     ],
     years: [
-      tab(t('meeting.allYears'), addressOf({committeeId}), year === null),
-      ...years.map((each) => tab(String(each), addressOf({committeeId, year: each}), each === year)),
+      tab(t('meeting.allYears'), pathOf({committeeId}), year === null),
+      ...years.map((each) => tab(String(each), pathOf({committeeId, year: each}), each === year)),
     ],
     items: rows.map((row) => lineOf(row, t)),
-    next: more && last ? addressOf({...asked, before: `${last.heldOn} ${last.id}`}) : null,
-    first: asked.before ? addressOf({committeeId, year}) : null,
+    next: more && last ? pathOf({...asked, before: `${last.heldOn} ${last.id}`}) : null,
+    first: asked.before ? pathOf({committeeId, year}) : null,
     pager: {
       more: more || asked.before !== null,
-      first: asked.before ? addressOf({committeeId, year}) : null,
-      next: more && last ? addressOf({...asked, before: `${last.heldOn} ${last.id}`}) : null,
+      first: asked.before ? pathOf({committeeId, year}) : null,
+      next: more && last ? pathOf({...asked, before: `${last.heldOn} ${last.id}`}) : null,
     },
     empty: {
       why: t('meeting.none'),
       todo: plans ? t('meeting.noneTodo') : null,
-      action: plans ? {label: t('meeting.new.title'), href: `${meetingsAddress}/new`} : null,
+      action: plans ? {label: t('meeting.new.title'), href: `${meetingsPath}/new`} : null,
     },
   }
 }

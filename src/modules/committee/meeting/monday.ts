@@ -1,6 +1,6 @@
 import type {Module} from '#core'
 import {meetingEntries} from './meeting.calendar.ts'
-import {meetingsAddress} from './meeting.ts'
+import {meetingsPath} from './meeting.ts'
 
 /** The meetings to which the reader was called, told as his calendar tells them. */
 export const mondayNews: NonNullable<Module['monday']> = async (deps, caller, week) => {
@@ -12,5 +12,5 @@ export const mondayNews: NonNullable<Module['monday']> = async (deps, caller, we
       note: {key: 'monday.day', values: {day}},
       href,
     }))
-  return [{part: 'meetings', count: lines.length, list: 'monday.list.meetings', href: meetingsAddress, lines}]
+  return [{part: 'meetings', count: lines.length, list: 'monday.list.meetings', href: meetingsPath, lines}]
 }

@@ -1,10 +1,10 @@
 // What is going on in the room, for members who follow it on their own screens.
-import {itemAddress, itemTones} from '../agenda/agenda-item.ts'
-import {minutesAddress} from '../minutes/minutes.ts'
+import {itemPath, itemTones} from '../agenda/agenda-item.ts'
+import {minutesPath} from '../minutes/minutes.ts'
 import {countIn} from '../resolution/decided.ts'
 import {quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
-import {meetingAddress} from './meeting.ts'
+import {meetingPath} from './meeting.ts'
 import type {Sitting} from './meeting-file.ts'
 import {type MeetingReader, meetingCrumbs} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
@@ -29,7 +29,7 @@ export function confirmationOf(
 ): string | null {
   const carried = resolutions.some((each) => each.itemId === id && each.carried === 1)
   const minutes = carried ? unconfirmed.find(({meetingId}) => meetingId === sourceId) : undefined
-  return minutes ? minutesAddress(minutes.meetingId) : null
+  return minutes ? minutesPath(minutes.meetingId) : null
 }
 
 export function nowOf(sitting: Sitting, {t}: MeetingReader) {
@@ -40,12 +40,12 @@ export function nowOf(sitting: Sitting, {t}: MeetingReader) {
     .filter(({state, closedAt}) => closedAt !== null && (state === 'decided' || state === 'noted'))
     .sort((a, b) => ((a.closedAt ?? '') < (b.closedAt ?? '') ? 1 : -1))[0]
   const itemLine = (item: (typeof items)[number]) => ({
-    href: itemAddress(item),
+    href: itemPath(item),
     place: numbers.get(item.id) ?? '',
     title: item.title,
   })
   return {
-    address: `${meetingAddress(row.id)}/now`,
+    address: `${meetingPath(row.id)}/now`,
     goesOn: row.state === 'open',
     badge: meetingBadge(row, t),
     open: open ? itemLine(open) : null,

@@ -1,15 +1,15 @@
 // รายงานการประชุมเฉพาะเรื่อง: an extract of the minutes about one item, for those whom it concerns.
 import {translator} from '#core'
 import {formatDay} from '#thai'
-import {itemAddress} from '../agenda/agenda-item.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
-import {minutesAddress} from './minutes.ts'
+import {minutesPath} from './minutes.ts'
 import type {MinutesDocument} from './minutes-document.ts'
 
 const thai = translator('th')
 
-export const extractAddress = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
-  `${minutesAddress(meetingId)}/items/${id}/extract`
+export const extractPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${minutesPath(meetingId)}/items/${id}/extract`
 
 type Extracted = {item: AgendaItemTable; minutes: MinutesTable; document: MinutesDocument}
 
@@ -21,7 +21,7 @@ export function extractSheet({item, minutes, document}: Extracted) {
   return {
     title: `${document.title} (เฉพาะเรื่อง)`,
     crumbs: [],
-    back: itemAddress(item),
+    back: itemPath(item),
     secrecy: item.secrecy === 'open' ? null : thai(`agenda.secrecy.${item.secrecy}`),
     nth: document.number,
     when: document.when,

@@ -3,12 +3,12 @@ import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
 import {confirmButton, formPage, type Given} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {meetingAddress, meetingsAddress} from '../meeting/meeting.ts'
+import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
 import {type MeetingReader, mayKeep, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
 import {press} from '../meeting/press.ts'
 import type {AgendaItemTable, MeetingTable, MinutesTable} from '../tables.ts'
 import type {Comment} from './minutes.store.ts'
-import {minutesAddress, minutesSubject, minutesTones, nothingToCorrect, wordingsToMend} from './minutes.ts'
+import {minutesPath, minutesSubject, minutesTones, nothingToCorrect, wordingsToMend} from './minutes.ts'
 import type {MinutesCopy, MinutesDocument, MinutesItem} from './minutes-document.ts'
 
 export type MinutesRead = {
@@ -25,7 +25,7 @@ export type MinutesRead = {
 export function minutesPage(read: MinutesRead, reader: MeetingReader) {
   const {meeting, minutes, document, comments, history} = read
   const {t, ability} = reader
-  const address = minutesAddress(meeting.id)
+  const path = minutesPath(meeting.id)
   const keeps = mayKeep(meeting, reader) && minutes.state !== 'confirmed'
   const confirmed = minutes.state === 'confirmed'
   const remarks = can(ability, 'comment', minutesSubject, minutes)
@@ -34,20 +34,20 @@ export function minutesPage(read: MinutesRead, reader: MeetingReader) {
     crumbs: [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: null}],
     lead: meetingName(meeting, t),
     badge: {tone: minutesTones[minutes.state], label: t(`minutes.state.${minutes.state}`)},
-    print: `${address}/print`,
-    edit: keeps ? `${address}/edit` : null,
+    print: `${path}/print`,
+    edit: keeps ? `${path}/edit` : null,
     send:
       keeps && minutes.state === 'draft'
-        ? confirmButton({action: `${address}/sending`, label: t('minutes.send.title'), what: t('minutes.send.what')}, t)
+        ? confirmButton({action: `${path}/sending`, label: t('minutes.send.title'), what: t('minutes.send.what')}, t)
         : null,
-    confirm: keeps && minutes.state === 'sent' && read.confirmable ? `${address}/confirmation` : null,
-    remark: remarks ? `${address}/remarks` : null,
+    confirm: keeps && minutes.state === 'sent' && read.confirmable ? `${path}/confirmation` : null,
+    remark: remarks ? `${path}/remarks` : null,
     agree:
       remarks && !comments.some(({accountId}) => accountId === reader.accountId)
-        ? press({action: `${address}/remarks`, label: t('minutes.remark.none'), hidden: {text: nothingToCorrect}}, t)
+        ? press({action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: nothingToCorrect}}, t)
         : null,
     notices: keeps ? [...awaitsMeeting(read, t), ...wordingNotices(document, t)] : [],
-    document: {...document, parts: document.parts.map((part) => partOf(part, keeps ? address : null, t))},
+    document: {...document, parts: document.parts.map((part) => partOf(part, keeps ? path : null, t))},
     remarks: comments.map((comment) => ({
       by: comment.memberName,
       about: itemsOf(document).find(({itemId}) => itemId === comment.itemId)?.title ?? null,
@@ -56,7 +56,7 @@ export function minutesPage(read: MinutesRead, reader: MeetingReader) {
       answer: comment.answer,
       reply:
         keeps && comment.answer === null && comment.text !== nothingToCorrect
-          ? `${address}/remarks/${comment.id}/answer`
+          ? `${path}/remarks/${comment.id}/answer`
           : null,
     })),
     facts: [
@@ -93,9 +93,9 @@ function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: MeetingRead
   if (minutes.state !== 'sent' || confirmable) return []
   const planned = next && {
     text: t('minutes.laterMeeting', {number: next.number, year: next.year, day: next.heldOn}),
-    href: meetingAddress(next.id),
+    href: meetingPath(next.id),
   }
-  const plan = {text: t('meeting.new.title'), href: `${meetingsAddress}/new?committee=${minutes.committeeId}`}
+  const plan = {text: t('meeting.new.title'), href: `${meetingsPath}/new?committee=${minutes.committeeId}`}
   return [{tone: 'info', title: t('minutes.awaits.title'), text: t('minutes.awaits.text'), items: [planned ?? plan]}]
 }
 
@@ -114,9 +114,9 @@ const placeOf = ({meeting, form, path}: FormOf, version: number | null, t: Meeti
   title: t(`minutes.${form}.title`),
   lead: lead ?? t(`minutes.${form}.lead`),
   verb: t(`minutes.${form}.submit`),
-  above: [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: minutesAddress(meeting.id)}],
-  action: `${minutesAddress(meeting.id)}/${path}`,
-  back: minutesAddress(meeting.id),
+  above: [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: minutesPath(meeting.id)}],
+  action: `${minutesPath(meeting.id)}/${path}`,
+  back: minutesPath(meeting.id),
   ...(version === null ? {} : {version}),
 })
 

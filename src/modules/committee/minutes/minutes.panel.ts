@@ -3,9 +3,9 @@ import type {Panel, PanelsFor} from '#web'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {extractAddress} from './extract.paper.ts'
+import {extractPath} from './extract.paper.ts'
 import {visibleMinutes} from './minutes.store.ts'
-import {minutesAddress, minutesTones} from './minutes.ts'
+import {minutesPath, minutesTones} from './minutes.ts'
 
 /** Shows the state of the minutes on the meeting's page, and links a resolution to its extract. */
 export const minutesPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
@@ -18,7 +18,7 @@ export const minutesPanels: PanelsFor = async ({db}, {ability}, {subject, id}, l
     {
       view: 'committee/minutes/_panel',
       model: {
-        href: minutesAddress(id),
+        href: minutesPath(id),
         badge: {tone: minutesTones[minutes.state], label},
       },
     },
@@ -29,6 +29,6 @@ export const minutesPanels: PanelsFor = async ({db}, {ability}, {subject, id}, l
 async function extractPanel(db: Deps['db'], ability: Ability, id: string): Promise<Panel[]> {
   const resolution = await resolutions.one(db, ability, id)
   if (!resolution || !(await visibleMinutes(db, ability, resolution.meetingId))) return []
-  const href = extractAddress({id: resolution.itemId, meetingId: resolution.meetingId})
+  const href = extractPath({id: resolution.itemId, meetingId: resolution.meetingId})
   return [{view: 'committee/minutes/_extract', model: {href}}]
 }

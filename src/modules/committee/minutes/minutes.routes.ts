@@ -26,16 +26,16 @@ import {
   commentForm,
   confirmationForm,
   discussionForm,
-  minutesAddress,
   minutesForm,
+  minutesPath,
   minutesSubject,
 } from './minutes.ts'
 import {copyFor, drawMinutes, keptMinutes} from './minutes-document.ts'
 
-const base = minutesAddress(':id')
+const base = minutesPath(':id')
 
 /** Changes the minutes of the meeting in the address and leads back to them. */
-const change = changing(meetingOf, minutesAddress, 'minutes.said.')
+const change = changing(meetingOf, minutesPath, 'minutes.said.')
 
 export function minutesRoutes(router: Routes, deps: Deps): void {
   router.get(base, (ctx) => showMinutes(ctx as Ctx, deps))
@@ -126,7 +126,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   // the title names the file; the number comes first, because long names are cut
   const title = document.title.replace(/^รายงานการประชุม\s*/, `รายงานการประชุม ${document.number} `)
   const shown = {...document, heading: document.title, title}
-  const page = {...shown, secrecy: secrecyMark(items), crumbs: [], back: minutesAddress(meeting.id)}
+  const page = {...shown, secrecy: secrecyMark(items), crumbs: [], back: minutesPath(meeting.id)}
   await showDocument(ctx, deps, 'committee/minutes/print', page)
 }
 

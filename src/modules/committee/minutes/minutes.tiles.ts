@@ -2,14 +2,14 @@ import {canSome, type Module} from '#core'
 import {tilesOf} from '#services/tasks'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {minutesUnanswered, minutesUnremarked} from './minutes.store.ts'
-import {minutesAddress, minutesSubject} from './minutes.ts'
+import {minutesPath, minutesSubject} from './minutes.ts'
 
 const remarksToAnswer: NonNullable<Module['tiles']> = async ({db}, {ability}) => {
   if (!canSome(ability, 'keep', minutesSubject)) return []
   return (await minutesUnanswered(db, ability)).map(({meetingId, ...values}) => ({
     label: {key: 'minutes.remarkTile', values},
     count: null,
-    href: `${minutesAddress(meetingId)}#remarks`,
+    href: `${minutesPath(meetingId)}#remarks`,
     tone: 'due' as const,
   }))
 }
@@ -23,7 +23,7 @@ const minutesToRead: NonNullable<Module['tiles']> = async ({db}, {ability, actor
   return waiting.flatMap(({meetingId, committeeId: _, heldOn: __, ...values}, at) => {
     // only members of that day may remark
     if (!seats[at]?.some((seat) => seat.accountId === accountId)) return []
-    return [{label: {key: 'minutes.tile', values}, count: null, href: minutesAddress(meetingId), tone: 'due' as const}]
+    return [{label: {key: 'minutes.tile', values}, count: null, href: minutesPath(meetingId), tone: 'due' as const}]
   })
 }
 

@@ -1,11 +1,11 @@
 // รายงานการประชุม: minutes are drawn from the meeting's records, sent to the members and confirmed at a later meeting.
 import {z} from 'zod'
 import {optionalText, requiredText} from '#web/fields'
-import {meetingAddress} from '../meeting/meeting.ts'
+import {meetingPath} from '../meeting/meeting.ts'
 import type {MinutesTable} from '../tables.ts'
 
 export const minutesSubject = 'Minutes'
-export const minutesAddress = (meetingId: string): string => `${meetingAddress(meetingId)}/minutes`
+export const minutesPath = (meetingId: string): string => `${meetingPath(meetingId)}/minutes`
 
 export const minutesTones = {
   draft: 'neutral',

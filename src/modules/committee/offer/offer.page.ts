@@ -2,12 +2,12 @@ import type {Offer, OfferKind} from '#services/agenda-offers'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {parts} from '../agenda/agenda-item.ts'
 import type {CommitteeRef, MeetingRow} from '../meeting/meeting.store.ts'
-import {meetingsAddress} from '../meeting/meeting.ts'
+import {meetingsPath} from '../meeting/meeting.ts'
 import {type MeetingReader, meetingName} from '../meeting/meeting-reading.ts'
 import type {OfferRow} from './offer.store.ts'
-import {concernedIn, offerAddress, offersAddress} from './offer.ts'
+import {concernedIn, offerPath, offersPath} from './offer.ts'
 
-const above = ({t}: MeetingReader) => [{label: t('meeting.many'), href: meetingsAddress}]
+const above = ({t}: MeetingReader) => [{label: t('meeting.many'), href: meetingsPath}]
 
 /** `/meetings/offers`: matters that wait for the secretary to put them on an agenda. */
 export function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, OfferKind>, reader: MeetingReader) {
@@ -26,8 +26,8 @@ export function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string,
       committee: row.committeeName,
       by: row.recordedByName,
       at: row.recordedAt,
-      place: `${offerAddress(row.id)}/placing`,
-      refuse: `${offerAddress(row.id)}/refusal`,
+      place: `${offerPath(row.id)}/placing`,
+      refuse: `${offerPath(row.id)}/refusal`,
     })),
     next: null,
     total: rows.length,
@@ -90,7 +90,7 @@ export function offeringPage(of: Offering, given: Given, reader: MeetingReader) 
     lead: t(kind.sharesFiles ? 'offer.make.leadWithFiles' : 'offer.make.lead'),
     verb: t('offer.make.submit'),
     above: [],
-    action: offersAddress,
+    action: offersPath,
     back,
     hidden: [{name: 'subject', value: subject}],
   }
@@ -99,7 +99,7 @@ export function offeringPage(of: Offering, given: Given, reader: MeetingReader) 
     tabsLabel: t('offer.make.title'),
     tabs: (kinds.length > 1 ? kinds : []).map(([name, {label}]) => ({
       label: t(label),
-      href: `${offersAddress}/new?subject=${name}`,
+      href: `${offersPath}/new?subject=${name}`,
       current: name === subject,
     })),
     empty:
@@ -113,9 +113,9 @@ const placeOf = (offer: OfferRow, form: 'placing' | 'refusal', reader: MeetingRe
   title: reader.t(`offer.${form}.title`),
   lead: offer.title,
   verb: reader.t(`offer.${form}.submit`),
-  above: [...above(reader), {label: reader.t('offer.many'), href: offersAddress}],
-  action: `${offerAddress(offer.id)}/${form}`,
-  back: offersAddress,
+  above: [...above(reader), {label: reader.t('offer.many'), href: offersPath}],
+  action: `${offerPath(offer.id)}/${form}`,
+  back: offersPath,
   version: offer.version,
 })
 

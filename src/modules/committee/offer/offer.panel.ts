@@ -3,14 +3,14 @@
 import {type Ability, type Caller, can, type Deps, type Module, type Translate, translator} from '#core'
 import {draftToCite} from '#modules/personnel'
 import {confirmButton, type Panel, type PanelsFor} from '#web'
-import {itemAddress, itemTones} from '../agenda/agenda-item.ts'
+import {itemPath, itemTones} from '../agenda/agenda-item.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {isOver, meetingSubject} from '../meeting/meeting.ts'
-import {citationAddress} from '../register/register.ts'
+import {citationPath} from '../register/register.ts'
 import {decidedIn} from '../resolution/decided.ts'
 import {offersFor} from './offer.actions.ts'
 import {itemsFrom, type OfferRow, offersOf, type SourcedItem} from './offer.store.ts'
-import {offerAddress, offerKinds, offersAddress, offerTones} from './offer.ts'
+import {offerKinds, offerPath, offersPath, offerTones} from './offer.ts'
 
 export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) => {
   const {db} = deps
@@ -30,8 +30,8 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
       minutes: kind.hearsMinutes ? minutesSaid(item, ability, t) : null,
     })),
     offers: offers.map((offer) => offerSaid(offer, mayOffer, t)),
-    cite: subject === 'Order' && (await draftToCite(db, ability, id)) ? citationAddress(id) : null,
-    make: mayOffer ? `${offersAddress}/new?${new URLSearchParams({subject, id})}` : null,
+    cite: subject === 'Order' && (await draftToCite(db, ability, id)) ? citationPath(id) : null,
+    make: mayOffer ? `${offersPath}/new?${new URLSearchParams({subject, id})}` : null,
   }
   return [{view: 'committee/offer/_panel', model}]
 }
@@ -44,7 +44,7 @@ function itemSaid(item: SourcedItem, ability: Ability, t: Translate) {
   return {
     meeting: t('meeting.named', {committee, number, year}),
     heldOn,
-    href: reads ? itemAddress(item) : null,
+    href: reads ? itemPath(item) : null,
     badge: outcome
       ? {tone: outcome === 'carried' ? 'good' : 'neutral', label: t(`resolutions.${outcome}`)}
       : {tone: itemTones[item.state], label: t(`agenda.state.${item.state}`)},
@@ -68,7 +68,7 @@ function offerSaid(
   t: Translate,
 ) {
   const withdrawal = {
-    action: `${offerAddress(id)}/withdrawal`,
+    action: `${offerPath(id)}/withdrawal`,
     label: t('offer.withdraw.label'),
     what: t('offer.withdraw.what', {committee: committeeName}),
     version,
@@ -89,7 +89,7 @@ async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string
   const rows = await offersFor({db, today: clock.today()}, caller)
   const {length: count} = rows.filter(({committeeId}) => committeeId === meeting.committeeId)
   if (count === 0) return []
-  return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersAddress}}]
+  return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersPath}}]
 }
 
 export const offerTiles: NonNullable<Module['tiles']> = async ({db, clock}, caller) => {
@@ -97,5 +97,5 @@ export const offerTiles: NonNullable<Module['tiles']> = async ({db, clock}, call
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []
   const news = {latest: last.id, unlisted: last.secrecy !== 'open'}
-  return [{label: {key: 'offer.tile'}, count: offers.length, href: offersAddress, tone: 'due', ...news}]
+  return [{label: {key: 'offer.tile'}, count: offers.length, href: offersPath, tone: 'due', ...news}]
 }

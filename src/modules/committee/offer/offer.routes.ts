@@ -3,24 +3,24 @@ import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {unlessConcerned} from '../agenda/agenda-item.routes.ts'
-import {itemAddress} from '../agenda/agenda-item.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import {nextMeetings} from '../meeting/meeting.store.ts'
 import {reasonForm} from '../meeting/meeting.ts'
 import {isFirstShown, meetingReader} from '../meeting/meeting-reading.ts'
 import {kindFor, offerRecords, offersFor, placeOffer, refuseOffer, withdrawOffer} from './offer.actions.ts'
 import {offeringPage, offersPage, placingPage, refusalPage} from './offer.page.ts'
 import {committeesOfProvince, type OfferRow} from './offer.store.ts'
-import {offerAddress, offerForm, offerKinds, offersAddress, placingForm, withdrawalForm} from './offer.ts'
+import {offerForm, offerKinds, offerPath, offersPath, placingForm, withdrawalForm} from './offer.ts'
 
-const one = offerAddress(':offer')
+const one = offerPath(':offer')
 const mostOffered = 50
 const mostMeetings = 50
 
 export function offerRoutes(router: Routes, deps: Deps): void {
-  router.get(offersAddress, (ctx) => showOffers(ctx as Ctx, deps))
+  router.get(offersPath, (ctx) => showOffers(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${offersAddress}/new`,
-    action: offersAddress,
+    path: `${offersPath}/new`,
+    action: offersPath,
     show: (ctx, given) => showOffering(ctx, deps, given),
     submit: (ctx) => submitOffering(ctx, deps),
   })
@@ -30,7 +30,7 @@ export function offerRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       assertKeeper(ctx)
       const location = await transact(deps, callerOf(ctx), async (tx) =>
-        itemAddress(await placeOffer(tx, String(ctx.params.offer), readForm(placingForm, ctx.state.body))),
+        itemPath(await placeOffer(tx, String(ctx.params.offer), readForm(placingForm, ctx.state.body))),
       )
       return unlessConcerned(ctx, deps, {location, said: {key: 'offer.said.placed'}, created: true})
     },
@@ -49,7 +49,7 @@ export function offerRoutes(router: Routes, deps: Deps): void {
       assertKeeper(ctx)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await refuseOffer(tx, String(ctx.params.offer), readForm(reasonForm, ctx.state.body))
-        return offersAddress
+        return offersPath
       })
       return {location, said: {key: 'offer.said.refused'}}
     },
@@ -57,13 +57,13 @@ export function offerRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${one}/withdrawal`, async (ctx) => {
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       const {version} = readForm(withdrawalForm, ctx.state.body)
-      return recordAddress(deps, await withdrawOffer(tx, deps, String(ctx.params.offer), version))
+      return recordPath(deps, await withdrawOffer(tx, deps, String(ctx.params.offer), version))
     })
     return {location, said: {key: 'offer.said.withdrawn'}}
   })
 }
 
-const recordAddress = ({modules}: Deps, {subject, subjectId}: {subject: string; subjectId: string}): string =>
+const recordPath = ({modules}: Deps, {subject, subjectId}: {subject: string; subjectId: string}): string =>
   modules.find(({records}) => records?.[subject])?.records?.[subject]?.href?.(subjectId) ?? '/'
 
 /** Only secretaries of committees may go on. @throws Refusal not-found */
@@ -118,7 +118,7 @@ async function showOffering(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     offers,
     id,
     committees: first ? await committeesOfProvince(deps.db, first.unitId) : [],
-    back: id === null ? '/' : recordAddress(deps, {subject, subjectId: id}),
+    back: id === null ? '/' : recordPath(deps, {subject, subjectId: id}),
   }
   const page = offeringPage(read, given, meetingReader(ctx, deps))
   show(ctx, deps, 'committee/offer/new', page, given.status)
@@ -132,8 +132,8 @@ async function submitOffering(ctx: Ctx, deps: Deps): Promise<Done> {
     await offerRecords(tx, deps, given)
     const [only] = given.ids.length === 1 ? given.ids : []
     return only
-      ? recordAddress(deps, {subject: given.subject, subjectId: only})
-      : `${offersAddress}/new?subject=${given.subject}`
+      ? recordPath(deps, {subject: given.subject, subjectId: only})
+      : `${offersPath}/new?subject=${given.subject}`
   })
   return {location, said: {key: 'offer.said.made', values: {count: given.ids.length}}, created: true}
 }

@@ -4,11 +4,11 @@ import type {Module} from '#core'
 import type {Concerned, OfferKind} from '#services/agenda-offers'
 import {choice, flag, optionalText, requiredText, ticked} from '#web/fields'
 import {parts} from '../agenda/agenda-item.ts'
-import {meetingsAddress} from '../meeting/meeting.ts'
+import {meetingsPath} from '../meeting/meeting.ts'
 import type {OfferState, OfferTable} from './tables.ts'
 
-export const offersAddress = `${meetingsAddress}/offers`
-export const offerAddress = (id: string): string => `${offersAddress}/${id}`
+export const offersPath = `${meetingsPath}/offers`
+export const offerPath = (id: string): string => `${offersPath}/${id}`
 
 export const offerTones = {
   waiting: 'attention',

@@ -4,7 +4,7 @@ import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearStart, formatDay}
 import {addresseeName} from './letter.page.ts'
 import {untold} from './letter.ts'
 import type {Plan} from './oversight.page.ts'
-import {namesIn, yearAddress} from './oversight.ts'
+import {namesIn, yearPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 const thai = translator('th')
@@ -34,7 +34,7 @@ export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) 
   return {
     title: `รายงานผลการสอดส่องรอบ 6 เดือน ${committee.name}`,
     crumbs: [],
-    back: yearAddress(committee.id, year),
+    back: yearPath(committee.id, year),
     head: 'รายงานผลการสอดส่องรอบ 6 เดือน',
     committee: committee.name,
     period: `ปีงบประมาณ พ.ศ. ${year} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(to)}`,

@@ -4,7 +4,7 @@ import {formPage, type Given} from '#web'
 import type {PageReader} from '../committee/committees.page.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {addressees} from './letter.ts'
-import {projectAddress} from './oversight.ts'
+import {projectPath} from './oversight.ts'
 import {field, placeOf} from './oversight-form.page.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -61,7 +61,7 @@ export function answerFormPage(of: Of & {letter: OversightLetterTable}, given: G
 
 /** A letter as the project's page shows it. */
 export function letterShown(row: OversightLetterTable, project: OversightProjectTable, keeps: boolean, t: Translate) {
-  const address = `${projectAddress(project.id)}/letters/${row.id}`
+  const path = `${projectPath(project.id)}/letters/${row.id}`
   return {
     id: row.id,
     title: t(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one'),
@@ -70,9 +70,9 @@ export function letterShown(row: OversightLetterTable, project: OversightProject
     sentOn: row.sentOn,
     text: row.text,
     answer: row.answeredOn === null ? null : {on: row.answeredOn, letter: row.answerLetter, text: row.answer},
-    edit: keeps ? address : null,
+    edit: keeps ? path : null,
     reply: keeps
-      ? {href: `${address}/answer`, label: t(`oversight.answer.${row.answeredOn ? 'correct' : 'title'}`)}
+      ? {href: `${path}/answer`, label: t(`oversight.answer.${row.answeredOn ? 'correct' : 'title'}`)}
       : null,
   }
 }
@@ -88,7 +88,7 @@ export function dutyOf(
 ) {
   if (visit.found === 'nothing') return null
   const notice = letters.find(({visitId}) => visitId === visit.id)
-  const href = `${projectAddress(project.id)}/visits/${visit.id}/notice`
+  const href = `${projectPath(project.id)}/visits/${visit.id}/notice`
   const told = notice && {to: addresseeName(notice.addressee, project, t), on: notice.sentOn}
   return {
     outcome: told ? 'met' : 'due',

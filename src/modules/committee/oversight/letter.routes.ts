@@ -9,9 +9,9 @@ import {lettersOf} from './letter.store.ts'
 import {answerForm, letterForm} from './letter.ts'
 import {changeOfProject, keptProjectOf} from './oversight.routes.ts'
 import {visitsOf} from './oversight.store.ts'
-import {projectAddress} from './oversight.ts'
+import {projectPath} from './oversight.ts'
 
-const one = projectAddress(':id')
+const one = projectPath(':id')
 
 export function letterRoutes(router: Routes, deps: Deps): void {
   for (const path of [`${one}/advice`, `${one}/visits/:visit/notice`])

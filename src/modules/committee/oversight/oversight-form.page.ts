@@ -1,15 +1,15 @@
 import {acceptedFiles} from '#lib/file-kinds'
 import {formatBaht, formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
-import {committeeAddress, committeesAddress} from '../committee/committee.ts'
+import {committeePath, committeesPath} from '../committee/committee.ts'
 import type {PageReader} from '../committee/committees.page.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {findings, namesIn, planAddress, projectAddress, yearAddress} from './oversight.ts'
+import {findings, namesIn, planPath, projectPath, yearPath} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 export const crumbsOf = (committee: CommitteeTable, {t}: Pick<PageReader, 't'>) => [
-  {label: t('committee.many'), href: committeesAddress},
-  {label: committee.name, href: committeeAddress(committee.id)},
+  {label: t('committee.many'), href: committeesPath},
+  {label: committee.name, href: committeePath(committee.id)},
 ]
 
 export const field = (
@@ -30,13 +30,13 @@ const projectFields = [
 /** Adds a project to the plan of `year`. */
 export function choiceForm(committee: CommitteeTable, year: number, given: Given, reader: PageReader) {
   const {t} = reader
-  const back = yearAddress(committee.id, year)
+  const back = yearPath(committee.id, year)
   const place = {
     title: t('oversight.choose.title'),
     lead: t('oversight.choose.lead'),
     verb: t('oversight.choose.submit'),
     above: [...crumbsOf(committee, reader), {label: t('oversight.title'), href: back}],
-    action: planAddress(committee.id),
+    action: planPath(committee.id),
     back,
   }
   return formPage(place, projectFields, given, t, {fiscalYear: String(year)})
@@ -47,14 +47,14 @@ type Of = {committee: CommitteeTable; project: OversightProjectTable}
 /** Title, address and buttons of a form about a project; its messages are `oversight.<form>`. */
 export function placeOf({committee, project}: Of, form: string, action: string, reader: PageReader) {
   const {t} = reader
-  const back = projectAddress(project.id)
+  const back = projectPath(project.id)
   return {
     title: t(`oversight.${form}.title`),
     lead: t(`oversight.${form}.lead`),
     verb: t(`oversight.${form}.submit`),
     above: [
       ...crumbsOf(committee, reader),
-      {label: t('oversight.title'), href: yearAddress(committee.id, project.fiscalYear)},
+      {label: t('oversight.title'), href: yearPath(committee.id, project.fiscalYear)},
       {label: project.name, href: back},
     ],
     action: `${back}/${action}`,

@@ -6,7 +6,7 @@ import type {PageReader} from '../committee/committees.page.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {dutyOf, letterShown} from './letter.page.ts'
 import {untold} from './letter.ts'
-import {namesIn, planAddress, projectAddress, projectSubject, yearAddress} from './oversight.ts'
+import {namesIn, planPath, projectPath, projectSubject, yearPath} from './oversight.ts'
 import {crumbsOf} from './oversight-form.page.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -31,8 +31,8 @@ export type Plan = {
 /** `/committees/:id/oversight` */
 export function planPage({committee, year, years, projects, visits, letters}: Plan, reader: PageReader) {
   const {t} = reader
-  const address = planAddress(committee.id)
-  const add = writesNow(committee, reader) ? `${address}/new?year=${year}` : null
+  const path = planPath(committee.id)
+  const add = writesNow(committee, reader) ? `${path}/new?year=${year}` : null
   const visited = Map.groupBy(visits, ({projectId}) => projectId)
   return {
     title: t('oversight.title'),
@@ -41,20 +41,20 @@ export function planPage({committee, year, years, projects, visits, letters}: Pl
     add,
     menu: ([1, 2] as const).map((half) => ({
       label: t(`oversight.report.half${half}`, {year}),
-      href: `${address}/report?year=${year}&half=${half}`,
+      href: `${path}/report?year=${year}&half=${half}`,
       icon: 'printer',
     })),
     tabsLabel: t('oversight.field.fiscalYear'),
     tabs: years.map((each) => ({
       label: t('oversight.year', {year: each}),
-      href: yearAddress(committee.id, each),
+      href: yearPath(committee.id, each),
       current: each === year,
     })),
     items: projects.map((project) => {
       const own = visited.get(project.id) ?? []
       return {
         id: project.id,
-        href: projectAddress(project.id),
+        href: projectPath(project.id),
         name: project.name,
         agency: project.agency,
         budgetSource: project.budgetSource,
@@ -107,7 +107,7 @@ const pictureRemoval = (visit: string, id: string, name: string, t: Translate) =
 export function projectPage(read: ProjectRead, reader: PageReader) {
   const {committee, project, visits, letters, pictures, history} = read
   const {t} = reader
-  const address = projectAddress(project.id)
+  const path = projectPath(project.id)
   const keeps = writesNow(committee, reader)
   const fact = (name: string, value: string | null) => ({
     label: t(`oversight.field.${name}`),
@@ -119,17 +119,17 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
     title: project.name,
     crumbs: [
       ...crumbsOf(committee, reader),
-      {label: t('oversight.title'), href: yearAddress(committee.id, project.fiscalYear)},
+      {label: t('oversight.title'), href: yearPath(committee.id, project.fiscalYear)},
       {label: project.name, href: null},
     ],
     lead: project.agency,
-    addVisit: keeps ? `${address}/visits/new` : null,
+    addVisit: keeps ? `${path}/visits/new` : null,
     menu: keeps
       ? [
-          {label: t('oversight.advice.title'), href: `${address}/advice`, icon: 'mail'},
-          {label: t('oversight.change.title'), href: `${address}/edit`, icon: 'pencil'},
+          {label: t('oversight.advice.title'), href: `${path}/advice`, icon: 'mail'},
+          {label: t('oversight.change.title'), href: `${path}/edit`, icon: 'pencil'},
           ...(visits.length + letters.length === 0
-            ? [{label: t('oversight.removal.title'), href: `${address}/removal`, icon: 'trash'}]
+            ? [{label: t('oversight.removal.title'), href: `${path}/removal`, icon: 'trash'}]
             : []),
         ]
       : [],
@@ -140,12 +140,10 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
       observations: visit.observations,
       pictures: pictures.get(visit.id) ?? [],
       removals: keeps
-        ? (pictures.get(visit.id) ?? []).map(({id, name}) =>
-            pictureRemoval(`${address}/visits/${visit.id}`, id, name, t),
-          )
+        ? (pictures.get(visit.id) ?? []).map(({id, name}) => pictureRemoval(`${path}/visits/${visit.id}`, id, name, t))
         : [],
       duty: dutyOf(visit, read, keeps, t),
-      edit: keeps ? `${address}/visits/${visit.id}` : null,
+      edit: keeps ? `${path}/visits/${visit.id}` : null,
     })),
     letters: letters.map((letter) => letterShown(letter, project, keeps, t)),
     reason: project.reason,

@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {PanelsFor} from '#web'
 import {committees} from '../committee/committee.store.ts'
-import {oversees, planAddress, projectSubject} from './oversight.ts'
+import {oversees, planPath, projectSubject} from './oversight.ts'
 
 /** Links the page of a committee of good governance to its work, for readers who may see that. */
 export const oversightPanels: PanelsFor = async ({db}, {ability}, {subject, id}) => {
@@ -9,5 +9,5 @@ export const oversightPanels: PanelsFor = async ({db}, {ability}, {subject, id})
   const committee = await committees.one(db, ability, id)
   if (!committee || !oversees(committee)) return []
   if (!can(ability, 'read', projectSubject, {committeeId: id, unitId: committee.unitId})) return []
-  return [{view: 'committee/oversight/_panel', model: {href: planAddress(id)}}]
+  return [{view: 'committee/oversight/_panel', model: {href: planPath(id)}}]
 }

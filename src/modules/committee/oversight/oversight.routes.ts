@@ -15,22 +15,14 @@ import {lettersOf} from './letter.store.ts'
 import {changeProject, changeVisit, chooseProject, recordVisit} from './oversight.actions.ts'
 import {keepsWork, planPage, projectPage} from './oversight.page.ts'
 import {plannedYears, projectsOf, visibleProject, visitsOf} from './oversight.store.ts'
-import {
-  oversees,
-  planAddress,
-  projectAddress,
-  projectForm,
-  projectSubject,
-  visitForm,
-  visitSubject,
-} from './oversight.ts'
+import {oversees, planPath, projectForm, projectPath, projectSubject, visitForm, visitSubject} from './oversight.ts'
 import {changeForm, choiceForm, visitFormPage} from './oversight-form.page.ts'
 import type {OversightProjectTable} from './tables.ts'
 
-const plan = planAddress(':id')
-const one = projectAddress(':id')
+const plan = planPath(':id')
+const one = projectPath(':id')
 /** Changes the project of the address and leads back to its page. */
-export const changeOfProject = changing(projectOf, projectAddress, 'oversight.said.')
+export const changeOfProject = changing(projectOf, projectPath, 'oversight.said.')
 
 export function oversightRoutes(router: Routes, deps: Deps): void {
   router.get(plan, (ctx) => showPlan(ctx as Ctx, deps))
@@ -129,7 +121,7 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
 async function submitChoice(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await overseerOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    projectAddress(await chooseProject(tx, id, readForm(projectForm, ctx.state.body))),
+    projectPath(await chooseProject(tx, id, readForm(projectForm, ctx.state.body))),
   )
   return {location, said: {key: 'oversight.said.chosen'}, created: true}
 }

@@ -1,5 +1,5 @@
 import {type Ability, canSome, entity, type Reader, type RecordKind, visible, withEvents} from '#core'
-import {projectAddress, projectSubject, visitSubject} from './oversight.ts'
+import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Projects taken out of the plan still have a history. */
@@ -7,7 +7,7 @@ export const projects = entity('oversightProject', {
   subject: projectSubject,
   event: 'committee.oversight',
   name: 'name',
-  page: {label: 'oversight.project.one', words: 'oversight', table: 'oversight_project', href: projectAddress},
+  page: {label: 'oversight.project.one', words: 'oversight', table: 'oversight_project', href: projectPath},
   // its committee never changes, and it is removed on the day of the event
   untold: ['committeeId', 'removedOn'],
 })

@@ -2,7 +2,7 @@ import {canSome, type Module} from '#core'
 import type {Tile} from '#services/tasks'
 import {fiscalYearOf} from '#thai'
 import {projectsByCommittee, untoldByCommittee} from './oversight.store.ts'
-import {planAddress, projectSubject} from './oversight.ts'
+import {planPath, projectSubject} from './oversight.ts'
 
 /** The number of projects watched this year. A secretary first sees the findings that must be reported. */
 export const oversightTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
@@ -15,7 +15,7 @@ export const oversightTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
   const tile = (key: string, tone: Tile['tone'], {committeeId, count}: {committeeId: string; count: number}): Tile => ({
     label: {key: `oversight.tile.${key}`},
     count,
-    href: planAddress(committeeId),
+    href: planPath(committeeId),
     tone,
   })
   return [

@@ -12,16 +12,16 @@ import {
   thaiDate,
   wholeNumber,
 } from '#web/fields'
-import {committeeAddress} from '../committee/committee.ts'
+import {committeePath} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 
 export const projectSubject = 'OversightProject'
 export const visitSubject = 'OversightVisit'
 
-export const planAddress = (committeeId: string): string => `${committeeAddress(committeeId)}/oversight`
-export const yearAddress = (committeeId: string, year: number): string => `${planAddress(committeeId)}?year=${year}`
-export const oversightAddress = '/oversight'
-export const projectAddress = (id: string): string => `${oversightAddress}/${id}`
+export const planPath = (committeeId: string): string => `${committeePath(committeeId)}/oversight`
+export const yearPath = (committeeId: string, year: number): string => `${planPath(committeeId)}?year=${year}`
+export const oversightPath = '/oversight'
+export const projectPath = (id: string): string => `${oversightPath}/${id}`
 
 /** Only committees of this kind watch projects (GT-01). */
 export const oversees = ({kind}: Pick<CommitteeTable, 'kind'>): boolean => kind === 'good-governance'

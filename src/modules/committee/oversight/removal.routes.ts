@@ -4,11 +4,11 @@ import {readForm} from '#web/fields'
 import {readerOf} from '../committee/committee.routes.ts'
 import {reasonForm} from '../meeting/meeting.ts'
 import {changeOfProject, keptProjectOf} from './oversight.routes.ts'
-import {planAddress, projectAddress} from './oversight.ts'
+import {planPath, projectPath} from './oversight.ts'
 import {placeOf} from './oversight-form.page.ts'
 import {removePicture, removeProject} from './removal.actions.ts'
 
-const one = projectAddress(':id')
+const one = projectPath(':id')
 
 /** Removes projects, pictures and papers that were added by mistake. */
 export function removalRoutes(router: Routes, deps: Deps): void {
@@ -26,7 +26,7 @@ export function removalRoutes(router: Routes, deps: Deps): void {
       const done = await changeOfProject(ctx, deps, 'removed', (tx, id) =>
         removeProject(tx, id, readForm(reasonForm, ctx.state.body)),
       )
-      return {...done, location: planAddress(committee.id)}
+      return {...done, location: planPath(committee.id)}
     },
   })
   actionRoute(router, `${one}/visits/:visit/pictures/:file/removal`, (ctx) =>

@@ -2,7 +2,7 @@ import {formPage, type Given} from '#web'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import type {Citable} from './citation.store.ts'
 import {citedWords} from './citation.ts'
-import {citationAddress} from './register.ts'
+import {citationPath} from './register.ts'
 
 type Read = {
   order: {id: string; subject: string; version: number; resolutionId: string | null}
@@ -13,14 +13,14 @@ type Read = {
 }
 
 export function citationPage({order, found, text, searches}: Read, given: Given, {t}: MeetingReader) {
-  const address = citationAddress(order.id)
+  const path = citationPath(order.id)
   const back = `/personnel/orders/${order.id}`
   const place = {
     title: t('resolutions.cite.title'),
     lead: t('resolutions.cite.lead', {order: order.subject}),
     verb: t('resolutions.cite.submit'),
     above: [{label: order.subject, href: back}],
-    action: address,
+    action: path,
     back,
     version: order.version,
   }
@@ -38,7 +38,7 @@ export function citationPage({order, found, text, searches}: Read, given: Given,
     }),
     search: searches
       ? {
-          action: address,
+          action: path,
           q: text,
           label: t('resolutions.cite.search'),
           placeholder: t('resolutions.cite.searchHelp'),

@@ -9,13 +9,13 @@ import {meetingReader} from '../meeting/meeting-reading.ts'
 import {citationPage} from './citation.page.ts'
 import {citableResolutions} from './citation.store.ts'
 import {citationForm, citedWords} from './citation.ts'
-import {citationAddress} from './register.ts'
+import {citationPath} from './register.ts'
 
 const atOnce = 20
 
 export function citationRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: citationAddress(':order'),
+    path: citationPath(':order'),
     show: (ctx, given) => showCitation(ctx, deps, given),
     submit: (ctx) => submitCitation(ctx, deps),
   })

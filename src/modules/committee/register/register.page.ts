@@ -1,25 +1,25 @@
 import {can, canSome, type Translate} from '#core'
 import {formPage, type Given} from '#web'
-import {itemAddress, itemKinds} from '../agenda/agenda-item.ts'
+import {itemKinds, itemPath} from '../agenda/agenda-item.ts'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import {decidedIn} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {ResolutionRow, TaskRow} from './register.store.ts'
-import {resolutionsAddress, taskAddress, tasksAddress} from './register.ts'
+import {resolutionsPath, taskPath, tasksPath} from './register.ts'
 
 const tabsOf = (current: 'resolutions' | 'tasks', t: Translate) => ({
   tabsLabel: t('resolutions.title'),
   tabs: [
-    {label: t('resolutions.title'), href: resolutionsAddress, current: current === 'resolutions'},
-    {label: t('resolutions.tasks.title'), href: tasksAddress, current: current === 'tasks'},
+    {label: t('resolutions.title'), href: resolutionsPath, current: current === 'resolutions'},
+    {label: t('resolutions.tasks.title'), href: tasksPath, current: current === 'tasks'},
   ],
 })
 
 type Asked = {q: string; committee: string; kind: string; after: string}
 
-const addressWith = (asked: Partial<Asked>): string => {
+const pathWith = (asked: Partial<Asked>): string => {
   const given = Object.entries(asked).filter(([, value]) => value !== '')
-  return given.length === 0 ? resolutionsAddress : `${resolutionsAddress}?${new URLSearchParams(given)}`
+  return given.length === 0 ? resolutionsPath : `${resolutionsPath}?${new URLSearchParams(given)}`
 }
 
 type Found = {rows: ResolutionRow[]; more: boolean; asked: Asked; committees: {id: string; name: string}[]}
@@ -29,7 +29,7 @@ export function resolutionsPage({rows, more, asked, committees}: Found, {ability
   const {q, committee, kind} = asked
   const chosen = committees.find(({id}) => id === committee)
   const last = rows.at(-1)
-  const next = more && last ? addressWith({q, committee, kind, after: `${last.resolvedOn} ${last.id}`}) : null
+  const next = more && last ? pathWith({q, committee, kind, after: `${last.resolvedOn} ${last.id}`}) : null
   const keep = Object.entries({committee, kind}).filter(([, value]) => value !== '')
   return {
     title,
@@ -37,7 +37,7 @@ export function resolutionsPage({rows, more, asked, committees}: Found, {ability
     lead: t('resolutions.lead'),
     ...tabsOf('resolutions', t),
     search: {
-      action: resolutionsAddress,
+      action: resolutionsPath,
       q,
       label: t('resolutions.search'),
       placeholder: t(
@@ -45,16 +45,16 @@ export function resolutionsPage({rows, more, asked, committees}: Found, {ability
       ),
       keep: keep.map(([name, value]) => ({name, value})),
     },
-    committees: committees.map(({id, name}) => ({label: name, href: addressWith({q, committee: id, kind})})),
-    kinds: itemKinds.map((each) => ({label: t(`agenda.kind.${each}`), href: addressWith({q, committee, kind: each})})),
+    committees: committees.map(({id, name}) => ({label: name, href: pathWith({q, committee: id, kind})})),
+    kinds: itemKinds.map((each) => ({label: t(`agenda.kind.${each}`), href: pathWith({q, committee, kind: each})})),
     chips: [
-      ...(chosen ? [{label: chosen.name, href: addressWith({q, kind})}] : []),
-      ...(kind ? [{label: t(`agenda.kind.${kind}`), href: addressWith({q, committee})}] : []),
+      ...(chosen ? [{label: chosen.name, href: pathWith({q, kind})}] : []),
+      ...(kind ? [{label: t(`agenda.kind.${kind}`), href: pathWith({q, committee})}] : []),
     ],
-    clear: resolutionsAddress,
+    clear: resolutionsPath,
     items: rows.map((row) => ({
       id: row.id,
-      href: itemAddress({id: row.itemId, meetingId: row.meetingId}),
+      href: itemPath({id: row.itemId, meetingId: row.meetingId}),
       title: row.title,
       text: decidedIn(row, t),
       committee: row.committeeName,
@@ -69,7 +69,7 @@ export function resolutionsPage({rows, more, asked, committees}: Found, {ability
     total: null,
     pager: {
       more: asked.after !== '' || more,
-      first: asked.after === '' ? null : addressWith({q, committee, kind}),
+      first: asked.after === '' ? null : pathWith({q, committee, kind}),
       next,
     },
     empty: {
@@ -85,7 +85,7 @@ export function tasksPage(rows: TaskRow[], {ability, today, t}: MeetingReader) {
   return {
     title,
     crumbs: [
-      {label: t('resolutions.title'), href: resolutionsAddress},
+      {label: t('resolutions.title'), href: resolutionsPath},
       {label: title, href: null},
     ],
     lead: t('resolutions.tasks.lead'),
@@ -94,14 +94,14 @@ export function tasksPage(rows: TaskRow[], {ability, today, t}: MeetingReader) {
       const late = row.dueOn !== null && row.dueOn < today
       return {
         id: row.id,
-        href: itemAddress({id: row.itemId, meetingId: row.meetingId}),
+        href: itemPath({id: row.itemId, meetingId: row.meetingId}),
         what: row.what,
         who: row.who,
         about: row.title,
         committee: row.committeeName,
         dueOn: row.dueOn,
         badge: late ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
-        done: can(ability, 'keep', resolutionSubject, row) ? taskAddress(row.id) : null,
+        done: can(ability, 'keep', resolutionSubject, row) ? taskPath(row.id) : null,
       }
     }),
     next: null,
@@ -116,9 +116,9 @@ export const donePage = (row: TaskRow, given: Given, {t}: MeetingReader) =>
       title: t('resolutions.done.title'),
       lead: `${row.what} · ${row.who}`,
       verb: t('resolutions.done.submit'),
-      above: [{label: t('resolutions.tasks.title'), href: tasksAddress}],
-      action: taskAddress(row.id),
-      back: tasksAddress,
+      above: [{label: t('resolutions.tasks.title'), href: tasksPath}],
+      action: taskPath(row.id),
+      back: tasksPath,
       version: row.version,
     },
     [

@@ -9,20 +9,20 @@ import {resolutionSubject} from '../resolution/resolution.ts'
 import {recordDone} from './register.actions.ts'
 import {donePage, resolutionsPage, tasksPage} from './register.page.ts'
 import {openTasks, resolutionsAtOnce, visibleResolutions, visibleTask} from './register.store.ts'
-import {doneForm, resolutionsAddress, taskAddress, tasksAddress} from './register.ts'
+import {doneForm, resolutionsPath, taskPath, tasksPath} from './register.ts'
 
 const mostTasks = 200
 
 export function registerRoutes(router: Routes, deps: Deps): void {
-  router.get(resolutionsAddress, (ctx) => showResolutions(ctx as Ctx, deps))
-  router.get(tasksAddress, (ctx) => showTasks(ctx as Ctx, deps))
+  router.get(resolutionsPath, (ctx) => showResolutions(ctx as Ctx, deps))
+  router.get(tasksPath, (ctx) => showTasks(ctx as Ctx, deps))
   formRoute(router, {
-    path: taskAddress(':id'),
+    path: taskPath(':id'),
     show: (ctx, given) => showDone(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await taskOf(ctx, deps)
       await transact(deps, callerOf(ctx), (tx) => recordDone(tx, id, readForm(doneForm, ctx.state.body)))
-      return {location: tasksAddress, said: {key: 'resolutions.said.done'}}
+      return {location: tasksPath, said: {key: 'resolutions.said.done'}}
     },
   })
 }

@@ -1,10 +1,10 @@
 import {canSome, type Module} from '#core'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {countOverdue} from './register.store.ts'
-import {tasksAddress} from './register.ts'
+import {tasksPath} from './register.ts'
 
 export const registerTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'keep', resolutionSubject)) return []
   const count = await countOverdue(db, ability, clock.today())
-  return count === 0 ? [] : [{label: {key: 'resolutions.tasks.tile'}, count, href: tasksAddress, tone: 'due'}]
+  return count === 0 ? [] : [{label: {key: 'resolutions.tasks.tile'}, count, href: tasksPath, tone: 'due'}]
 }

@@ -2,11 +2,11 @@
 import {z} from 'zod'
 import {requiredText, thaiDate} from '#web/fields'
 
-export const resolutionsAddress = '/resolutions'
-export const tasksAddress = `${resolutionsAddress}/tasks`
-export const taskAddress = (id: string): string => `${tasksAddress}/${id}`
+export const resolutionsPath = '/resolutions'
+export const tasksPath = `${resolutionsPath}/tasks`
+export const taskPath = (id: string): string => `${tasksPath}/${id}`
 /** Where the draft of an order is given the resolution that it cites. */
-export const citationAddress = (orderId: string): string => `${resolutionsAddress}/citations/${orderId}`
+export const citationPath = (orderId: string): string => `${resolutionsPath}/citations/${orderId}`
 
 export const doneForm = z.object({
   doneOn: thaiDate(),

@@ -1,6 +1,6 @@
 // The card on an item's page that tells how the meeting decided it.
 import {confirmButton} from '#web'
-import {itemAddress} from '../agenda/agenda-item.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import {outcomeOf} from '../meeting/now.page.ts'
@@ -24,7 +24,7 @@ export function decisionOf(
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
   if (!resolution) return null
   const nameOf = (member: string) => sitting.seats.find((seat) => seat.id === member)?.name ?? ''
-  const address = itemAddress(item)
+  const path = itemPath(item)
   const names = keeps && !confirmed
   return {
     text: decidedIn(resolution, t),
@@ -41,7 +41,7 @@ export function decisionOf(
           names && reason !== null
             ? confirmButton(
                 {
-                  action: `${address}/dissents/${id}/removal`,
+                  action: `${path}/dissents/${id}/removal`,
                   label: t('resolution.dissent.remove'),
                   what: t('resolution.dissent.removeWhat', {name}),
                   danger: true,
@@ -52,8 +52,8 @@ export function decisionOf(
       }
     }),
     tasks: tasks.map(({what, who, dueOn}) => ({what, who, dueOn})),
-    correct: names && sitting.row.state === 'ended' ? `${address}/vote` : null,
-    dissent: names && resolution.votesAgainst > 0 ? `${address}/dissents` : null,
-    task: keeps ? `${address}/tasks` : null,
+    correct: names && sitting.row.state === 'ended' ? `${path}/vote` : null,
+    dissent: names && resolution.votesAgainst > 0 ? `${path}/dissents` : null,
+    task: keeps ? `${path}/tasks` : null,
   }
 }

@@ -1,6 +1,6 @@
 import type {JudgedSubject} from '#core/rules'
 import {recalledOf} from '../room/sitting.ts'
-import {resolutionAddress, resolutionSubject} from './resolution.ts'
+import {resolutionPath, resolutionSubject} from './resolution.ts'
 import {reasonsGiven, resolutionsJudged} from './resolution-facts.store.ts'
 import {resolutionFacts} from './resolution-facts.ts'
 
@@ -39,5 +39,5 @@ export const judgedResolution: JudgedSubject = {
       },
     }))
   },
-  mend: resolutionAddress,
+  mend: resolutionPath,
 }

@@ -4,7 +4,7 @@ import {can, translator} from '#core'
 import {unitNamed} from '#modules/personnel'
 import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
 import {issuedEnclosure, lastEdition} from '#services/documents'
-import {itemAddress} from '../agenda/agenda-item.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import {committeeOf} from '../meeting/meeting.store.ts'
 import {isInquiry} from '../meeting/meeting.ts'
 import {resolutionSubject} from './resolution.ts'
@@ -26,7 +26,7 @@ export const resolutionMail: Dispatching = {
         label,
         edition: row.sentOn === null ? 0 : await lastEdition(db, kind, row.id),
         unitId: resolution.unitId,
-        back: itemAddress({id: resolution.itemId, meetingId: resolution.meetingId}),
+        back: itemPath({id: resolution.itemId, meetingId: resolution.meetingId}),
         secret: resolution.secrecy !== 'open' || isInquiry({committeeKind}),
         async recipients() {
           const unit = await unitNamed(db, row.concerned ?? row.addressee)

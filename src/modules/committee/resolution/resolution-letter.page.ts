@@ -5,13 +5,13 @@ import {officeNames} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
-import {itemAddress} from '../agenda/agenda-item.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {countIn, decidedIn} from './decided.ts'
 import {letterWithResolution, type ToldResolution} from './resolution-letter.store.ts'
-import {letterAddress, lettersAddress} from './resolution-letter.ts'
+import {letterPath, lettersPath} from './resolution-letter.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
 const thai = translator('th')
@@ -19,7 +19,7 @@ const thai = translator('th')
 /** `head`: his title, where `concerned` is a unit. */
 type Of = {resolution: ToldResolution; tasks: readonly ResolutionTaskTable[]; concerned: string; head: string | null}
 
-const itemOf = ({itemId, meetingId}: ToldResolution) => itemAddress({id: itemId, meetingId})
+const itemOf = ({itemId, meetingId}: ToldResolution) => itemPath({id: itemId, meetingId})
 
 const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
   name,
@@ -42,7 +42,7 @@ export function letterFormPage(
       lead: resolution.title,
       verb: t(`resolutionLetter.${form}.submit`),
       above: [{label: resolution.title, href: itemOf(resolution)}],
-      action: letter ? letterAddress(letter) : lettersAddress(resolution.id),
+      action: letter ? letterPath(letter) : lettersPath(resolution.id),
       back: itemOf(resolution),
       hidden: [{name: 'concerned', value: to}],
       ...(letter ? {version: letter.version} : {}),

@@ -4,7 +4,7 @@ import {partiesOf} from '../agenda/agenda-item.store.ts'
 import {resolutions, tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {lettersOf} from './resolution-letter.store.ts'
-import {letterAddress, lettersAddress, untoldOf} from './resolution-letter.ts'
+import {letterPath, lettersPath, untoldOf} from './resolution-letter.ts'
 
 /** Shows the secretary, beside a resolution, who was told of it by letter and who was not. */
 export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
@@ -15,7 +15,7 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
   const parties = await partiesOf(db, [resolution.itemId])
   const tasks = await tasksOf(db, id)
   const named = [...parties.map(({name}) => name), ...tasks.map(({who}) => who)]
-  const write = (concerned: string) => `${lettersAddress(id)}/new?${new URLSearchParams({to: concerned})}`
+  const write = (concerned: string) => `${lettersPath(id)}/new?${new URLSearchParams({to: concerned})}`
   return [
     {
       view: 'committee/resolution/_letters',
@@ -23,11 +23,11 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
         letters: letters.map((row) => ({
           to: row.addressee,
           sent: row.letter === null ? null : t('resolutionLetter.sent', {letter: row.letter, day: row.sentOn ?? ''}),
-          edit: letterAddress(row),
-          print: `${letterAddress(row)}/print`,
+          edit: letterPath(row),
+          print: `${letterPath(row)}/print`,
         })),
         untold: untoldOf(named, letters).map((name) => ({name, href: write(name)})),
-        write: `${lettersAddress(id)}/new`,
+        write: `${lettersPath(id)}/new`,
       },
     },
   ]

@@ -5,16 +5,16 @@ import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
-import {itemAddress} from '../agenda/agenda-item.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingReader} from '../meeting/meeting-reading.ts'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {changeLetter, writeLetter} from './resolution-letter.actions.ts'
 import {letterFormPage, resolutionLetter} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
-import {type LetterInput, letterForm, lettersAddress} from './resolution-letter.ts'
+import {type LetterInput, letterForm, lettersPath} from './resolution-letter.ts'
 
-const base = lettersAddress(':id')
+const base = lettersPath(':id')
 const one = `${base}/:letter`
 
 export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
@@ -72,7 +72,7 @@ async function submit(
   const given = readForm(letterForm({today: deps.clock.today(), resolvedOn}), ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id, given)
-    return itemAddress({id: itemId, meetingId})
+    return itemPath({id: itemId, meetingId})
   })
   return {location, said: {key: `resolutionLetter.said.${said}`}}
 }

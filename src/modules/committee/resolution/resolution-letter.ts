@@ -2,12 +2,12 @@
 import {z} from 'zod'
 import type {Day} from '#thai'
 import {alsoBetween, optionalText, optionalThaiDate, problemAt, requiredText} from '#web/fields'
-import {resolutionAddress} from './resolution.ts'
+import {resolutionPath} from './resolution.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
-export const lettersAddress = (resolutionId: string): string => `${resolutionAddress(resolutionId)}/letters`
-export const letterAddress = ({id, resolutionId}: Pick<ResolutionLetterTable, 'id' | 'resolutionId'>): string =>
-  `${lettersAddress(resolutionId)}/${id}`
+export const lettersPath = (resolutionId: string): string => `${resolutionPath(resolutionId)}/letters`
+export const letterPath = ({id, resolutionId}: Pick<ResolutionLetterTable, 'id' | 'resolutionId'>): string =>
+  `${lettersPath(resolutionId)}/${id}`
 
 /** Number and date are entered together, when the letter is sent. */
 export const letterForm = ({today, resolvedOn}: {today: Day; resolvedOn: Day}) =>

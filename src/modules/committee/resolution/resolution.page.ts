@@ -1,6 +1,6 @@
 import {type FieldDefinition, formPage, type Given} from '#web'
-import {itemAddress} from '../agenda/agenda-item.ts'
-import {meetingSubject, roomAddress} from '../meeting/meeting.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
+import {meetingSubject, roomPath} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {type MeetingReader, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {quorumValues} from '../meeting/now.page.ts'
@@ -18,9 +18,9 @@ const placeOf = ({sitting, item}: Read, form: string, end: string, t: MeetingRea
   title: t(`resolution.${form}.title`),
   lead: item.title,
   verb: t(`resolution.${form}.submit`),
-  above: [...meetingCrumbs(sitting.row, t), {label: item.title, href: itemAddress(item)}],
-  action: `${itemAddress(item)}/${end}`,
-  back: itemAddress(item),
+  above: [...meetingCrumbs(sitting.row, t), {label: item.title, href: itemPath(item)}],
+  action: `${itemPath(item)}/${end}`,
+  back: itemPath(item),
 })
 
 const choicesOf = (t: MeetingReader['t'], ...values: string[]) =>
@@ -104,7 +104,7 @@ export function votePage(read: Read & Confirming & {way: VoteWay}, given: Given,
   const presider = presiderOf(there, sitting.row)
   const place = placeOf(read, 'vote', 'resolution', t)
   const page = formPage(
-    {...place, back: roomAddress(sitting.row.id), version: item.version, hidden: [{name: 'way', value: way}]},
+    {...place, back: roomPath(sitting.row.id), version: item.version, hidden: [{name: 'way', value: way}]},
     [
       ...voteFields(way, there, t),
       {name: 'text', kind: 'textarea', label: 'resolution.field.text', max: 20_000, rows: 5},

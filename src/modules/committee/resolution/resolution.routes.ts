@@ -3,8 +3,8 @@ import {conflict, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {changeOfItem} from '../agenda/agenda-item.routes.ts'
-import {itemAddress} from '../agenda/agenda-item.ts'
-import {meetingAddress, roomAddress} from '../meeting/meeting.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
+import {meetingPath, roomPath} from '../meeting/meeting.ts'
 import {isFirstShown, keptMeetingOf, meetingReader} from '../meeting/meeting-reading.ts'
 import {confirmAsResolved} from '../minutes/minutes.actions.ts'
 import {minutesToConfirm, remarksToAnswer} from '../minutes/minutes.store.ts'
@@ -13,21 +13,13 @@ import type {AgendaItemTable} from '../tables.ts'
 import {addTask, recordDissent, removeDissent, resolve} from './resolution.actions.ts'
 import {dissentFormPage, taskFormPage, votePage} from './resolution.page.ts'
 import {ballotsOf, resolutions} from './resolution.store.ts'
-import {
-  answersForm,
-  answersIn,
-  correctedForm,
-  dissentForm,
-  resolutionAddress,
-  taskForm,
-  voteForm,
-} from './resolution.ts'
+import {answersForm, answersIn, correctedForm, dissentForm, resolutionPath, taskForm, voteForm} from './resolution.ts'
 import {voteWays} from './vote.ts'
 
-const item = `${meetingAddress(':id')}/items/:item`
+const item = `${meetingPath(':id')}/items/:item`
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {
-  router.get(resolutionAddress(':id'), (ctx) => leadToItem(ctx as Ctx, deps))
+  router.get(resolutionPath(':id'), (ctx) => leadToItem(ctx as Ctx, deps))
   formRoute(router, {
     path: `${item}/resolution`,
     show: (ctx, given) => showVote(ctx, deps, given),
@@ -42,7 +34,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
         const answers = answersIn(readForm(answersForm(remarks), ctx.state.body))
         const minutes = await confirmAsResolved(tx, deps, {meetingId: id, itemId, corrected, answers})
         if (minutes) said = `resolution.said.minutes.${minutes}`
-        return roomAddress(id)
+        return roomPath(id)
       })
       return {location, said: {key: said}, created: true}
     },
@@ -82,7 +74,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
 async function leadToItem(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await resolutions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
-  await done(ctx, itemAddress({id: row.itemId, meetingId: row.meetingId}))
+  await done(ctx, itemPath({id: row.itemId, meetingId: row.meetingId}))
 }
 
 export async function decidedItem(ctx: Ctx, deps: Deps) {

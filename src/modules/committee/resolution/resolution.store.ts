@@ -1,6 +1,6 @@
 import {type Ability, entity, type Reader, type Writer, withEvents} from '#core'
 import type {BallotTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
-import {resolutionAddress, resolutionSubject} from './resolution.ts'
+import {resolutionPath, resolutionSubject} from './resolution.ts'
 
 const event = 'committee.resolution'
 
@@ -8,7 +8,7 @@ export const resolutions = entity('resolution', {
   subject: resolutionSubject,
   event,
   name: resolutionNames,
-  page: {label: 'resolution.one', words: 'resolution', table: 'resolution', href: resolutionAddress},
+  page: {label: 'resolution.one', words: 'resolution', table: 'resolution', href: resolutionPath},
   own: ['recordedAt', 'recordedByName'],
   as: {text: 'what'},
   untold: [

@@ -14,8 +14,8 @@ import {voteWays} from './vote.ts'
 
 export const resolutionSubject = 'Resolution'
 
-export const resolutionsAddress = '/resolutions'
-export const resolutionAddress = (id: string): string => `${resolutionsAddress}/${id}`
+export const resolutionsPath = '/resolutions'
+export const resolutionPath = (id: string): string => `${resolutionsPath}/${id}`
 
 const version = z.coerce.number().int().catch(0)
 const choice3 = ['for', 'against', 'abstain'] as const

@@ -1,8 +1,8 @@
 // The forms opened from the room: notes, recusals and substitutes.
 import {formPage, type Given} from '#web'
-import {itemAddress} from '../agenda/agenda-item.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import {isOut, recusalWays} from '../agenda/recusal.ts'
-import {isOver, meetingAddress, roomAddress} from '../meeting/meeting.ts'
+import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {type MeetingReader, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {grounds} from '../meeting/procedure.ts'
@@ -18,9 +18,9 @@ export function notesFormPage(
       title: t('room.notes'),
       lead: item.title,
       verb: t('room.keepNotes'),
-      above: [...meetingCrumbs(sitting.row, t), {label: item.title, href: itemAddress(item)}],
-      action: `${itemAddress(item)}/discussion`,
-      back: isOver(sitting.row) ? itemAddress(item) : roomAddress(sitting.row.id),
+      above: [...meetingCrumbs(sitting.row, t), {label: item.title, href: itemPath(item)}],
+      action: `${itemPath(item)}/discussion`,
+      back: isOver(sitting.row) ? itemPath(item) : roomPath(sitting.row.id),
       version: item.version,
     },
     [{name: 'discussion', kind: 'textarea', label: 'room.notes', optional: true, rows: 14}],
@@ -43,9 +43,9 @@ export function recusalFormPage(
       title: t('room.recuse.title'),
       lead: t('room.recuse.lead', {title: item.title}),
       verb: t('room.recuse.submit'),
-      above: [...meetingCrumbs(sitting.row, t), {label: item.title, href: itemAddress(item)}],
-      action: `${itemAddress(item)}/recusals`,
-      back: item.state === 'open' ? roomAddress(sitting.row.id) : itemAddress(item),
+      above: [...meetingCrumbs(sitting.row, t), {label: item.title, href: itemPath(item)}],
+      action: `${itemPath(item)}/recusals`,
+      back: item.state === 'open' ? roomPath(sitting.row.id) : itemPath(item),
     },
     [
       {
@@ -91,8 +91,8 @@ export function substituteFormPage(sitting: Sitting, memberId: string, given: Gi
       lead: t('room.substitute.lead'),
       verb: t('room.substitute.submit'),
       above: meetingCrumbs(row, t),
-      action: `${meetingAddress(row.id)}/substitutes`,
-      back: roomAddress(row.id),
+      action: `${meetingPath(row.id)}/substitutes`,
+      back: roomPath(row.id),
     },
     [
       {

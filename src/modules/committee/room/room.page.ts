@@ -3,11 +3,11 @@
 import {can} from '#core'
 import {bangkokMinute} from '#thai'
 import {confirmButton, formModel} from '#web'
-import {itemAddress, itemSubject} from '../agenda/agenda-item.ts'
+import {itemPath, itemSubject} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
 import {kindOn} from '../committee/committee-kind.ts'
-import {isOver, meetingAddress, roomAddress} from '../meeting/meeting.ts'
+import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {type MeetingReader, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {meetingBadge} from '../meeting/meetings.page.ts'
@@ -34,7 +34,7 @@ export function roomPage({sitting, replies, unconfirmed}: Read, reader: MeetingR
   return {
     title,
     crumbs: [...meetingCrumbs(row, t), {label: title, href: null}],
-    address: roomAddress(row.id),
+    address: roomPath(row.id),
     running,
     badge: meetingBadge(row, t),
     lead: t('room.lead', {number: row.number, year: row.year, committee: row.committeeName}),
@@ -53,13 +53,13 @@ export function roomPage({sitting, replies, unconfirmed}: Read, reader: MeetingR
     choose: running && !presider && there.length > 0 ? there.map((seat) => chooseOf(row.id, seat, t)) : [],
     members: sitting.seats.map((seat) => memberOf(sitting, replies, seat, open, running, reader)),
     begin: row.state === 'called' ? beginOf(row.id, quorum.holds, t) : null,
-    add: running ? `${meetingAddress(row.id)}/items/new?part=5&from=room` : null,
+    add: running ? `${meetingPath(row.id)}/items/new?part=5&from=room` : null,
     current: open && keepsItem(open, reader) ? currentOf(sitting, open, reader) : null,
     withheld: withheldIn(sitting.withheld, t),
     items: items
       .filter(({state}) => state !== 'withdrawn')
       .map((item) => ({
-        href: itemAddress(item),
+        href: itemPath(item),
         place: sitting.numbers.get(item.id) ?? '',
         title: item.title,
         badge: itemBadge(item.state, t),
@@ -67,7 +67,7 @@ export function roomPage({sitting, replies, unconfirmed}: Read, reader: MeetingR
         confirm: confirmationOf(sitting, item, unconfirmed),
         open:
           row.state === 'open' && !open && item.state === 'waiting' && keepsItem(item, reader)
-            ? press({action: `${itemAddress(item)}/opening`, label: t('room.openItem')}, t)
+            ? press({action: `${itemPath(item)}/opening`, label: t('room.openItem')}, t)
             : null,
       })),
     end: row.state === 'open' ? endOf(sitting, t) : null,
@@ -78,15 +78,15 @@ export function roomPage({sitting, replies, unconfirmed}: Read, reader: MeetingR
 const keepsItem = (item: AgendaItemTable, {ability}: MeetingReader) => can(ability, 'keep', itemSubject, item)
 
 const chooseOf = (id: string, {id: memberId, name}: Seat, t: MeetingReader['t']) =>
-  press({action: `${meetingAddress(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)
+  press({action: `${meetingPath(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)
 
 const beginOf = (id: string, holds: boolean, t: MeetingReader['t']) => ({
-  open: holds ? press({action: `${meetingAddress(id)}/opening`, label: t('room.open'), main: true}, t) : null,
+  open: holds ? press({action: `${meetingPath(id)}/opening`, label: t('room.open'), main: true}, t) : null,
   fail: holds
     ? null
     : confirmButton(
         {
-          action: `${meetingAddress(id)}/failure`,
+          action: `${meetingPath(id)}/failure`,
           label: t('room.fail.label'),
           what: t('room.fail.what'),
           follows: [t('room.fail.follows')],
@@ -99,7 +99,7 @@ function endOf({row, items}: Sitting, t: MeetingReader['t']) {
   const left = items.filter(isUndecided).length
   return confirmButton(
     {
-      action: `${meetingAddress(row.id)}/ending`,
+      action: `${meetingPath(row.id)}/ending`,
       label: t('room.end.label'),
       what: t('room.end.what'),
       follows: left > 0 ? [t('room.end.left', {count: left})] : [],
@@ -126,7 +126,7 @@ function memberOf(
   const out = open && recusals.some((each) => each.itemId === open.id && each.memberId === seat.id && isOut(each))
   const reply = replies.find(({memberId}) => memberId === seat.id)
   const substitute = (now ?? own.findLast((stay) => stay.substitute !== null))?.substitute
-  const address = meetingAddress(row.id)
+  const path = meetingPath(row.id)
   const hidden = {memberId: seat.id}
   return {
     id: seat.id,
@@ -145,17 +145,17 @@ function memberOf(
         ? t('room.since', {hour: hourOf(arrivedAt)})
         : t('room.fromTo', {from: hourOf(arrivedAt), to: hourOf(leftAt)}),
     ),
-    arrive: running && !now ? press({action: `${address}/arrivals`, label: t('room.arrive'), hidden}, t) : null,
-    depart: running && now ? press({action: `${address}/departures`, label: t('room.depart'), hidden}, t) : null,
+    arrive: running && !now ? press({action: `${path}/arrivals`, label: t('room.arrive'), hidden}, t) : null,
+    depart: running && now ? press({action: `${path}/departures`, label: t('room.depart'), hidden}, t) : null,
     substitutes:
       running && !now && kindOn(row.committeeKind, row.heldOn).substitutes
-        ? `${address}/substitutes?member=${seat.id}`
+        ? `${path}/substitutes?member=${seat.id}`
         : null,
   }
 }
 
 function currentOf(sitting: Sitting, item: AgendaItemTable, {t}: MeetingReader) {
-  const address = itemAddress(item)
+  const path = itemPath(item)
   const out = sitting.recusals
     .filter((each) => each.itemId === item.id && isOut(each))
     .map(({memberId, ground}) => ({
@@ -163,23 +163,23 @@ function currentOf(sitting: Sitting, item: AgendaItemTable, {t}: MeetingReader) 
       ground: t(`meeting.ground.${ground}`),
     }))
   return {
-    href: address,
+    href: path,
     place: sitting.numbers.get(item.id) ?? '',
     title: item.title,
     since: item.openedAt === null ? '' : t('room.since', {hour: hourOf(item.openedAt)}),
     proposal: item.proposal,
     out,
-    recuse: `${address}/recusals`,
-    vote: `${address}/resolution`,
-    noted: press({action: `${address}/closing`, label: t('room.noted'), hidden: {as: 'noted'}}, t),
-    deferred: press({action: `${address}/closing`, label: t('room.deferred'), hidden: {as: 'deferred'}}, t),
+    recuse: `${path}/recusals`,
+    vote: `${path}/resolution`,
+    noted: press({action: `${path}/closing`, label: t('room.noted'), hidden: {as: 'noted'}}, t),
+    deferred: press({action: `${path}/closing`, label: t('room.deferred'), hidden: {as: 'deferred'}}, t),
     notes: notesOf(item, t),
   }
 }
 
 /** Notes are saved while they are typed. The button does the same without scripts. */
 const notesOf = (item: AgendaItemTable, t: MeetingReader['t']) => ({
-  action: `${itemAddress(item)}/discussion`,
+  action: `${itemPath(item)}/discussion`,
   version: item.version,
   kept: item.discussion === null ? null : t('room.notesKept'),
   form: formModel(

@@ -4,11 +4,11 @@ import type {Message} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, type FormRoute, formRoute, type Routes, show} from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {itemOf} from '../agenda/agenda-item.routes.ts'
-import {itemAddress} from '../agenda/agenda-item.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import {recusalForm} from '../agenda/recusal.ts'
 import {tiedMembers} from '../agenda/tied-members.ts'
 import {repliesOf} from '../meeting/meeting.store.ts'
-import {isOver, meetingAddress, roomAddress} from '../meeting/meeting.ts'
+import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {keptMeetingOf, meetingReader} from '../meeting/meeting-reading.ts'
 import {minutesToConfirm} from '../minutes/minutes.store.ts'
@@ -25,7 +25,7 @@ import {arrive, choosePresider, depart, endMeeting, failMeeting, openMeeting} fr
 import {roomPage} from './room.page.ts'
 import {notesFormPage, recusalFormPage, substituteFormPage} from './room-form.page.ts'
 
-const one = meetingAddress(':id')
+const one = meetingPath(':id')
 const item = `${one}/items/:item`
 
 const substitution = z.object({memberId: requiredText(26), substitute: requiredText(240)})
@@ -87,10 +87,10 @@ async function inRoom(
   let said: Message | undefined
   await transact(deps, callerOf(ctx), async (tx) => {
     said = await act(ctx, tx, id)
-    return roomAddress(id)
+    return roomPath(id)
   })
   const over = isOver(await keptMeetingOf(ctx, deps))
-  return {location: over ? meetingAddress(id) : roomAddress(id), ...(said ? {said} : {})}
+  return {location: over ? meetingPath(id) : roomPath(id), ...(said ? {said} : {})}
 }
 
 async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
@@ -157,10 +157,10 @@ const recusalRoute = (deps: Deps): FormRoute => ({
     let open = false
     await transact(deps, callerOf(ctx), async (tx) => {
       kept = await recuse(tx, id, itemId, readForm(recusalForm, ctx.state.body))
-      return itemAddress({id: itemId, meetingId: id})
+      return itemPath({id: itemId, meetingId: id})
     })
     open = (await itemOf(ctx, deps)).item.state === 'open'
-    const location = open ? roomAddress(id) : itemAddress({id: itemId, meetingId: id})
+    const location = open ? roomPath(id) : itemPath({id: itemId, meetingId: id})
     return {location, said: {key: kept ? 'room.said.kept' : 'room.said.out'}}
   },
 })

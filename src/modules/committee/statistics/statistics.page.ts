@@ -3,11 +3,11 @@
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/exports'
-import {committeeAddress, committeesAddress} from '../committee/committee.ts'
+import {committeePath, committeesPath} from '../committee/committee.ts'
 import type {PageReader} from '../committee/committees.page.ts'
 import type {CommitteeTable} from '../tables.ts'
 import type {YearRead} from './statistics.store.ts'
-import {type Attended, standingOf, statisticsAddress, taskStandings} from './statistics.ts'
+import {type Attended, standingOf, statisticsPath, taskStandings} from './statistics.ts'
 
 export type StatisticsRead = {
   committee: CommitteeTable
@@ -126,22 +126,22 @@ const leadOf = ({read, year, unrecorded}: StatisticsRead, t: Translate) =>
 export function statisticsPage(read: StatisticsRead, reader: PageReader) {
   const {committee, year, years} = read
   const {t} = reader
-  const address = statisticsAddress(committee.id)
+  const path = statisticsPath(committee.id)
   const title = t('committeeStatistics.title')
   return {
     title,
     crumbs: [
-      {label: t('committee.many'), href: committeesAddress},
-      {label: committee.name, href: committeeAddress(committee.id)},
+      {label: t('committee.many'), href: committeesPath},
+      {label: committee.name, href: committeePath(committee.id)},
       {label: title, href: null},
     ],
     lead: leadOf(read, t),
     menu: [
-      {label: t('print.print'), href: `${address}/print?year=${year}`, icon: 'printer'},
-      {label: t('committeeStatistics.workbook'), href: `${address}/export.xlsx?year=${year}`, icon: 'download'},
+      {label: t('print.print'), href: `${path}/print?year=${year}`, icon: 'printer'},
+      {label: t('committeeStatistics.workbook'), href: `${path}/export.xlsx?year=${year}`, icon: 'download'},
     ],
     tabsLabel: t('committeeStatistics.years'),
-    tabs: years.map((each) => ({label: String(each), href: `${address}?year=${each}`, current: each === year})),
+    tabs: years.map((each) => ({label: String(each), href: `${path}?year=${each}`, current: each === year})),
     tables: tablesOf(read, reader).map((table) => ({
       ...table,
       rows: table.rows.map(([first, ...cells]) => ({name: first?.text ?? '', cells})),
@@ -154,7 +154,7 @@ export function statisticsPage(read: StatisticsRead, reader: PageReader) {
 export const statisticsPaper = (read: StatisticsRead, reader: PageReader) => ({
   title: `${reader.t('committeeStatistics.title')} ${read.committee.name}`,
   crumbs: [],
-  back: `${statisticsAddress(read.committee.id)}?year=${read.year}`,
+  back: `${statisticsPath(read.committee.id)}?year=${read.year}`,
   head: reader.t('committeeStatistics.title'),
   committee: read.committee.name,
   summary: leadOf(read, reader.t),

@@ -1,11 +1,11 @@
 import type {PanelsFor} from '#web'
 import {committees} from '../committee/committee.store.ts'
 import {follows} from './statistics.routes.ts'
-import {statisticsAddress} from './statistics.ts'
+import {statisticsPath} from './statistics.ts'
 
 /** Links a committee's page to its statistics, for readers who may see its meetings. */
 export const statisticsPanels: PanelsFor = async ({db}, caller, {subject, id}) => {
   const committee = subject === 'Committee' ? await committees.one(db, caller.ability, id) : undefined
   if (!committee || !follows(committee, caller)) return []
-  return [{view: 'committee/statistics/_panel', model: {href: statisticsAddress(id)}}]
+  return [{view: 'committee/statistics/_panel', model: {href: statisticsPath(id)}}]
 }

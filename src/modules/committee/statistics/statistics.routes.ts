@@ -12,9 +12,9 @@ import {meetingRecords} from '../records-begin.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type StatisticsRead, statisticsPage, statisticsPaper, statisticsSheet} from './statistics.page.ts'
 import {readYear, yearsOfMeetings} from './statistics.store.ts'
-import {attendanceOf, statisticsAddress} from './statistics.ts'
+import {attendanceOf, statisticsPath} from './statistics.ts'
 
-const base = statisticsAddress(':id')
+const base = statisticsPath(':id')
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(base, async (ctx) => {

@@ -1,11 +1,11 @@
 // สถิติการประชุมประจำปี: attendance, the matters dealt with, and the tasks that followed.
 import type {Day} from '#thai'
-import {committeeAddress} from '../committee/committee.ts'
+import {committeePath} from '../committee/committee.ts'
 import {counts, sitsOn} from '../committee/member.ts'
 import type {CommitteeMemberTable, ResolutionTaskTable} from '../tables.ts'
 import type {YearRead} from './statistics.store.ts'
 
-export const statisticsAddress = (committeeId: string): string => `${committeeAddress(committeeId)}/statistics`
+export const statisticsPath = (committeeId: string): string => `${committeePath(committeeId)}/statistics`
 
 export type Attended = {
   /** His latest seat in that year. */

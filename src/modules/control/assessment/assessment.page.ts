@@ -2,14 +2,7 @@ import {type Action, can, type Reader} from '#core'
 import {notFound} from '#lib'
 import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
-import {
-  assessmentAddress,
-  assessmentSubject,
-  components,
-  eachComponent,
-  reportAddress,
-  reportSubject,
-} from '../control.ts'
+import {assessmentPath, assessmentSubject, components, eachComponent, reportPath, reportSubject} from '../control.ts'
 import {badgeOf, type Entry, factsOf, stepLink, type View} from '../page.ts'
 import {reportById} from '../report/report.store.ts'
 import {isOpen} from '../report/report.ts'
@@ -19,7 +12,7 @@ import {gapsOf, isLate, uncopied} from './assessment.ts'
 
 function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageReader): Entry {
   const {process, risk, control, evaluation, remaining, improvement, owner, earlierImprovement, progressWords} = row
-  const href = `${assessmentAddress(row.assessmentId)}/rows/${row.id}`
+  const href = `${assessmentPath(row.assessmentId)}/rows/${row.id}`
   const progress = row.progress && t(`control.progress.${row.progress}`)
   const dueOn = row.dueOn && formatDay(row.dueOn, lang, 'short')
   const said = {risk, earlierImprovement, progress, progressWords, control, evaluation, remaining, improvement}
@@ -45,7 +38,7 @@ export async function assessmentPage(db: Reader, assessment: AssessmentTable, re
   if (!named || !report) throw notFound()
   const may = (action: Action<'ControlAssessment'>) =>
     isOpen(report) && can(ability, action, assessmentSubject, assessment)
-  const link = (name: string, path: string) => stepLink(name, `${assessmentAddress(id)}/${path}`, t)
+  const link = (name: string, path: string) => stepLink(name, `${assessmentPath(id)}/${path}`, t)
   const writes = may('write') && state !== 'submitted'
   const gaps = writes ? gapsOf(whole).map(({key, values}) => t(key, values)) : []
   const isBlank = components.every((name) => assessment[name] === null)
@@ -88,10 +81,10 @@ export async function assessmentPage(db: Reader, assessment: AssessmentTable, re
       ...(writes && offered.length > 0 ? [{id: 'findings', title: t('control.findings'), entries: offered}] : []),
     ],
     prints: [
-      {label: t('control.form.both'), href: `${assessmentAddress(id)}/print`},
+      {label: t('control.form.both'), href: `${assessmentPath(id)}/print`},
       can(ability, 'read', reportSubject, report) && {
         label: t('control.name.report', {fiscalYear}),
-        href: reportAddress(report.id),
+        href: reportPath(report.id),
       },
     ],
   }

@@ -1,7 +1,7 @@
 // An agency's ปค.4 and ปค.5, kept each time its head sends them.
 import {officeNames, postOf} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
-import {assessmentAddress} from '../control.ts'
+import {assessmentPath} from '../control.ts'
 import {formFive, formFour, sheetOf, sheetView} from '../sheet.ts'
 import {assessmentById, rowsOf} from './assessment.store.ts'
 
@@ -15,7 +15,7 @@ export const assessmentSheet: PaperForm = {
     const post = postOf('unit-head', await officeNames(deps, db, it.unitId))
     const leaves = [formFour(agency, it), formFive(agency, fiscalYear, await rowsOf(db, id))]
     const title = `ปค.4 และ ปค.5 ปีงบประมาณ ${fiscalYear} ${agency}`
-    const sheet = sheetOf(title, assessmentAddress(id), leaves, {signature, on, post})
+    const sheet = sheetOf(title, assessmentPath(id), leaves, {signature, on, post})
     return {...sheet, named: [{kind: 'Unit', id: it.unitId, name: agency}]}
   },
   unkept: unkeptIn('control-assessment', 'controlAssessment', 'submittedOn'),

@@ -5,7 +5,7 @@ import {readerOf} from '#modules/audit'
 import {showIssued} from '#services/documents'
 import {type Ctx, type DefinePages, wordsFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
-import {assessmentAddress, assessmentSubject, components, progresses} from '../control.ts'
+import {assessmentPath, assessmentSubject, components, progresses} from '../control.ts'
 import {showRecord} from '../page.ts'
 import {reportById} from '../report/report.store.ts'
 import {recalled} from '../sheet.ts'
@@ -17,12 +17,12 @@ import {assessmentSheet} from './assessment.paper.ts'
 import {assessments, findingsOffered, rowsOf} from './assessment.store.ts'
 import {componentsInput, longest, rowInput} from './assessment.ts'
 
-const one = assessmentAddress(':id')
+const one = assessmentPath(':id')
 const optional = true
 
 const recordOf = ({id, fiscalYear}: AssessmentTable, t: Translate) => ({
   label: t('control.name.own', {fiscalYear}),
-  href: assessmentAddress(id),
+  href: assessmentPath(id),
 })
 
 const rowFields = [
@@ -60,7 +60,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     }),
     async act(tx, {id}, body, version) {
       await act.writeComponents(tx, id, readForm(componentsInput, body), version)
-      return assessmentAddress(id)
+      return assessmentPath(id)
     },
   })
   stepRoute(router, deps, {
@@ -70,7 +70,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     form: (it, t) => ({record: recordOf(it, t)}),
     async act(tx, {id}) {
       await act.copyEarlier(tx, id)
-      return assessmentAddress(id)
+      return assessmentPath(id)
     },
   })
   const warning = async ({reportId}: AssessmentTable, t: Translate) => ({
@@ -83,7 +83,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     form: async (it, t) => ({record: recordOf(it, t), version: it.version, words: await warning(it, t)}),
     async act(tx, {id}, _body, version) {
       await act.submitAssessment(tx, deps, id, version)
-      return assessmentAddress(id)
+      return assessmentPath(id)
     },
   })
   stepRoute(router, deps, {
@@ -99,7 +99,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     async act(tx, {id}, body, version) {
       const {returnedWords} = readForm(z.object({returnedWords: requiredText(2000)}), body)
       await act.returnAssessment(tx, id, returnedWords, version)
-      return assessmentAddress(id)
+      return assessmentPath(id)
     },
   })
   rowRoutes(router, deps)
@@ -107,7 +107,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
 
 const rowRoutes: DefinePages = (router, deps) => {
   const written = finder(deps, assessments, assessmentSubject, 'write')
-  const rows = (id: string) => `${assessmentAddress(id)}#rows`
+  const rows = (id: string) => `${assessmentPath(id)}#rows`
   async function withRow(ctx: Ctx) {
     const it = await written(ctx)
     const row = (await rowsOf(deps.db, it.id)).find(({id}) => id === ctx.params.row)

@@ -1,6 +1,6 @@
 import {type Ability, canSome, entity, type Reader, translator, visible, withEvents} from '#core'
 import type {Day} from '#thai'
-import {assessmentAddress, assessmentSubject} from '../control.ts'
+import {assessmentPath, assessmentSubject} from '../control.ts'
 import {openStates} from '../report/report.ts'
 import type {AssessmentTable} from '../tables.ts'
 import type {Whole} from './assessment.ts'
@@ -23,7 +23,7 @@ export const assessments = entity('controlAssessment', {
   },
   lists: ['signature'],
   untold: ['reportId'],
-  page: {label: 'control.assessment', words: 'control', href: assessmentAddress},
+  page: {label: 'control.assessment', words: 'control', href: assessmentPath},
 })
 
 export const controlRows = withEvents('controlRow', {

@@ -1,7 +1,7 @@
 import {canSome, type Module} from '#core'
 import {asText} from '#services/briefing'
 import {fiscalYearOf} from '#thai'
-import {planAddress, planSubject} from '../control.ts'
+import {planPath, planSubject} from '../control.ts'
 import {plans} from './plan.store.ts'
 import {risksIn} from './plan.ts'
 
@@ -16,7 +16,7 @@ export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability},
     .limit(1)
     .executeTakeFirst()
   if (!plan) return []
-  const href = planAddress(plan.id)
+  const href = planPath(plan.id)
   const reported = new Map(risksIn(plan.figures).map((risk) => [risk.id, risk]))
   const lines = risksIn(plan.content)
     .map(({id, risk, likelihood, impact}) => {

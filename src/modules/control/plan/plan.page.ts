@@ -1,7 +1,7 @@
 import {can} from '#core'
 import {levelOf, levelsFrom, type PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
-import {planAddress, planSubject} from '../control.ts'
+import {planPath, planSubject} from '../control.ts'
 import {badgeOf, type Entry, factsOf, stepLink, type View} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import {isAhead, levelWords} from './plan.paper.ts'
@@ -14,7 +14,7 @@ export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, to
   const keeps = can(ability, 'keep', planSubject, plan)
   const [drafts, revises] = [keeps && state === 'draft', keeps && state === 'approved']
   const follows = revises && hasBegun(plan, today)
-  const link = (name: string, path: string) => stepLink(name, `${planAddress(id)}/${path}`, t)
+  const link = (name: string, path: string) => stepLink(name, `${planPath(id)}/${path}`, t)
   const short = (day: string | null) => day && formatDay(day, lang, 'short')
   const entry = ({process, measure, owner, progressWords, ...it}: RiskTable): Entry => ({
     name: it.risk,
@@ -65,8 +65,8 @@ export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, to
       },
     ],
     prints: [
-      {label: t('control.plan'), href: `${planAddress(id)}/print`},
-      unreported < risks.length && {label: t('control.results'), href: `${planAddress(id)}/results/print`},
+      {label: t('control.plan'), href: `${planPath(id)}/print`},
+      unreported < risks.length && {label: t('control.results'), href: `${planPath(id)}/results/print`},
     ],
   }
 }

@@ -5,7 +5,7 @@ import {levelOf, levelsFrom} from '#modules/audit'
 import {namesSaid, type PaperKind, text} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import type {LivePage} from '#services/live-pages'
-import {matters, planAddress, planSubject, routesTo} from '../control.ts'
+import {matters, planPath, planSubject, routesTo} from '../control.ts'
 import {longDay, sheetOf, sheetView, shortDay, stacked, table, thai} from '../sheet.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
@@ -88,7 +88,7 @@ const sheet = (which: Which): PaperForm => ({
       post: `ผู้ว่าราชการ${plan.province}`,
       isUp: plan.state === forms[which].up,
     }
-    return sheetOf(title, planAddress(id), [leaf], signing)
+    return sheetOf(title, planPath(id), [leaf], signing)
   },
   unkept: unkeptIn(matters[which], 'riskPlan', forms[which].day),
 })
@@ -99,7 +99,7 @@ const paper = (which: Which): PaperKind => ({
   label: `control.${which}`,
   subject: planSubject,
   routes: routesTo('decision'),
-  href: planAddress,
+  href: planPath,
   printed: planSheets[which],
   async draw(db, id, names) {
     const [plan, risks] = [await planById(db, id), await risksOf(db, id)]

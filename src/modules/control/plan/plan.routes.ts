@@ -2,12 +2,12 @@ import {z} from 'zod'
 import type {Translate} from '#core'
 import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearOf} from '#thai'
 import {type Ctx, type DefinePages, queryOf} from '#web'
 import {flag, readForm, requiredText, wholeNumber} from '#web/fields'
-import {planAddress, planSubject, progresses} from '../control.ts'
+import {planPath, planSubject, progresses} from '../control.ts'
 import {showRecord} from '../page.ts'
 import {field, finder, keptProvince, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
 import type {PlanTable} from '../tables.ts'
@@ -17,11 +17,11 @@ import {isAhead, planSheets} from './plan.paper.ts'
 import {plans, risksOf} from './plan.store.ts'
 import {responses, resultInput, riskInput, riskKinds, scores} from './plan.ts'
 
-const one = planAddress(':id')
+const one = planPath(':id')
 
 const recordOf = ({id, fiscalYear}: PlanTable, t: Translate) => ({
   label: t('control.name.plan', {fiscalYear}),
-  href: planAddress(id),
+  href: planPath(id),
 })
 
 const riskFields = (t: Translate) => [
@@ -40,7 +40,7 @@ export const planRoutes: DefinePages = (router, deps) => {
   const seen = finder(deps, plans, planSubject, 'read')
   const kept = finder(deps, plans, planSubject, 'keep')
   stepRoute(router, deps, {
-    path: planAddress('new'),
+    path: planPath('new'),
     name: 'begin',
     created: true,
     find: keptProvince(deps, planSubject),
@@ -51,7 +51,7 @@ export const planRoutes: DefinePages = (router, deps) => {
     async act(tx, unitId, body) {
       const now = fiscalYearOf(tx.today)
       const {fiscalYear, copy} = readForm(z.object({fiscalYear: wholeNumber(now - 1, now + 1), copy: flag()}), body)
-      return planAddress(await act.beginPlan(tx, unitId, fiscalYear, copy))
+      return planPath(await act.beginPlan(tx, unitId, fiscalYear, copy))
     },
   })
   router.get(one, async (given) => {
@@ -74,7 +74,7 @@ export const planRoutes: DefinePages = (router, deps) => {
       find: kept,
       form: (plan, t) => ({record: recordOf(plan, t), version: plan.version, ...proposalFields(t)}),
       act: async (tx, {id}, body, version) =>
-        decisionAddress(await propose(tx, deps, id, readForm(proposal, body), version)),
+        decisionPath(await propose(tx, deps, id, readForm(proposal, body), version)),
     })
   }
   stepRoute(router, deps, {
@@ -84,7 +84,7 @@ export const planRoutes: DefinePages = (router, deps) => {
     form: (plan, t) => ({record: recordOf(plan, t), fields: [passage('reason')], version: plan.version}),
     async act(tx, {id}, body, version) {
       await act.revisePlan(tx, id, readForm(z.object({reason: requiredText(2000)}), body).reason, version)
-      return planAddress(id)
+      return planPath(id)
     },
   })
   riskRoutes(router, deps)
@@ -111,7 +111,7 @@ const riskRoutes: DefinePages = (router, deps) => {
     form: (plan, t) => ({record: recordOf(plan, t), fields: riskFields(t)}),
     async act(tx, {id}, body) {
       await act.addRisk(tx, id, readForm(riskInput, body))
-      return planAddress(id)
+      return planPath(id)
     },
   })
   stepRoute(router, deps, {
@@ -121,7 +121,7 @@ const riskRoutes: DefinePages = (router, deps) => {
     form: (it, t) => ({...formOf(it, t), fields: riskFields(t)}),
     async act(tx, {plan, risk}, body, version) {
       await act.changeRisk(tx, plan.id, risk.id, readForm(riskInput, body), version)
-      return planAddress(plan.id)
+      return planPath(plan.id)
     },
   })
   stepRoute(router, deps, {
@@ -131,7 +131,7 @@ const riskRoutes: DefinePages = (router, deps) => {
     form: formOf,
     async act(tx, {plan, risk}, _body, version) {
       await act.removeRisk(tx, plan.id, risk.id, version)
-      return planAddress(plan.id)
+      return planPath(plan.id)
     },
   })
   stepRoute(router, deps, {
@@ -149,7 +149,7 @@ const riskRoutes: DefinePages = (router, deps) => {
     }),
     async act(tx, {plan, risk}, body, version) {
       await act.writeResult(tx, plan.id, risk.id, readForm(resultInput, body), version)
-      return planAddress(plan.id)
+      return planPath(plan.id)
     },
   })
 }

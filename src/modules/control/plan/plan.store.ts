@@ -1,5 +1,5 @@
 import {entity, namesFrom, type Reader, translator, withEvents} from '#core'
-import {planAddress, planSubject} from '../control.ts'
+import {planPath, planSubject} from '../control.ts'
 import {gravestFirst} from './plan.ts'
 
 export const plans = entity('riskPlan', {
@@ -8,7 +8,7 @@ export const plans = entity('riskPlan', {
   name: namesFrom('riskPlan', ({fiscalYear}) => translator('th')('control.name.plan', {fiscalYear})),
   lists: ['signature'],
   untold: ['content', 'figures'],
-  page: {label: 'control.plan', words: 'control', href: planAddress},
+  page: {label: 'control.plan', words: 'control', href: planPath},
 })
 
 export const risks = withEvents('plannedRisk', {

@@ -3,7 +3,7 @@ import type {PageReader} from '#modules/audit'
 import {daysBetween, fiscalYearEnd, formatDay} from '#thai'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {isLate} from '../assessment/assessment.ts'
-import {assessmentAddress, eachComponent, reportAddress, reportSubject, reviewSubject} from '../control.ts'
+import {assessmentPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
 import {lastDays} from '../my-work.ts'
 import {badgeOf, factsOf, type Section, stepLink, type View} from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
@@ -23,7 +23,7 @@ function agencies(report: ReportTable, called: (AssessmentTable & {agency: strin
     const label = `${badge.label} · ${late(since)}`
     return {
       name: it.agency,
-      href: assessmentAddress(it.id),
+      href: assessmentPath(it.id),
       badge: since > report.dueOn ? {tone: it.submittedOn ? badge.tone : 'attention', label} : badge,
     }
   })
@@ -48,14 +48,14 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
     lastDays(deps),
   ])
   const [keeps, isAuditor] = [can(ability, 'keep', reportSubject, report), can(ability, 'write', reviewSubject, report)]
-  const link = (name: string, path: string) => stepLink(name, `${reportAddress(id)}/${path}`, t)
+  const link = (name: string, path: string) => stepLink(name, `${reportPath(id)}/${path}`, t)
   const [merged, open] = [state === 'collecting' ? null : mergedOf(report), isOpen(report)]
   const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)
   const days = [null, null, review?.state === 'signed' ? review.signedOn : null, signedOn, sentOn]
   const [done, isOver] = [stepsDone[state], reader.today >= fiscalYearEnd(fiscalYear)]
   const missing = merged?.missing.length ?? 0
   const verdict = t(`control.verdict.${verdictOf(merged)}`)
-  const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportAddress(id)}/print/${form}`})
+  const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportPath(id)}/print/${form}`})
   const merge = keeps && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
   const write = isAuditor && open && merged && link('review', 'review')
   const signs = state === 'merged' && review && can(ability, 'sign', reviewSubject, report)

@@ -1,7 +1,7 @@
 // The province's four forms, and the paper by which the governor signs ปค.1 with them.
 import {heading, lines, type PaperBlock, type PaperKind, text} from '#services/approvals'
 import {keepIssued, type PaperForm, unkeptIn} from '#services/documents'
-import {reportAddress, reportSubject, routesTo} from '../control.ts'
+import {reportPath, reportSubject, routesTo} from '../control.ts'
 import {formFive, formFour, type Leaf, type Line, longDay, sheetOf, sheetView, yearEnd} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {reportById, reports, reviewOf} from './report.store.ts'
@@ -99,7 +99,7 @@ const sheet = (form: 1 | 4 | 5): PaperForm => ({
       isUp: report.state === 'proposed',
     }
     const leaf = signedByGovernor[form](report, merged, await reviewOf(db, id))
-    return sheetOf(titleOf(form, report, merged), reportAddress(id), [leaf], signing)
+    return sheetOf(titleOf(form, report, merged), reportPath(id), [leaf], signing)
   },
   unkept: unkeptIn(`control-form-${form}`, 'controlReport', 'signedOn'),
 })
@@ -112,7 +112,7 @@ const reviewSheet: PaperForm = {
     const merged = report && mergedOf(report)
     if (!report || !merged || !review) return null
     const signing = {signature: review.signature, on: review.signedOn, post: chiefAuditor}
-    return sheetOf(titleOf(6, report, merged), reportAddress(id), [formSix(report, merged, review)], signing)
+    return sheetOf(titleOf(6, report, merged), reportPath(id), [formSix(report, merged, review)], signing)
   },
   unkept: unkeptIn('control-form-6', 'controlReview', 'signedOn', {}, 'reportId'),
 }
@@ -130,7 +130,7 @@ export const certificatePaper: PaperKind = {
   label: 'control.report',
   subject: reportSubject,
   routes: routesTo('signature'),
-  href: reportAddress,
+  href: reportPath,
   async draw(db, id) {
     const [report, review] = [await reportById(db, id), await reviewOf(db, id)]
     const merged = report && mergedOf(report)

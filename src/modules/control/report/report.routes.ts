@@ -1,13 +1,13 @@
 import {can, type Reader, type Translate} from '#core'
 import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type Ctx, type DefinePages, queryOf, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {components, controlAddress, eachComponent, reportAddress, reportSubject, reviewSubject} from '../control.ts'
+import {components, controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
 import {showRecord} from '../page.ts'
 import {recalled, stacked} from '../sheet.ts'
 import {field, finder, keptProvince, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
@@ -28,11 +28,11 @@ import {
   verdicts,
 } from './report.ts'
 
-const one = reportAddress(':id')
+const one = reportPath(':id')
 
 export const recordOf = ({id, fiscalYear}: ReportTable, t: Translate) => ({
   label: t('control.name.report', {fiscalYear}),
-  href: reportAddress(id),
+  href: reportPath(id),
 })
 
 /** Those that were called are offered even if they have closed since. */
@@ -79,7 +79,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
   const seen = finder(deps, reports, reportSubject, 'read')
   const kept = finder(deps, reports, reportSubject, 'keep')
   stepRoute(router, deps, {
-    path: reportAddress('new'),
+    path: reportPath('new'),
     name: 'call',
     created: true,
     find: keptProvince(deps, reportSubject),
@@ -96,7 +96,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
       }
     },
     act: async (tx, unitId, body) =>
-      reportAddress(await act.callAgencies(tx, unitId, readForm(callInput(tx.today), body))),
+      reportPath(await act.callAgencies(tx, unitId, readForm(callInput(tx.today), body))),
   })
   router.get(one, async (given) => {
     const ctx = given as Ctx
@@ -130,7 +130,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     },
     async act(tx, {id}, body, version) {
       await act.changeCall(tx, id, readForm(callChange, body), version)
-      return reportAddress(id)
+      return reportPath(id)
     },
   })
   stepRoute(router, deps, {
@@ -140,7 +140,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     form: (report, t) => ({record: recordOf(report, t), version: report.version}),
     async act(tx, {id}, _body, version) {
       await act.withdrawCall(tx, id, version)
-      return controlAddress
+      return controlPath
     },
   })
   stepRoute(router, deps, {
@@ -154,7 +154,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     }),
     async act(tx, {id}, body, version) {
       await act.mergeReport(tx, id, readForm(mergeInput, body), version)
-      return reportAddress(id)
+      return reportPath(id)
     },
   })
   stepRoute(router, deps, {
@@ -163,7 +163,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     find: kept,
     form: (report, t) => ({record: recordOf(report, t), version: report.version, ...proposalFields(t)}),
     act: async (tx, {id}, body, version) =>
-      decisionAddress(await act.proposeReport(tx, deps, id, readForm(proposal, body), version)),
+      decisionPath(await act.proposeReport(tx, deps, id, readForm(proposal, body), version)),
   })
   stepRoute(router, deps, {
     path: `${one}/sending`,
@@ -177,7 +177,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     }),
     async act(tx, report, body, version) {
       await act.sendReport(tx, report.id, readForm(sendingInput(report, tx.today), body), version)
-      return reportAddress(report.id)
+      return reportPath(report.id)
     },
   })
 }

@@ -1,5 +1,5 @@
 import {entity, namesFrom, type Reader, translator} from '#core'
-import {reportAddress, reportSubject, reviewSubject} from '../control.ts'
+import {reportPath, reportSubject, reviewSubject} from '../control.ts'
 
 export const reports = entity('controlReport', {
   subject: reportSubject,
@@ -8,7 +8,7 @@ export const reports = entity('controlReport', {
   lists: ['signature'],
   as: {dueOn: 'agenciesDueOn'},
   untold: ['content'],
-  page: {label: 'control.report', words: 'control', href: reportAddress},
+  page: {label: 'control.report', words: 'control', href: reportPath},
 })
 
 /** Its drafts and their history are the auditors' own. Others read it as it was signed. */

@@ -1,7 +1,7 @@
 import type {Action} from '#core'
 import type {DefinePages} from '#web'
 import {readForm} from '#web/fields'
-import {reportAddress, reviewSubject} from '../control.ts'
+import {reportPath, reviewSubject} from '../control.ts'
 import {finder, passage, radios, stepRoute, valuesOf} from '../step.ts'
 import {recordOf} from './report.routes.ts'
 import {reports, reviewOf} from './report.store.ts'
@@ -11,7 +11,7 @@ import {signReview, versionOfBoth, writeReview} from './review.actions.ts'
 export const reviewRoutes: DefinePages = (router, deps) => {
   const found = (action: Action<'ControlReview'>) => finder(deps, reports, reviewSubject, action)
   stepRoute(router, deps, {
-    path: `${reportAddress(':id')}/review`,
+    path: `${reportPath(':id')}/review`,
     name: 'review',
     find: found('write'),
     async form(report, t) {
@@ -26,11 +26,11 @@ export const reviewRoutes: DefinePages = (router, deps) => {
     },
     async act(tx, {id}, body, version) {
       await writeReview(tx, id, readForm(reviewInput, body), version)
-      return reportAddress(id)
+      return reportPath(id)
     },
   })
   stepRoute(router, deps, {
-    path: `${reportAddress(':id')}/review/signature`,
+    path: `${reportPath(':id')}/review/signature`,
     name: 'sign',
     find: found('sign'),
     async form(report, t) {
@@ -40,7 +40,7 @@ export const reviewRoutes: DefinePages = (router, deps) => {
     },
     async act(tx, {id}, _body, version) {
       await signReview(tx, deps, id, version)
-      return reportAddress(id)
+      return reportPath(id)
     },
   })
 }

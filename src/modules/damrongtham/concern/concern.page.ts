@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {isOpen} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import {barsOf} from './concern.store.ts'
-import {type BarTable, concernAddress, isSameBar} from './concern.ts'
+import {type BarTable, concernPath, isSameBar} from './concern.ts'
 
 /** Joined matters may each have a bar on the same person. */
 export const barLines = (bars: readonly BarTable[], t: Translate) =>
@@ -26,6 +26,6 @@ export const concernSection: Section = async ({deps, matter, may, t}) => {
   const next = isOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
   return {
     aside: {view: 'damrongtham/concern/_panel', model},
-    ways: may.keep ? [{name: 'concern', label: t('concern.title'), href: concernAddress(matter.id), next}] : [],
+    ways: may.keep ? [{name: 'concern', label: t('concern.title'), href: concernPath(matter.id), next}] : [],
   }
 }

@@ -1,18 +1,18 @@
 import type {Deps} from '#core'
 import {type Ctx, type Done, fieldsIn, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {matters} from '../matter/matter.store.ts'
-import {mattersAddress} from '../matter/matter.ts'
+import {mattersPath} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {placeAt} from '../telling/telling.form.ts'
 import {correctConcern, isSettled} from './concern.actions.ts'
 import {concernFields, concernValues} from './concern.form.ts'
 import {barLines} from './concern.page.ts'
 import {barsOf} from './concern.store.ts'
-import {concernAddress} from './concern.ts'
+import {concernPath} from './concern.ts'
 
 export function concernRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: concernAddress(':id'),
+    path: concernPath(':id'),
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const done = await changeMatter(ctx, deps, 'concern.said', (tx, id) => correctConcern(tx, id, ctx.state.body))
@@ -25,7 +25,7 @@ export function concernRoutes(router: Routes, deps: Deps): void {
 export async function unlessShutOut(ctx: Ctx, deps: Deps, done: Done): Promise<Done> {
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   const isOpenToHim = await matters.one(deps.db, ability, String(ctx.params.id))
-  return isOpenToHim ? done : {location: mattersAddress, said: {key: 'concern.shutOut'}}
+  return isOpenToHim ? done : {location: mattersPath, said: {key: 'concern.shutOut'}}
 }
 
 async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
@@ -44,6 +44,6 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ...Object.values(others),
     ...(options.length > 0 ? lifting : []),
   ]
-  const place = placeAt(matter, 'concern', concernAddress(matter.id), t)
+  const place = placeAt(matter, 'concern', concernPath(matter.id), t)
   show(ctx, deps, 'form', formPage(place, fields, given, t, concernValues(bars)), given.status)
 }

@@ -1,6 +1,6 @@
 // Whom a matter concerns. A bar closes the matter to him, with all that are joined to it, their letters and papers.
 import {desks} from '#modules/integrity'
-import {matterAddress} from '../matter/matter.ts'
+import {matterPath} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
@@ -34,7 +34,7 @@ export type BarTable = {
 export type Bar = Pick<BarTable, 'post' | 'agencyId' | 'accountId' | 'officialId' | 'name' | 'why'>
 export type Person = Pick<Bar, 'accountId' | 'officialId' | 'name'>
 
-export const concernAddress = (matterId: string): string => `${matterAddress(matterId)}/concern`
+export const concernPath = (matterId: string): string => `${matterPath(matterId)}/concern`
 
 export const barOn = ({accountId, officialId, name}: Person, why: Bar['why']): Bar => ({
   post: null,

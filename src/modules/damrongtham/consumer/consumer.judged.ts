@@ -1,5 +1,5 @@
 import type {JudgedSubject, Subject} from '#core/rules'
-import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeIds, disputesJudged, meetingsOf} from './consumer.store.ts'
 import {disputeSubject, drops, notices, noticesMissing} from './consumer.ts'
 
@@ -55,7 +55,7 @@ export const judgedDispute: JudgedSubject = {
         },
       }))
   },
-  mend: matterAddress,
+  mend: matterPath,
   touchedBy: {
     hears: [matterSubject],
     ids: async (db, events) =>

@@ -8,7 +8,7 @@ import {waysOf} from '../counter/step.ts'
 import type {Reading, Section} from '../matter/section.ts'
 import {caseOf, disputeSteps} from './consumer.actions.ts'
 import {disputeOf} from './consumer.store.ts'
-import {disputeAddress, disputeSubject, duesOfDispute, noticesMissing, paperAddress} from './consumer.ts'
+import {disputePath, disputeSubject, duesOfDispute, noticesMissing, paperPath} from './consumer.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const consumerSection: Section = async (reading) => {
@@ -16,7 +16,7 @@ export const consumerSection: Section = async (reading) => {
   const {id} = matter
   if (matter.nature !== 'consumer' && !(await disputeOf(deps.db, id))) return {}
   const it = await caseOf(deps, deps.db, matter)
-  const ways = may.keep ? waysOf(disputeSteps, it, 'consumer', disputeAddress(id), t) : []
+  const ways = may.keep ? waysOf(disputeSteps, it, 'consumer', disputePath(id), t) : []
   const due = matter.state === 'ours' && dueCallout(duesOfDispute(it), it.today, t)
   const top = due ? {top: {view: 'partials/callout', model: due}} : {}
   if (!it.dispute) return {...top, ways}
@@ -41,11 +41,11 @@ const factsFrom = (values: Record<string, string | null>, {t}: Reading) =>
 function factsOf(row: DisputeTable, reading: Reading) {
   const {may, lang, t} = reading
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
-  const {firmName, firmTaxNumber, firmAddress, goods, paidBy, damage, wish, evidence} = row
+  const {firmName, firmTaxNumber, firmAddress: firmPath, goods, paidBy, damage, wish, evidence} = row
   const missing = noticesMissing(row).map((notice) => t(`consumer.notices.${notice}`))
   return factsFrom(
     {
-      ...{firmName, firmTaxNumber, firmAddress, goods},
+      ...{firmName, firmTaxNumber, firmAddress: firmPath, goods},
       boughtOn: day(row.boughtOn),
       price: row.price === null ? null : `${formatBaht(row.price)} ${t('form.moneyUnit')}`,
       ...{paidBy, damage, wish, evidence},
@@ -68,7 +68,7 @@ function factsOf(row: DisputeTable, reading: Reading) {
 const linksTo = (papers: Record<string, unknown>, id: string, query: string, {may, t}: Reading) =>
   Object.keys(papers)
     .filter((name) => may.keep && papers[name])
-    .map((name) => ({label: t(`consumer.paper.${name}`), href: paperAddress(id, name) + query}))
+    .map((name) => ({label: t(`consumer.paper.${name}`), href: paperPath(id, name) + query}))
 
 const papersOf = ({id, evidenceAskedOn, settledOn, referredOn}: DisputeTable, reading: Reading) =>
   linksTo({notices: true, evidence: evidenceAskedOn, agreement: settledOn, referral: referredOn}, id, '', reading)

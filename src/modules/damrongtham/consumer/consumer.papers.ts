@@ -4,7 +4,7 @@ import {heading, lines, text} from '#services/approvals'
 import {type PaperForm, unkeptIn, withheld} from '#services/documents'
 import {type Day, formatBaht} from '#thai'
 import {blank, facts, type Leaf, longDay, numbered, paperOf, paperView} from '../counter/paper.ts'
-import {matterAddress, matterNumber} from '../matter/matter.ts'
+import {matterNumber, matterPath} from '../matter/matter.ts'
 import {meetingOf, meetingsOf, type NumberedDispute, numberedDispute} from './consumer.store.ts'
 import {notices} from './consumer.ts'
 import type {MediationTable} from './tables.ts'
@@ -19,7 +19,7 @@ const draw = (deps: Deps, db: Reader, row: NumberedDispute, leaves: Leaves, secr
   paperOf(
     deps,
     db,
-    {unitId: row.unitId, reference: `เรื่องที่ ${matterNumber(row)}`, back: matterAddress(row.id), ...(secret && {secret})},
+    {unitId: row.unitId, reference: `เรื่องที่ ${matterNumber(row)}`, back: matterPath(row.id), ...(secret && {secret})},
     leaves,
   )
 

@@ -5,18 +5,18 @@ import {type Ctx, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
 import {blank, paperView} from '../counter/paper.ts'
 import {named, stepPage} from '../counter/step.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
-import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import {caseOf, disputeSteps, takeDisputeStep} from './consumer.actions.ts'
 import {disputePapers, noticesPaper} from './consumer.papers.ts'
 import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
-import {disputeAddress, paperAddress} from './consumer.ts'
+import {disputePath, paperPath} from './consumer.ts'
 
 export function consumerRoutes(router: Routes, deps: Deps): void {
-  router.get(paperAddress(':id', ':paper'), (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(paperPath(':id', ':paper'), (ctx) => showPaper(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${disputeAddress(':id')}/:step`,
+    path: `${disputePath(':id')}/:step`,
     async show(ctx, given) {
       const matter = await openMatter(ctx, deps, 'keep')
       const [name, t, it] = [String(ctx.params.step), wordsFor(ctx), await caseOf(deps, deps.db, matter)]
@@ -24,8 +24,8 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
         words: 'consumer',
         name,
         above: matterCrumbs(matter, t),
-        action: `${disputeAddress(matter.id)}/${name}`,
-        back: matterAddress(matter.id),
+        action: `${disputePath(matter.id)}/${name}`,
+        back: matterPath(matter.id),
         version: it.dispute?.version ?? 0,
       }
       show(ctx, deps, 'form', stepPage(named(disputeSteps, name), it, place, given, t), given.status)

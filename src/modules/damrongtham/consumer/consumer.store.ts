@@ -1,5 +1,5 @@
 import {type Ability, type Action, canSome, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
-import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeSubject} from './consumer.ts'
 import type {} from './tables.ts'
 
@@ -36,7 +36,7 @@ export const disputeRecords: Record<string, RecordKind> = {
   [disputeSubject]: {
     label: 'consumer.one',
     words: 'consumer',
-    href: matterAddress,
+    href: matterPath,
     names: namesFrom('matter', matterNumber),
     readable: (db, ability) =>
       canSome(ability, 'read', matterSubject)

@@ -1,13 +1,13 @@
 // A consumer's dispute with a firm: the sheet, mediation, and an agreement or the provincial sub-committee.
 import {addDays, type Day} from '#thai'
 import type {Due, Law} from '../counter/law.ts'
-import {matterAddress, type Outcome} from '../matter/matter.ts'
+import {matterPath, type Outcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const disputeSubject = 'ConsumerDispute'
-export const disputeAddress = (id: string): string => `${matterAddress(id)}/consumer`
-export const paperAddress = (id: string, paper: string): string => `${disputeAddress(id)}/papers/${paper}`
+export const disputePath = (id: string): string => `${matterPath(id)}/consumer`
+export const paperPath = (id: string, paper: string): string => `${disputePath(id)}/papers/${paper}`
 
 /** After these ends nothing is left to mediate, to refer or to decide. */
 export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court']

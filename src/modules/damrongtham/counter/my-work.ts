@@ -3,9 +3,9 @@ import {type Caller, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {disputesUnderWay} from '../consumer/consumer.store.ts'
 import {duesOfDispute} from '../consumer/consumer.ts'
-import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {requestsUnderWay} from '../permission/permission.store.ts'
-import {duesOfRequest, requestAddress} from '../permission/permission.ts'
+import {duesOfRequest, requestPath} from '../permission/permission.ts'
 import {type Due, firstTasks, lawOf} from './law.ts'
 
 export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
@@ -20,14 +20,14 @@ export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[
     dues.map(({what, dueOn}) => ({label: {key: what}, about: {key, values: {number}}, href, dueOn}))
   return firstTasks([
     ...disputes.flatMap((it) =>
-      tasks(duesOfDispute({...it, law}), 'matter.title', matterNumber(it.matter), matterAddress(it.matter.id)),
+      tasks(duesOfDispute({...it, law}), 'matter.title', matterNumber(it.matter), matterPath(it.matter.id)),
     ),
     ...requests.flatMap((it) =>
       tasks(
         duesOfRequest({...it, law, today}),
         'permission.title',
         matterNumber(it.request),
-        requestAddress(it.request.id),
+        requestPath(it.request.id),
       ),
     ),
   ])

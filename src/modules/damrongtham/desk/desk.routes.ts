@@ -3,16 +3,16 @@ import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
-import {entryAddress} from '../entry/entry.ts'
+import {entryPath} from '../entry/entry.ts'
 import {followAt} from '../entry/receipt.page.ts'
 import {itemOf} from '../list/list.page.ts'
-import {listAddress, nowhere} from '../list/list.ts'
-import {deskAddress, matterSubject, openStates} from '../matter/matter.ts'
+import {listPath, nowhere} from '../list/list.ts'
+import {deskPath, matterSubject, openStates} from '../matter/matter.ts'
 import {waiting} from './desk.store.ts'
 import {centreTabs} from './tabs.ts'
 
 export function deskRoutes(router: Routes, deps: Deps): void {
-  router.get(deskAddress, (ctx) => showDesk(ctx as Ctx, deps))
+  router.get(deskPath, (ctx) => showDesk(ctx as Ctx, deps))
 }
 
 async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
@@ -26,30 +26,27 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
     title: t('desk.title'),
     crumbs: [{label: t('desk.title'), href: null}],
     lead: t('desk.lead', {count: sum('count')}),
-    add: keeps ? entryAddress : null,
-    outbox: keeps ? {entry: entryAddress, follow: await followAt(ctx, deps)} : null,
-    tabs: centreTabs(ability, deskAddress, t),
+    add: keeps ? entryPath : null,
+    outbox: keeps ? {entry: entryPath, follow: await followAt(ctx, deps)} : null,
+    tabs: centreTabs(ability, deskPath, t),
     tiles: openStates.map((state) => ({
       state,
       label: t(`matter.state.${state}`),
       value: formatNumber(countOf(state)),
       note: null,
-      href: listAddress({state}),
+      href: listPath({state}),
       tone: countOf(state) === 0 ? 'neutral' : state === 'sent' ? 'info' : 'attention',
     })),
-    unplaced:
-      sum('unplaced') > 0 ? {count: sum('unplaced'), href: listAddress({state: 'open', district: nowhere})} : null,
+    unplaced: sum('unplaced') > 0 ? {count: sum('unplaced'), href: listPath({state: 'open', district: nowhere})} : null,
     unasked:
-      keeps && sum('unasked') > 0
-        ? {count: sum('unasked'), href: listAddress({state: 'open', concern: 'unasked'})}
-        : null,
+      keeps && sum('unasked') > 0 ? {count: sum('unasked'), href: listPath({state: 'open', concern: 'unasked'})} : null,
     groups: first
       .filter(({rows}) => rows.length > 0)
       .map(({state, rows}) => ({
         state,
         heading: t(`matter.state.${state}`),
         items: rows.map((row) => itemOf(row, t)),
-        all: countOf(state) > rows.length ? {count: countOf(state), href: listAddress({state})} : null,
+        all: countOf(state) > rows.length ? {count: countOf(state), href: listPath({state})} : null,
       })),
     empty: {why: t('desk.nothingWaits'), todo: null, action: null},
   })

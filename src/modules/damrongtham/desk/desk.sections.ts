@@ -1,6 +1,6 @@
 // What the desk adds to the page of a matter: its petitioner, and the matters that belong to it.
 import {filesOfRecord} from '#services/files'
-import {entryAddress} from '../entry/entry.ts'
+import {entryPath} from '../entry/entry.ts'
 import {takesOthers} from '../joining/joining.actions.ts'
 import {joinedTo, knownAs, mattersAbout} from '../joining/joining.store.ts'
 import {briefly} from '../list/list.page.ts'
@@ -65,7 +65,7 @@ export const relatedSection: Section = async (reading) => {
   }
   const withId = (wanted: string | null) => named.filter((row) => row.id === wanted)
   const [top, main] = [groupsOf({joinedTo: withId(joinedToId)}), groupsOf({about: withId(aboutId), later, joined})]
-  const href = `${entryAddress}?${new URLSearchParams({about: matterNumber(matter)})}`
+  const href = `${entryPath}?${new URLSearchParams({about: matterNumber(matter)})}`
   return {
     ...(top && {top}),
     ...(main && {main}),

@@ -2,10 +2,10 @@
 
 import type {Deps} from '#core'
 import {type Ctx, type FieldDefinition, type FormValues, formPage, type Given, show, wordsFor} from '#web'
-import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
-export const below = (id: string, name: string): string => `${matterAddress(id)}/${name}`
+export const below = (id: string, name: string): string => `${matterPath(id)}/${name}`
 
 export const reasonField: FieldDefinition = {
   name: 'reason',
@@ -26,7 +26,7 @@ export function showMatterForm(ctx: Ctx, deps: Deps, matter: MatterTable, given:
     lead: t(`desk.${name}.lead`),
     verb: t(`desk.${name}.title`),
     action: below(matter.id, name),
-    back: matterAddress(matter.id),
+    back: matterPath(matter.id),
     ...more,
   }
   show(ctx, deps, 'form', formPage(place, fields, given, t, values as Given['values']), given.status)

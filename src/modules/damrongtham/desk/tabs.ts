@@ -1,5 +1,5 @@
 import {type Ability, type Action, canSome, type Translate} from '#core'
-import {deskAddress, matterSubject} from '../matter/matter.ts'
+import {deskPath, matterSubject} from '../matter/matter.ts'
 
 /** The pages of the centre, each with what its reader must be allowed to do with matters. */
 const pages: Record<string, Action<'Matter'>> = {
@@ -17,6 +17,6 @@ export const centreTabs = (ability: Ability, current: string, t: Translate) =>
   Object.entries(pages)
     .filter(([, action]) => canSome(ability, action, matterSubject))
     .map(([name]) => {
-      const href = name === 'desk' ? deskAddress : `${deskAddress}/${name}`
+      const href = name === 'desk' ? deskPath : `${deskPath}/${name}`
       return {label: t(`desk.tab.${name}`), href, current: href === current}
     })

@@ -23,16 +23,16 @@ import {foundByPerson, similarTo} from '../list/alike.ts'
 import {briefly} from '../list/list.page.ts'
 import {listsOn} from '../lists.ts'
 import {matters} from '../matter/matter.store.ts'
-import {deskAddress, matterSubject} from '../matter/matter.ts'
+import {deskPath, matterSubject} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {correctMatter, enterMatter} from './entry.actions.ts'
 import {openedBy} from './entry.store.ts'
-import {alikeAddress, choicesOf, entryAddress, matterFields, petitionerFields, placeIn, placeKey} from './entry.ts'
+import {alikePath, choicesOf, entryPath, matterFields, petitionerFields, placeIn, placeKey} from './entry.ts'
 import {followAt, showReceipt} from './receipt.page.ts'
 
 export function entryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: entryAddress,
+    path: entryPath,
     show: (ctx, given) => showEntry(ctx, deps, given),
     async submit(ctx) {
       const [unitId, {caller, body, uploads}] = [await ownProvince(ctx, deps), ctx.state]
@@ -43,7 +43,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
       return null
     },
   })
-  router.post(alikeAddress, (ctx) => sendAlike(ctx as Ctx, deps))
+  router.post(alikePath, (ctx) => sendAlike(ctx as Ctx, deps))
   // prints the slip for whoever has the code at hand
   actionRoute(router, below(':id', 'receipt'), async (ctx) => {
     const [matter, code] = [await openMatter(ctx, deps, 'keep'), String(ctx.state.body.code)]
@@ -88,11 +88,11 @@ async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const seldom = [...Object.values(concerned), ...Object.values(contact), ...Object.values(rest), files]
   const at = {
     title: t('desk.entry.title'),
-    above: [{label: t('desk.title'), href: deskAddress}],
+    above: [{label: t('desk.title'), href: deskPath}],
     lead: t('desk.entry.lead'),
     verb: t('desk.entry.verb'),
-    action: entryAddress,
-    back: deskAddress,
+    action: entryPath,
+    back: deskPath,
     hidden: [{name: 'mobile', value: mobile}],
   }
   const first = {
@@ -107,9 +107,9 @@ async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     usual: page.form.list.slice(0, usual.length),
     seldom: page.form.list.slice(usual.length),
     unfolded: given.values !== null || first.about !== '',
-    alikeAddress,
+    alikeAddress: alikePath,
     mobileChannel: mobileChannel ?? '',
-    outbox: {entry: entryAddress, follow: await followAt(ctx, deps)},
+    outbox: {entry: entryPath, follow: await followAt(ctx, deps)},
   }
   show(ctx, deps, 'damrongtham/entry/form', model, given.status)
 }

@@ -7,19 +7,12 @@ import type {FieldDefinition} from '#web'
 import {choice, flag, optionalChoice, optionalText, optionalThaiDate, problemAt, requiredText} from '#web/fields'
 import type {Lists} from '../lists.ts'
 import {placeOf} from '../matter/matter.page.ts'
-import {
-  mattersAddress,
-  natures,
-  type PetitionerKind,
-  petitionerKinds,
-  type ReplyWay,
-  replyWays,
-} from '../matter/matter.ts'
+import {mattersPath, natures, type PetitionerKind, petitionerKinds, type ReplyWay, replyWays} from '../matter/matter.ts'
 import type {Identity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
-export const entryAddress = `${mattersAddress}/new`
-export const alikeAddress = `${mattersAddress}/alike`
+export const entryPath = `${mattersPath}/new`
+export const alikePath = `${mattersPath}/alike`
 
 type Place = Pick<MatterTable, 'district' | 'subdistrict'>
 

@@ -5,9 +5,9 @@ import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
 import {type Ctx, doorsOf, wordsFor} from '#web'
-import {matterAddress, matterNumber} from '../matter/matter.ts'
+import {matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {entryAddress} from './entry.ts'
+import {entryPath} from './entry.ts'
 
 /** Where the code is typed in; null while the office keeps its public page closed. */
 export async function followAt(ctx: Ctx, deps: Deps): Promise<string | null> {
@@ -22,8 +22,8 @@ export async function showReceipt(ctx: Ctx, deps: Deps, matter: MatterTable, cod
     title: 'ใบรับเรื่องของศูนย์ดำรงธรรมจังหวัด',
     crumbs: [],
     id: matter.id,
-    back: matterAddress(matter.id),
-    another: typeof mobile === 'string' && mobile ? `${entryAddress}?${new URLSearchParams({mobile})}` : entryAddress,
+    back: matterPath(matter.id),
+    another: typeof mobile === 'string' && mobile ? `${entryPath}?${new URLSearchParams({mobile})}` : entryPath,
     office: await readSetting(deps.db, 'office.name', deps.clock.today()),
     number: matterNumber(matter),
     received: formatDay(matter.receivedOn, 'th', 'long'),

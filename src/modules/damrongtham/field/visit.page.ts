@@ -3,12 +3,12 @@ import {filesForMany, type ShownFile} from '#services/files'
 import {type Day, formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {placeOf} from '../matter/matter.page.ts'
-import {isOpen, matterAddress, matterCrumbs, matterNumber} from '../matter/matter.ts'
+import {isOpen, matterCrumbs, matterNumber, matterPath} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {pictureFields, picturesOf} from './pictures.ts'
 import {visitsOf} from './visit.store.ts'
-import {longest, type VisitTable, visitAddress, visitSubject} from './visit.ts'
+import {longest, type VisitTable, visitPath, visitSubject} from './visit.ts'
 
 type There = {visit: VisitTable; nth: number; files: ShownFile[]}
 
@@ -32,8 +32,8 @@ export function visitForm(
     above: matterCrumbs(matter, t),
     lead: matter.title,
     verb: t('siteVisit.save'),
-    action: there ? `${visitAddress(matter.id, there.visit.id)}/edit` : visitAddress(matter.id, 'new'),
-    back: matterAddress(matter.id),
+    action: there ? `${visitPath(matter.id, there.visit.id)}/edit` : visitPath(matter.id, 'new'),
+    back: matterPath(matter.id),
     ...(there && {version: there.visit.version}),
   }
   const first = {visitedOn: today, place: placeOf(matter).slice(0, longest.place), visitors: name}
@@ -52,7 +52,7 @@ export function visitForm(
 export const minutesSheet = (matter: MatterTable, {visit, nth, files}: There) => ({
   title: `บันทึกการลงพื้นที่ ครั้งที่ ${nth} เรื่องที่ ${matterNumber(matter)}`,
   crumbs: [],
-  back: matterAddress(matter.id),
+  back: matterPath(matter.id),
   nth: `ครั้งที่ ${nth} ของเรื่องร้องทุกข์ที่ ${matterNumber(matter)}`,
   about: matter.title,
   when: formatDay(visit.visitedOn, 'th', 'long'),
@@ -66,7 +66,7 @@ export const minutesSheet = (matter: MatterTable, {visit, nth, files}: There) =>
 
 export const visitSection: Section = async ({deps, matter, may, t}) => {
   const rows = await visitsOf(deps.db, matter.id)
-  const add = {name: 'visit', label: t('siteVisit.add'), href: visitAddress(matter.id, 'new'), next: false}
+  const add = {name: 'visit', label: t('siteVisit.add'), href: visitPath(matter.id, 'new'), next: false}
   const ways = may.keep && isOpen(matter) ? [add] : []
   if (rows.length === 0) return {ways}
   const ids = rows.map(({id}) => id)
@@ -80,8 +80,8 @@ export const visitSection: Section = async ({deps, matter, may, t}) => {
     ],
     found,
     pictures: picturesOf(files.get(id) ?? []),
-    print: `${visitAddress(matter.id, id)}/print`,
-    edit: may.keep ? `${visitAddress(matter.id, id)}/edit` : null,
+    print: `${visitPath(matter.id, id)}/print`,
+    edit: may.keep ? `${visitPath(matter.id, id)}/edit` : null,
   }))
   return {ways, main: {view: 'damrongtham/field/_visits', model: {visits}}}
 }

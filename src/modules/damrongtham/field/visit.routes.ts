@@ -8,24 +8,24 @@ import {changeMatter, openMatter} from '../matter/opened.ts'
 import {correctVisit, recordVisit} from './visit.actions.ts'
 import {minutesSheet, visitForm} from './visit.page.ts'
 import {visitsOf} from './visit.store.ts'
-import {visitAddress, visitSubject} from './visit.ts'
+import {visitPath, visitSubject} from './visit.ts'
 
 export function visitRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: visitAddress(':id', 'new'),
+    path: visitPath(':id', 'new'),
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
       changeMatter(ctx, deps, 'siteVisit.said.recorded', (tx, id) => recordVisit(tx, deps, id, ctx.state)),
   })
   formRoute(router, {
-    path: `${visitAddress(':id', ':visit')}/edit`,
+    path: `${visitPath(':id', ':visit')}/edit`,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
       changeMatter(ctx, deps, 'siteVisit.said.corrected', (tx, id) =>
         correctVisit(tx, deps, id, String(ctx.params.visit), ctx.state),
       ),
   })
-  router.get(`${visitAddress(':id', ':visit')}/print`, async (ctx) => {
+  router.get(`${visitPath(':id', ':visit')}/print`, async (ctx) => {
     const matter = await openMatter(ctx as Ctx, deps)
     const sheet = minutesSheet(matter, await visitOf(ctx as Ctx, deps, matter.id))
     await showDocument(ctx as Ctx, deps, 'damrongtham/field/minutes', sheet)

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {arabicDigits, type Day, formatDay} from '#thai'
 import {alsoBetween, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
-import {matterAddress} from '../matter/matter.ts'
+import {matterPath} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
@@ -27,7 +27,7 @@ export type VisitTable = {
 
 export const visitSubject = 'SiteVisit'
 
-export const visitAddress = (matterId: string, id: string): string => `${matterAddress(matterId)}/visits/${id}`
+export const visitPath = (matterId: string, id: string): string => `${matterPath(matterId)}/visits/${id}`
 
 /** A visit as one text, as it goes to HR with its matter. */
 export const visitInWords = ({visitedOn, place, coordinates, visitors, found}: VisitTable): string =>

@@ -6,24 +6,24 @@ import {formatDay} from '#thai'
 import {type Ctx, type FieldDefinition, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {barsOf} from '../concern/concern.store.ts'
-import {matterAddress, matterCrumbs, matterNumber, matterSubject, stateBadge} from '../matter/matter.ts'
+import {matterCrumbs, matterNumber, matterPath, matterSubject, stateBadge} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {placeAt, worded} from '../telling/telling.form.ts'
 import {thai} from '../telling/telling.ts'
 import {handOver} from './handover.actions.ts'
 import {handedOver} from './handover.store.ts'
-import {handoverAddress, handoverInput} from './handover.ts'
+import {handoverInput, handoverPath} from './handover.ts'
 
 export function handoverRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: handoverAddress(':id'),
+    path: handoverPath(':id'),
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
       changeMatter(ctx, deps, 'handover.said', (tx, id) =>
         handOver(tx, deps, id, readForm(handoverInput, ctx.state.body)),
       ),
   })
-  router.get(`${handoverAddress(':id')}/print`, (ctx) => showRecord(ctx as Ctx, deps))
+  router.get(`${handoverPath(':id')}/print`, (ctx) => showRecord(ctx as Ctx, deps))
 }
 
 async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
@@ -45,7 +45,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       options: worded('docket.desk', desks, t),
     },
   ]
-  const place = {...placeAt(matter, 'handover', handoverAddress(matter.id), t), grave: true} as const
+  const place = {...placeAt(matter, 'handover', handoverPath(matter.id), t), grave: true} as const
   const named = (await barsOf(deps.db, matter.id)).flatMap(({post}) => post ?? [])
   show(ctx, deps, 'form', formPage(place, fields, given, t, {named}), given.status)
 }
@@ -70,7 +70,7 @@ export async function showHandedOver(ctx: Ctx, deps: Deps): Promise<boolean> {
     badge: stateBadge({state, outcome: null}, t),
     receivedOn,
     toldOn,
-    record: matter.handedOn && `${handoverAddress(id)}/print`,
+    record: matter.handedOn && `${handoverPath(id)}/print`,
   })
   return true
 }
@@ -81,7 +81,7 @@ async function showRecord(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'damrongtham/handover/print', {
     title: thai('handover.record'),
     crumbs: [],
-    back: matterAddress(matter.id),
+    back: matterPath(matter.id),
     number: matterNumber(matter),
     received: formatDay(matter.receivedOn, 'th', 'long'),
     handed: formatDay(matter.handedOn, 'th', 'long'),

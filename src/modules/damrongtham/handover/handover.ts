@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {categories, desks} from '#modules/integrity'
 import type {Day} from '#thai'
 import {choice, choices, requiredText} from '#web/fields'
-import {matterAddress} from '../matter/matter.ts'
+import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
 declare module '#core' {
@@ -28,7 +28,7 @@ export type HandoverTable = {
   recordedByName: string
 }
 
-export const handoverAddress = (matterId: string): string => `${matterAddress(matterId)}/handover`
+export const handoverPath = (matterId: string): string => `${matterPath(matterId)}/handover`
 
 /** While an agency has it, or its answer is unchecked, the letter has to come to its end first. */
 export const mayHandOver = ({state}: Pick<MatterTable, 'state'>): boolean => ['new', 'ours', 'checked'].includes(state)

@@ -16,20 +16,20 @@ import {
   wordsFor,
 } from '#web'
 import {readForm} from '#web/fields'
-import {matterAddress} from '../matter/matter.ts'
+import {matterPath} from '../matter/matter.ts'
 import {linkClock} from './clock.ts'
 import {enterAct} from './entry.actions.ts'
 import {actNames, acts, entryInput, isOnPaper, mayEnter, mostEntered} from './entry.ts'
 import {agenciesOf, bodyFields} from './letter.ts'
 import {entriesOf, originOf} from './link.store.ts'
-import {linkAddress} from './link.ts'
+import {linkPath} from './link.ts'
 import {linkCrumbs, openLink, versionOf} from './opened.ts'
 import type {ActName, LinkTable} from './tables.ts'
 
 export function entryRoutes(router: Routes, deps: Deps): void {
   for (const name of actNames)
     formRoute(router, {
-      path: `${linkAddress(':id')}/${name}`,
+      path: `${linkPath(':id')}/${name}`,
       show: (ctx, given) => showForm(ctx, deps, name, given),
       submit: (ctx) => submit(ctx, deps, name),
     })
@@ -62,7 +62,7 @@ async function fieldsOf({db, clock}: Deps, name: ActName, link: LinkTable, onPap
 
 async function showForm(ctx: Ctx, deps: Deps, name: ActName, given: Given): Promise<void> {
   const link = await linkFor(ctx, deps, name)
-  const [t, today, back] = [wordsFor(ctx), deps.clock.today(), linkAddress(link.id)]
+  const [t, today, back] = [wordsFor(ctx), deps.clock.today(), linkPath(link.id)]
   if (given.values === null && !acts[name].when(link, await originOf(deps.db, link)))
     return done(ctx, back, {key: 'link.problem.notNow'})
   const onPaper = isOnPaper(ctx.state.caller.ability, acts[name], link)
@@ -91,14 +91,14 @@ async function submit(ctx: Ctx, deps: Deps, name: ActName): Promise<Done> {
   const {body, uploads} = ctx.state
   const isEmpty = acts[name].words === 'required' && !body.words
   const after: Partial<Record<ActName, string>> = {
-    accepted: matterAddress(matterId),
-    revealed: `${linkAddress(id)}/print`,
+    accepted: matterPath(matterId),
+    revealed: `${linkPath(id)}/print`,
   }
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const missing = isEmpty && !entryInput.safeParse({...body}).success
     const given = readForm(entryInput, body, missing ? [{field: 'words', message: {key: 'form.required'}}] : [])
     await enterAct(tx, deps, {id, name, version: versionOf(ctx)}, given, uploadsOf(uploads))
-    return after[name] ?? linkAddress(id)
+    return after[name] ?? linkPath(id)
   })
   return name === 'revealed' ? {location} : {location, said: {key: `link.act.${name}.said`}}
 }

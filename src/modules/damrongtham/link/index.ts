@@ -8,7 +8,7 @@ import {linkPaper, linkSubject} from './link.ts'
 
 export {judgedLink} from './judged.ts'
 export {linkRecords} from './link.store.ts'
-export {linkAddress, linkSubject} from './link.ts'
+export {linkPath, linkSubject} from './link.ts'
 export {linkNav, linkTasks, linkTiles} from './my-work.ts'
 
 export const linkJobs = {'damrongtham.remind': later(async () => (await import('./remind.ts')).remindNightly)}

@@ -1,13 +1,13 @@
 import type {JudgedSubject} from '#core/rules'
 import {judgedLinks} from './link.store.ts'
-import {linkAddress, linkSubject} from './link.ts'
+import {linkPath, linkSubject} from './link.ts'
 import {linkFacts} from './link-facts.ts'
 
 export const judgedLink: JudgedSubject = {
   subject: linkFacts,
   record: linkSubject,
   keeper: 'centre-head',
-  mend: linkAddress,
+  mend: linkPath,
   facts: async ({db}, which) =>
     (await judgedLinks(db, which)).map((link) => ({
       id: link.id,

@@ -6,7 +6,7 @@ import {barsOf} from '../concern/concern.store.ts'
 import {mentionsIn} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {links, originOf} from './link.store.ts'
-import {isWithAgency, linkAddress, linkPaper, linkSubject} from './link.ts'
+import {isWithAgency, linkPaper, linkPath, linkSubject} from './link.ts'
 
 const thai = translator('th')
 
@@ -21,7 +21,7 @@ export const linkMail: Dispatching = {
       label,
       edition: await lastEdition(db, linkPaper, id),
       unitId: link.unitId,
-      back: linkAddress(id),
+      back: linkPath(id),
       secret: (await barsOf(db, link.matterId)).length > 0,
       over: !isWithAgency(link),
       help: 'dispatch.help.link',
@@ -38,7 +38,7 @@ export const linkMail: Dispatching = {
           mentionsIn(text, petitioners).some(({isCertain}) => isCertain) ? thai('print.withheld') : text
         const fill = {title: safe(link.title), what: safe(link.what), spot: safe(link.spot ?? '')}
         const {main} = await issuedEnclosure(db, linkPaper, id, {fill})
-        return {subject: label, enclosures: [{title: label, main}], href: linkAddress(id)}
+        return {subject: label, enclosures: [{title: label, main}], href: linkPath(id)}
       },
     }
     return paper.edition > 0 ? [paper] : []

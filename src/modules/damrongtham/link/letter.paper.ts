@@ -11,7 +11,7 @@ import {linkClock} from './clock.ts'
 import {letterEnded} from './letter.actions.ts'
 import {headOf} from './letter.ts'
 import {entriesOf, entryById, linkById, originOf} from './link.store.ts'
-import {linkAddress, linkPaper, linkSubject, namesInformant} from './link.ts'
+import {linkPaper, linkPath, linkSubject, namesInformant} from './link.ts'
 import {signingOf} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
@@ -29,7 +29,7 @@ async function frameOf(deps: Deps, db: Reader, link: LinkTable, signed: string |
   const governor = postOf('governor', names)
   return {
     crumbs: [],
-    back: linkAddress(link.id),
+    back: linkPath(link.id),
     office: names.office,
     province: names.office.replace(/^สำนักงาน/, ''),
     to: link.addressee,
@@ -119,7 +119,7 @@ export const proposedLetter: PaperKind = {
   label: 'link.one',
   subject: linkSubject,
   routes: [routeTo('head-of-office'), routeTo('deputy-governor'), routeTo('governor')],
-  href: linkAddress,
+  href: linkPath,
   async draw(db, id) {
     const link = await linkById(db, id)
     if (!link) return null

@@ -16,13 +16,13 @@ import {
 } from '#web'
 import {readForm} from '#web/fields'
 import {placeOf} from '../matter/matter.page.ts'
-import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {correctLetter, examine, passOn, proposeLetter} from './letter.actions.ts'
 import {agenciesOf, bodyFields, type Letter, letterInput, mostWords, soFars} from './letter.ts'
 import {entriesOf, linksOf, originOf} from './link.store.ts'
-import {isDraft, isSendable, linkAddress, linkSubject, mayBeNamed, newLinkAddress} from './link.ts'
+import {isDraft, isSendable, linkPath, linkSubject, mayBeNamed, newLinkPath} from './link.ts'
 import {linkCrumbs, openLink, versionOf} from './opened.ts'
 import {signingOf} from './signer.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
@@ -45,9 +45,9 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       show: async (ctx, given) => showForm(ctx, deps, await of(ctx, deps), given),
       submit: async (ctx) => submit(ctx, deps, await of(ctx, deps)),
     })
-  route(newLinkAddress(':id'), first)
-  route(`${linkAddress(':id')}/correct`, correction)
-  route(`${linkAddress(':id')}/on`, onward)
+  route(newLinkPath(':id'), first)
+  route(`${linkPath(':id')}/correct`, correction)
+  route(`${linkPath(':id')}/on`, onward)
 }
 
 async function first(ctx: Ctx, deps: Deps): Promise<Occasion> {
@@ -59,7 +59,7 @@ async function first(ctx: Ctx, deps: Deps): Promise<Occasion> {
     origin,
     isPossible: isSendable(origin),
     above: matterCrumbs(origin, wordsFor(ctx)),
-    back: matterAddress(origin.id),
+    back: matterPath(origin.id),
     values: last ? textOf(last) : {title: origin.title, what: origin.what, spot: placeOf(origin), soFar: 'not-yet'},
     write: (tx, letter) => proposeLetter(tx, deps, origin.id, letter),
   }
@@ -76,7 +76,7 @@ async function ofLink(ctx: Ctx, deps: Deps) {
     link,
     origin: await originOf(deps.db, link),
     above: linkCrumbs(link, wordsFor(ctx)),
-    back: linkAddress(link.id),
+    back: linkPath(link.id),
   }
 }
 
@@ -171,7 +171,7 @@ async function submit(ctx: Ctx, deps: Deps, {name, origin, link, write}: Occasio
       }
       readForm(letterInput, body, (await examine(tx, deps, {origin, others}, given)).problems)
     }
-    return linkAddress(await write(tx, readForm(letterInput, body)))
+    return linkPath(await write(tx, readForm(letterInput, body)))
   })
   return {location, said: {key: 'link.said.proposed'}, ...(name !== 'correct' && {created: true as const})}
 }

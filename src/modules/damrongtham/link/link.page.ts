@@ -1,11 +1,11 @@
 import {type Ability, can, type Translate} from '#core'
-import {decisionAddress} from '#services/approvals'
+import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
 import {type Day, formatDay, type Lang} from '#thai'
 import type {Way} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {actNames, acts, isOnPaper, mayEnter} from './entry.ts'
-import {isDraft, linkAddress, linkSubject, namesInformant} from './link.ts'
+import {isDraft, linkPath, linkSubject, namesInformant} from './link.ts'
 import type {AwaitedPaper} from './signer.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
@@ -14,7 +14,7 @@ export type Reader = {ability: Ability; accountId: string | null; today: Day; la
 /** `paper`: the decision that waits for a signature. */
 export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper, reader: Reader): Way[] {
   const {ability, accountId, t} = reader
-  const way = (name: string, next: boolean, href = `${linkAddress(link.id)}/${name}`) => ({
+  const way = (name: string, next: boolean, href = `${linkPath(link.id)}/${name}`) => ({
     name,
     label: t(`link.way.${name}`),
     href,
@@ -25,8 +25,8 @@ export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper
   const records = paper && keeps && paper.proposedBy !== accountId
   const awaited: ActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
   return [
-    ...(signs ? [way('sign', true, decisionAddress(paper.id))] : []),
-    ...(records ? [way('pen', false, `${decisionAddress(paper.id)}/paper`)] : []),
+    ...(signs ? [way('sign', true, decisionPath(paper.id))] : []),
+    ...(records ? [way('pen', false, `${decisionPath(paper.id)}/paper`)] : []),
     ...(keeps && isDraft(link) ? [way('correct', link.state === 'returned')] : []),
     ...(keeps && link.state === 'not-ours' ? [way('on', true)] : []),
     ...actNames
@@ -34,7 +34,7 @@ export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper
       .map((name) => {
         const onPaper = isOnPaper(ability, acts[name], link)
         const label = t(`link.act.${name}.${onPaper ? 'paper' : 'label'}`)
-        return {name, label, href: `${linkAddress(link.id)}/${name}`, next: !onPaper && awaited.includes(name)}
+        return {name, label, href: `${linkPath(link.id)}/${name}`, next: !onPaper && awaited.includes(name)}
       }),
   ]
 }
@@ -49,7 +49,7 @@ export const entryLine = (entry: EntryTable, files: Map<string, ShownFile[]>, t:
   words: entry.words,
   dueOn: entry.kind === 'more' ? entry.dueOn : null,
   agency: entry.agencyName,
-  letter: entry.kind === 'reminder' ? `${linkAddress(entry.linkId)}/reminders/${entry.nth}` : null,
+  letter: entry.kind === 'reminder' ? `${linkPath(entry.linkId)}/reminders/${entry.nth}` : null,
   files: files.get(entry.id) ?? [],
 })
 

@@ -1,13 +1,13 @@
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
-import {decisionAddress, decisionsOf, lastWords} from '#services/approvals'
+import {decisionPath, decisionsOf, lastWords} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {lineAddress} from '#services/notifications'
+import {linePath} from '#services/notifications'
 import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
-import {matterAddress, matterNumber} from '../matter/matter.ts'
+import {matterNumber, matterPath} from '../matter/matter.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {linkClock} from './clock.ts'
@@ -16,15 +16,15 @@ import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
 import {dayFacts, entryLine, fact, isInner, letterFacts, noticeOf, waysOf} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
-import {entrySubject, isWithAgency, linkAddress, linkBadge, linkSubject, linksAddress, namesInformant} from './link.ts'
+import {entrySubject, isWithAgency, linkBadge, linkPath, linkSubject, linksPath, namesInformant} from './link.ts'
 import {showList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
 import {awaitedPaper} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
 export function linkRoutes(router: Routes, deps: Deps): void {
-  const one = linkAddress(':id')
-  router.get(linksAddress, (ctx) => showList(ctx as Ctx, deps))
+  const one = linkPath(':id')
+  router.get(linksPath, (ctx) => showList(ctx as Ctx, deps))
   router.get(one, (ctx) => showLink(ctx as Ctx, deps))
   router.get(`${one}/print`, (ctx) => showLetter(ctx as Ctx, deps))
   router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx as Ctx, deps))
@@ -78,15 +78,15 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     notice: noticeOf(link, entries, returned, reader),
     next: ways.filter(({next}) => next),
     otherWays: ways.filter(({next}) => !next),
-    line: isInside && link.state === 'sent' ? lineAddress('something', '/', link.dueOn) : null,
-    text: {facts: letterFacts(link, origin, t), what: link.what, print: `${linkAddress(id)}/print`},
+    line: isInside && link.state === 'sent' ? linePath('something', '/', link.dueOn) : null,
+    text: {facts: letterFacts(link, origin, t), what: link.what, print: `${linkPath(id)}/print`},
     informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),
     entries: entries.map((entry) => entryLine(entry, files, t)),
     facts: [
-      ...(matter ? fact(t('matter.one'), matterNumber(matter), null, matterAddress(matter.id)) : []),
+      ...(matter ? fact(t('matter.one'), matterNumber(matter), null, matterPath(matter.id)) : []),
       ...fact(t('link.field.agencyName'), link.agencyName),
       ...dayFacts(link, remindOn, reader),
-      ...(knowsPaper ? fact(t('link.signing'), t('link.memo'), null, decisionAddress(paper.id)) : []),
+      ...(knowsPaper ? fact(t('link.signing'), t('link.memo'), null, decisionPath(paper.id)) : []),
     ],
     panels: panels.filter(({view}) => !view.startsWith('damrongtham/link/')),
     history: history?.events ?? [],

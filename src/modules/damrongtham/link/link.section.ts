@@ -6,7 +6,7 @@ import type {PanelsFor} from '#web'
 import type {Section} from '../matter/section.ts'
 import {entryLine, isInner, letterFacts, waysOf} from './link.page.ts'
 import {entriesOf, links, linksOf, originOf} from './link.store.ts'
-import {entrySubject, isLive, isSendable, linkAddress, linkBadge, newLinkAddress} from './link.ts'
+import {entrySubject, isLive, isSendable, linkBadge, linkPath, newLinkPath} from './link.ts'
 import {awaitedPaper} from './signer.ts'
 
 export const linkSection: Section = async ({deps, caller, matter, may, lang, t}) => {
@@ -14,7 +14,7 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
   const all = await linksOf(db, matter.id)
   const label = t(all.length === 0 ? 'link.way.new' : 'link.way.another')
   const next = matter.state === 'ours' && matter.nature !== 'consumer' && !all.some(isLive)
-  const first = may.keep && isSendable(matter) ? [{name: 'link', label, href: newLinkAddress(matter.id), next}] : []
+  const first = may.keep && isSendable(matter) ? [{name: 'link', label, href: newLinkPath(matter.id), next}] : []
   if (all.length === 0) return {ways: first}
   const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: deps.clock.today(), lang, t}
   const linkIds = all.map(({id}) => id)
@@ -30,7 +30,7 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
       const last = (isAnswered ? answers : entries).find(({linkId}) => linkId === link.id)
       const {id, state, letter, agencyName, sentOn} = link
       const days = {sentOn, dueOn: state === 'sent' ? link.dueOn : null}
-      const shown = {href: linkAddress(id), badge: linkBadge(link, reader.today, t)}
+      const shown = {href: linkPath(id), badge: linkBadge(link, reader.today, t)}
       return {id, state, letter, agencyName, ...days, ...shown, last: last ? entryLine(last, files, t) : null, ways}
     }),
   )
@@ -47,5 +47,5 @@ export const letterPanel: PanelsFor = async ({db}, {ability}, of, lang) => {
   const link = await links.one(db, ability, of.id)
   if (!link) return []
   const facts = letterFacts(link, await originOf(db, link), translator(lang))
-  return [{view: 'damrongtham/link/_letter', model: {facts, what: link.what, print: `${linkAddress(link.id)}/print`}}]
+  return [{view: 'damrongtham/link/_letter', model: {facts, what: link.what, print: `${linkPath(link.id)}/print`}}]
 }

@@ -11,7 +11,7 @@ import {
 } from '#core'
 import type {Day} from '#thai'
 import {openStates} from '../matter/matter.ts'
-import {centreStates, entrySubject, linkAddress, linkPaper, linkSubject, liveStates} from './link.ts'
+import {centreStates, entrySubject, linkPaper, linkPath, linkSubject, liveStates} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 declare module '#core' {
@@ -39,7 +39,7 @@ export const links = entity('link', {
     label: 'link.one',
     words: 'link',
     table: 'link',
-    href: linkAddress,
+    href: linkPath,
     routine: [`${told.event}.viewed`],
     abilities({allow, forbid, has, units, provinces, mandates}) {
       const centre = provinces('centre-head', 'centre-officer')

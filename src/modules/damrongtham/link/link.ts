@@ -1,7 +1,7 @@
 // A link (Service Link) is one letter that sends a matter on to one agency, with all that follows from it.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import {deskAddress, type MatterState, matterAddress} from '../matter/matter.ts'
+import {deskPath, type MatterState, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import type {LinkState, LinkTable} from './tables.ts'
 
@@ -12,9 +12,9 @@ export const linkPaper = 'service-link'
 /** Who may sign it, in the order in which they are asked. */
 export const signingOffices = ['head-of-office', 'deputy-governor', 'governor'] as const
 
-export const linksAddress = `${deskAddress}/links`
-export const linkAddress = (id: string): string => `${linksAddress}/${id}`
-export const newLinkAddress = (matterId: string): string => `${matterAddress(matterId)}/links/new`
+export const linksPath = `${deskPath}/links`
+export const linkPath = (id: string): string => `${linksPath}/${id}`
+export const newLinkPath = (matterId: string): string => `${matterPath(matterId)}/links/new`
 
 export const draftStates: readonly LinkState[] = ['proposed', 'returned']
 export const liveStates: readonly LinkState[] = [...draftStates, 'sent', 'answered', 'not-ours']

@@ -6,7 +6,7 @@ import {directoryFor} from '#modules/personnel'
 import {type Ctx, formModel, queryOf, show, wordsFor} from '#web'
 import {agencyKinds} from './letter.ts'
 import {linksOn, type Shelf, shelves} from './link.store.ts'
-import {linkAddress, linkBadge, linkSubject, linksAddress} from './link.ts'
+import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
 
 const perPage = 50
 const forAgencies: readonly Shelf[] = ['sent', 'overdue', 'all']
@@ -24,7 +24,7 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const asked = {shelf, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
   const rows = await linksOn(deps.db, ability, asked, today)
   const address = (more: Record<string, string> = {}) =>
-    `${linksAddress}?${new URLSearchParams({show: shelf, ...(agency && {agency: agency.id}), ...more})}`
+    `${linksPath}?${new URLSearchParams({show: shelf, ...(agency && {agency: agency.id}), ...more})}`
   const options = agencies.map(({id, name}) => ({value: id, label: name}))
   const field = {
     name: 'agency',
@@ -34,7 +34,7 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     options,
   } as const
   const {list: fields} = formModel({fields: [field], submission: null}, {agency: agency?.id}, [], t)
-  const [title, clear] = [t(isInside ? 'link.many' : 'link.navAgency'), `${linksAddress}?show=${shelf}`]
+  const [title, clear] = [t(isInside ? 'link.many' : 'link.navAgency'), `${linksPath}?show=${shelf}`]
   const pager = {
     first: page > 1 ? address() : null,
     next: rows.length > perPage ? address({page: `${page + 1}`}) : null,
@@ -44,12 +44,10 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [{label: title, href: null}],
     lead: t(shelf === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${shelf}`)}),
     tabs: offered.map((show) => ({label: t(`link.shelf.${show}`), href: address({show}), current: show === shelf})),
-    filters: isInside
-      ? {action: linksAddress, count: agency ? 1 : 0, keep: [{name: 'show', value: shelf}], fields}
-      : null,
+    filters: isInside ? {action: linksPath, count: agency ? 1 : 0, keep: [{name: 'show', value: shelf}], fields} : null,
     chips: agency ? [{label: agency.name, href: clear}] : [],
     clear,
-    rows: rows.slice(0, perPage).map((row) => ({...row, href: linkAddress(row.id), badge: linkBadge(row, today, t)})),
+    rows: rows.slice(0, perPage).map((row) => ({...row, href: linkPath(row.id), badge: linkBadge(row, today, t)})),
     pager: {...pager, more: pager.first !== null || pager.next !== null},
     empty: {why: t('link.list.none'), todo: isInside ? t('link.list.todo') : null, action: null},
   })

@@ -1,12 +1,12 @@
 import {canSome, type Module} from '#core'
 import {lateByAgency} from '#services/briefing'
 import {overdueByAgency} from './link.store.ts'
-import {linkSubject, linksAddress} from './link.ts'
+import {linkSubject, linksPath} from './link.ts'
 
 /** Which agencies are late with their answers; nothing of what the matters are about. */
 export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'open', linkSubject)) return []
-  const href = `${linksAddress}?show=overdue`
+  const href = `${linksPath}?show=overdue`
   const late = (await overdueByAgency(db, ability, from)).map(({agency, late}) => ({agency, count: Number(late), href}))
   return [lateByAgency('monday.list.links', href, late)]
 }

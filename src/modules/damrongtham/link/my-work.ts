@@ -2,7 +2,7 @@ import {canSome, type Module} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import type {NavEntry} from '#web'
 import {liveCounts, type Shelf, waitingFor} from './link.store.ts'
-import {isOverdue, linkAddress, linkSubject, linksAddress} from './link.ts'
+import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
 
 /** The list has the others. */
 const mostTasks = 30
@@ -12,7 +12,7 @@ export const linkTasks: NonNullable<Module['tasks']> = async ({db, clock}, {abil
     canSome(ability, action, linkSubject) ? waitingFor(db, ability, action, mostTasks) : []
   return (await Promise.all([waiting('answer'), waiting('keep')])).flat().map((link): Task => {
     const {state, title, agencyName, lastNewsOn} = link
-    const href = linkAddress(link.id)
+    const href = linkPath(link.id)
     if (state !== 'sent') {
       const about = {key: 'link.task.about', values: {title, of: agencyName}}
       const more = {...(lastNewsOn && {cameOn: lastNewsOn}), ...(state === 'returned' && {notice: state})}
@@ -33,7 +33,7 @@ export const linkTiles: NonNullable<Module['tiles']> = async ({db, clock}, {abil
   const [sent, proposed] = ['sent', 'proposed'].map((is) => counts.find(({state}) => state === is))
   const tile = (shelf: Shelf, count: number | undefined, tone: Tile['tone']): Tile[] =>
     Number(count) > 0
-      ? [{label: {key: `link.tile.${shelf}`}, count: Number(count), href: `${linksAddress}?show=${shelf}`, tone}]
+      ? [{label: {key: `link.tile.${shelf}`}, count: Number(count), href: `${linksPath}?show=${shelf}`, tone}]
       : []
   const keeps = canSome(ability, 'keep', linkSubject)
   return [
@@ -46,13 +46,13 @@ export const linkTiles: NonNullable<Module['tiles']> = async ({db, clock}, {abil
 export const linkNav: NavEntry[] = [
   {
     label: 'link.many',
-    href: linksAddress,
+    href: linksPath,
     icon: 'mail',
     shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'keep', linkSubject),
   },
   {
     label: 'link.navAgency',
-    href: linksAddress,
+    href: linksPath,
     icon: 'mail',
     seldom: (ability) => !canSome(ability, 'attend', linkSubject),
     shows: (ability) => canSome(ability, 'answer', linkSubject) && !canSome(ability, 'keep', linkSubject),

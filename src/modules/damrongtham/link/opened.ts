@@ -2,7 +2,7 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import type {Ctx} from '#web'
 import {links} from './link.store.ts'
-import {linkAddress, linkSubject, linksAddress} from './link.ts'
+import {linkPath, linkSubject, linksPath} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 /** The link of the address. @throws Refusal not-found; forbidden */
@@ -15,8 +15,8 @@ export async function openLink(ctx: Ctx, {db}: Deps, action: Action<'Link'> = 'o
 }
 
 export const linkCrumbs = ({id, letter}: LinkTable, t: Translate) => [
-  {label: t('link.many'), href: linksAddress},
-  {label: letter ?? t('link.draft'), href: linkAddress(id)},
+  {label: t('link.many'), href: linksPath},
+  {label: letter ?? t('link.draft'), href: linkPath(id)},
 ]
 
 export const versionOf = (ctx: Ctx): number => Number(ctx.state.body.version)

@@ -3,9 +3,9 @@ import {formatDay, type Lang} from '#thai'
 import {type FieldDefinition, formModel} from '#web'
 import type {Lists} from '../lists.ts'
 import {placeOf} from '../matter/matter.page.ts'
-import {matterAddress, matterNumber, matterStates, mattersAddress, natures, stateBadge} from '../matter/matter.ts'
+import {matterNumber, matterPath, matterStates, mattersPath, natures, stateBadge} from '../matter/matter.ts'
 import type {Listed} from './list.store.ts'
-import {type Asked, atOnce, filters, listAddress, nowhere} from './list.ts'
+import {type Asked, atOnce, filters, listPath, nowhere} from './list.ts'
 
 /** Of a matter that was handed over only the number and the days are left. */
 export function itemOf(row: Listed, t: Translate) {
@@ -13,11 +13,11 @@ export function itemOf(row: Listed, t: Translate) {
   const known = {id, state, number: matterNumber(row), receivedOn, toldOn}
   if (state === 'handed-over') {
     const badge = stateBadge({state, outcome: null}, t)
-    return {...known, href: matterAddress(id), title: null, urgent: false, topic: null, place: null, badge}
+    return {...known, href: matterPath(id), title: null, urgent: false, topic: null, place: null, badge}
   }
   const {title, topic} = row
   const place = placeOf({...row, spot: null}) || null
-  return {...known, href: matterAddress(id), title, urgent: row.urgent === 1, topic, place, badge: stateBadge(row, t)}
+  return {...known, href: matterPath(id), title, urgent: row.urgent === 1, topic, place, badge: stateBadge(row, t)}
 }
 
 /** A matter in two lines, as the partial `awaits` shows it. */
@@ -62,30 +62,30 @@ export function mattersPage({asked: {before, ...asked}, rows, person, lists, thi
   })
   const {q = ''} = asked
   const items = rows.slice(0, person === null ? atOnce : undefined).map((row) => itemOf(row, t))
-  const next = items.length < rows.length ? listAddress({...asked, before: items.at(-1)?.id}) : null
+  const next = items.length < rows.length ? listPath({...asked, before: items.at(-1)?.id}) : null
   const isNarrowed = q !== '' || used.length > 0 || person !== null
   const lead = person !== null ? 'ofPerson' : next || before ? 'some' : 'all'
   return {
     title: t('matter.many'),
     crumbs: [{label: t('matter.many'), href: null}],
     lead: t(`desk.list.${lead}`, {count: items.length}),
-    search: {action: mattersAddress, q, label: t('desk.list.search'), placeholder: t('desk.list.search'), keep: used},
-    person: {action: mattersAddress, value: person ?? ''},
+    search: {action: mattersPath, q, label: t('desk.list.search'), placeholder: t('desk.list.search'), keep: used},
+    person: {action: mattersPath, value: person ?? ''},
     filters: {
-      action: mattersAddress,
+      action: mattersPath,
       count: used.length,
       keep: q ? [{name: 'q', value: q}] : [],
       fields: formModel({fields, submission: null}, asked, [], t).list,
     },
-    chips: used.map(({name, label}) => ({label, href: listAddress({...asked, [name]: undefined})})),
-    clear: listAddress({q}),
+    chips: used.map(({name, label}) => ({label, href: listPath({...asked, [name]: undefined})})),
+    clear: listPath({q}),
     items,
     next,
-    pager: {more: Boolean(next || before), first: before ? listAddress(asked) : null, next},
+    pager: {more: Boolean(next || before), first: before ? listPath(asked) : null, next},
     empty: {
       why: t(isNarrowed ? 'desk.list.nothingFound' : 'desk.list.none'),
       todo: isNarrowed ? t(person === null ? 'desk.list.tryLess' : 'desk.list.tryExact') : null,
-      action: isNarrowed ? {label: t('desk.list.showAll'), href: mattersAddress} : null,
+      action: isNarrowed ? {label: t('desk.list.showAll'), href: mattersPath} : null,
     },
   }
 }

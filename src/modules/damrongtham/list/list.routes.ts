@@ -3,18 +3,18 @@ import {forbidden, notFound} from '#lib'
 import {cleanText, fiscalYearOf} from '#thai'
 import {type Ctx, queryOf, type Routes, show, wordsFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
-import {entryAddress} from '../entry/entry.ts'
+import {entryPath} from '../entry/entry.ts'
 import {listsOn} from '../lists.ts'
-import {matterSubject, mattersAddress} from '../matter/matter.ts'
+import {matterSubject, mattersPath} from '../matter/matter.ts'
 import {foundByPerson} from './alike.ts'
 import {mattersPage} from './list.page.ts'
 import {listed} from './list.store.ts'
 import {readAsked} from './list.ts'
 
 export function listRoutes(router: Routes, deps: Deps): void {
-  router.get(mattersAddress, (ctx) => showList(ctx as Ctx, deps, null))
+  router.get(mattersPath, (ctx) => showList(ctx as Ctx, deps, null))
   // by POST, so that no name stands in an address
-  router.post(mattersAddress, (ctx) =>
+  router.post(mattersPath, (ctx) =>
     showList(ctx as Ctx, deps, cleanText(String(ctx.state.body.person ?? '')).slice(0, 240)),
   )
 }
@@ -34,6 +34,6 @@ async function showList(ctx: Ctx, deps: Deps, person: string | null): Promise<vo
     listsOn(deps.db, today),
   ])
   const page = mattersPage({asked, rows, person, lists, thisYear: fiscalYearOf(today)}, t)
-  const tabs = centreTabs(caller.ability, mattersAddress, t)
-  show(ctx, deps, 'damrongtham/list/index', {...page, tabs, add: keeps ? entryAddress : null})
+  const tabs = centreTabs(caller.ability, mattersPath, t)
+  show(ctx, deps, 'damrongtham/list/index', {...page, tabs, add: keeps ? entryPath : null})
 }

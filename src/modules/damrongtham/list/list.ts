@@ -1,7 +1,7 @@
 // What is asked of the list of matters.
 import {idPattern} from '#lib'
 import {arabicDigits, cleanText} from '#thai'
-import {mattersAddress} from '../matter/matter.ts'
+import {mattersPath} from '../matter/matter.ts'
 
 export const atOnce = 50
 
@@ -17,9 +17,9 @@ export function readAsked(query: Record<string, string>): Asked {
   return Object.fromEntries(given.filter(([name, value]) => (fits[name] ?? /./).test(value)))
 }
 
-export function listAddress(asked: Partial<Record<keyof Asked, string | undefined>>): string {
+export function listPath(asked: Partial<Record<keyof Asked, string | undefined>>): string {
   const query = new URLSearchParams(Object.entries(asked).filter((pair): pair is [string, string] => Boolean(pair[1])))
-  return query.size > 0 ? `${mattersAddress}?${query}` : mattersAddress
+  return query.size > 0 ? `${mattersPath}?${query}` : mattersPath
 }
 
 export type MatterNumber = {number: number; fiscalYear: number}

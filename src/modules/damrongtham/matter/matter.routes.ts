@@ -8,14 +8,11 @@ import {additionsOfJoined} from '../joining/joining.store.ts'
 import {sections} from '../sections.ts'
 import {matterPage} from './matter.page.ts'
 import {notesOf} from './matter.store.ts'
-import {matterAddress, matterNumber, matterSubject, mattersAddress, noteSubject} from './matter.ts'
+import {matterNumber, matterPath, matterSubject, mattersPath, noteSubject} from './matter.ts'
 import {openMatter} from './opened.ts'
 
 export function matterRoutes(router: Routes, deps: Deps): void {
-  router.get(
-    matterAddress(':id'),
-    async (ctx) => (await showHandedOver(ctx as Ctx, deps)) || showMatter(ctx as Ctx, deps),
-  )
+  router.get(matterPath(':id'), async (ctx) => (await showHandedOver(ctx as Ctx, deps)) || showMatter(ctx as Ctx, deps))
 }
 
 async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
@@ -24,7 +21,7 @@ async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
   if (matter.destroyedOn) {
     const [title, above] = [
       t('matter.title', {number: matterNumber(matter)}),
-      [{label: t('matter.many'), href: mattersAddress}],
+      [{label: t('matter.many'), href: mattersPath}],
     ]
     return showDestroyed(ctx, deps, {subject: matterSubject, id, title, above, destroyedOn: matter.destroyedOn})
   }

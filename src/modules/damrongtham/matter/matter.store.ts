@@ -1,5 +1,5 @@
 import {canSome, entity, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
-import {matterAddress, matterNumber, matterSubject, noteSubject} from './matter.ts'
+import {matterNumber, matterPath, matterSubject, noteSubject} from './matter.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -26,7 +26,7 @@ export const matters = entity('matter', {
     label: 'matter.one',
     words: 'matter',
     table: 'matter',
-    href: matterAddress,
+    href: matterPath,
     routine: ['damrongtham.matter.found-by-person'],
     abilities({allow, provinces}) {
       const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})

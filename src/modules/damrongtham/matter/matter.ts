@@ -6,9 +6,9 @@ import type {Day} from '#thai'
 export const matterSubject = 'Matter'
 export const noteSubject = 'MatterNote'
 
-export const deskAddress = '/damrongtham'
-export const mattersAddress = `${deskAddress}/matters`
-export const matterAddress = (id: string): string => `${mattersAddress}/${id}`
+export const deskPath = '/damrongtham'
+export const mattersPath = `${deskPath}/matters`
+export const matterPath = (id: string): string => `${mattersPath}/${id}`
 
 export const matterNumber = ({number, fiscalYear}: {number: number; fiscalYear: number}): string =>
   `${number}/${fiscalYear}`
@@ -61,6 +61,6 @@ export const stateBadge = ({state, outcome}: {state: MatterState; outcome: Outco
 })
 
 export const matterCrumbs = (matter: {id: string; number: number; fiscalYear: number}, t: Translate) => [
-  {label: t('matter.many'), href: mattersAddress},
-  {label: matterNumber(matter), href: matterAddress(matter.id)},
+  {label: t('matter.many'), href: mattersPath},
+  {label: matterNumber(matter), href: matterPath(matter.id)},
 ]

@@ -2,7 +2,7 @@ import {type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, changing} from '#web'
 import {matters} from './matter.store.ts'
-import {matterAddress, matterSubject} from './matter.ts'
+import {matterPath, matterSubject} from './matter.ts'
 import type {MatterTable} from './tables.ts'
 
 /** The matter of the address. @throws Refusal not-found; forbidden */
@@ -15,4 +15,4 @@ export async function openMatter(ctx: Ctx, {db}: Deps, action: Action<'Matter'> 
 }
 
 /** The `submit` of forms that change the matter of their address and lead back to it. */
-export const changeMatter = changing(openMatter, matterAddress)
+export const changeMatter = changing(openMatter, matterPath)

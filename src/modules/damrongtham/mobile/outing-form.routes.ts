@@ -19,20 +19,12 @@ import {
 import {pictureFields} from '../field/pictures.ts'
 import {listsOn} from '../lists.ts'
 import {placeOf} from '../matter/matter.page.ts'
-import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import * as act from './outing.actions.ts'
 import {outingCrumbs, outingName} from './outing.page.ts'
 import {outings, outingsBetween, takenAt} from './outing.store.ts'
-import {
-  mobileAddress,
-  type OutingTable,
-  outingAddress,
-  outingSubject,
-  servedIn,
-  serviceField,
-  servicesFor,
-} from './outing.ts'
+import {mobilePath, type OutingTable, outingPath, outingSubject, servedIn, serviceField, servicesFor} from './outing.ts'
 
 /** The outing of the address. @throws Refusal not-found; forbidden */
 export async function openOuting(ctx: Ctx, {db}: Deps, action: Action<'Outing'> = 'keep'): Promise<OutingTable> {
@@ -102,25 +94,25 @@ const forms: Record<string, Form> = {
   result: {shown: reportShown, act: act.reportOuting},
 }
 
-const changeOuting = changing(openOuting, outingAddress, 'outing.said.')
+const changeOuting = changing(openOuting, outingPath, 'outing.said.')
 
 export function outingFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: outingAddress('new'),
+    path: outingPath('new'),
     show: (ctx, given) => showPlanning(ctx, deps, given),
     submit: async (ctx) => {
       const unitId = await ownProvince(ctx, deps)
-      const plan = async (tx: Tx) => outingAddress(await act.planOuting(tx, unitId, ctx.state.body))
+      const plan = async (tx: Tx) => outingPath(await act.planOuting(tx, unitId, ctx.state.body))
       return {location: await transact(deps, callerOf(ctx), plan), said: {key: 'outing.said.new'}, created: true}
     },
   })
   for (const [name, form] of Object.entries(forms))
     formRoute(router, {
-      path: `${outingAddress(':id')}/${name}`,
+      path: `${outingPath(':id')}/${name}`,
       async show(ctx, given) {
         const [outing, t] = [await openOuting(ctx, deps), wordsFor(ctx)]
         const {fields, values} = await form.shown(outing, ctx, deps)
-        const [title, back, {version}] = [t(`outing.way.${name}`), outingAddress(outing.id), outing]
+        const [title, back, {version}] = [t(`outing.way.${name}`), outingPath(outing.id), outing]
         const above = [...outingCrumbs(outing, t), {label: outing.villages, href: back}]
         const lead = outingName(outing, ctx.state.lang)
         const at = {title, above, lead, verb: title, action: `${back}/${name}`, back, version}
@@ -129,7 +121,7 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
       submit: (ctx) => changeOuting(ctx, deps, name, (tx, id) => form.act(tx, id, ctx.state)),
     })
   formRoute(router, {
-    path: `${matterAddress(':id')}/outing`,
+    path: `${matterPath(':id')}/outing`,
     show: (ctx, given) => showTie(ctx, deps, given),
     submit: (ctx) => changeMatter(ctx, deps, 'outing.said.tie', (tx, id) => act.retie(tx, id, ctx.state.body)),
   })
@@ -138,8 +130,8 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
 async function showPlanning(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   await ownProvince(ctx, deps)
   const t = wordsFor(ctx)
-  const [title, above] = [t('outing.way.new'), [{label: t('outing.many'), href: mobileAddress}]]
-  const at = {title, above, lead: t('outing.planLead'), verb: title, action: outingAddress('new'), back: mobileAddress}
+  const [title, above] = [t('outing.way.new'), [{label: t('outing.many'), href: mobilePath}]]
+  const at = {title, above, lead: t('outing.planLead'), verb: title, action: outingPath('new'), back: mobilePath}
   show(ctx, deps, 'form', formPage(at, (await planShown(null, ctx, deps)).fields, given, t), given.status)
 }
 
@@ -156,7 +148,7 @@ async function showTie(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   ]
   const options = offered.map((outing) => ({value: outing.id, label: outingName(outing, ctx.state.lang)}))
   const field = {name: 'mobile', kind: 'select', label: 'outing.takenAt', blank: 'outing.atNone', options} as const
-  const [title, above, back] = [t('outing.way.tie'), matterCrumbs({...matter, id}, t), matterAddress(id)]
+  const [title, above, back] = [t('outing.way.tie'), matterCrumbs({...matter, id}, t), matterPath(id)]
   const at = {title, above, lead: matter.title, verb: title, action: `${back}/outing`, back}
   show(ctx, deps, 'form', formPage(at, [field], given, t, {mobile: there?.outingId ?? ''}), given.status)
 }

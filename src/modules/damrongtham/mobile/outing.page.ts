@@ -3,29 +3,21 @@ import type {ShownFile} from '#services/files'
 import {type Day, fiscalYearOf, formatDay, type Lang} from '#thai'
 import {picturesOf} from '../field/pictures.ts'
 import {placeOf} from '../matter/matter.page.ts'
-import {matterAddress, matterNumber, mattersAddress, stateBadge} from '../matter/matter.ts'
+import {matterNumber, matterPath, mattersPath, stateBadge} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import {type mattersTaken, takenAt} from './outing.store.ts'
-import {
-  mobileAddress,
-  type OutingTable,
-  outingAddress,
-  outingBadge,
-  type Served,
-  servedIn,
-  servedInAll,
-} from './outing.ts'
+import {mobilePath, type OutingTable, outingBadge, outingPath, type Served, servedIn, servedInAll} from './outing.ts'
 
 type Taken = Awaited<ReturnType<typeof mattersTaken>>
 type Reader = {today: Day; lang: Lang; keeps: boolean}
 
-export const yearAddress = (year: number): string => `${mobileAddress}?year=${year}`
+export const yearPath = (year: number): string => `${mobilePath}?year=${year}`
 
 export const outingName = ({onDay, villages}: Pick<OutingTable, 'onDay' | 'villages'>, lang: Lang): string =>
   `${formatDay(onDay, lang, 'short')} ${villages}`
 
 export const outingCrumbs = ({onDay}: OutingTable, t: Translate) => [
-  {label: t('outing.many'), href: yearAddress(fiscalYearOf(onDay))},
+  {label: t('outing.many'), href: yearPath(fiscalYearOf(onDay))},
 ]
 
 const linesOf = (text: string | null) => (text ?? '').split('\n').filter(Boolean)
@@ -37,9 +29,9 @@ const servicesOf = (served: Served) => ({
 })
 
 function waysOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
-  const way = (name: string, href = `${outingAddress(id)}/${name}`) => ({name, label: t(`outing.way.${name}`), href})
+  const way = (name: string, href = `${outingPath(id)}/${name}`) => ({name, label: t(`outing.way.${name}`), href})
   // its link is opened before leaving for a village without a line
-  const matter = way('matter', `${mattersAddress}/new?mobile=${id}`)
+  const matter = way('matter', `${mattersPath}/new?mobile=${id}`)
   const [edit, result, later, cancel] = [way('edit'), way('result'), way('postponement'), way('cancellation')]
   if (state === 'cancelled') return {next: [], otherWays: [later]}
   if (state === 'held') return {next: [], otherWays: [matter, result, edit, cancel]}
@@ -62,7 +54,7 @@ export function outingPage(outing: OutingTable, taken: Taken, files: ShownFile[]
     crumbs: [...outingCrumbs(outing, t), {label: villages, href: null}],
     badge: outingBadge(outing, today, t),
     ...(keeps ? waysOf(outing, today, t) : {next: [], otherWays: []}),
-    print: `${outingAddress(id)}/print`,
+    print: `${outingPath(id)}/print`,
     facts: [
       ...fact('onDay', formatDay(onDay, lang, 'long')),
       ...fact('postponedFrom', postponedFrom && formatDay(postponedFrom, lang, 'long')),
@@ -76,7 +68,7 @@ export function outingPage(outing: OutingTable, taken: Taken, files: ShownFile[]
     remarks: linesOf(outing.remarks),
     pictures: picturesOf(files),
     matters: taken.map((matter) => ({
-      href: matterAddress(matter.id),
+      href: matterPath(matter.id),
       named: matterNumber(matter),
       about: matter.title,
       topic: matter.topic,
@@ -94,7 +86,7 @@ export function yearPage(year: number, all: OutingTable[], taken: Taken, {today,
     year,
     title: t('outing.year', {year}),
     items: all.map((outing) => ({
-      href: outingAddress(outing.id),
+      href: outingPath(outing.id),
       onDay: outing.onDay,
       villages: outing.villages,
       place: placeOf({...outing, spot: null}),
@@ -115,9 +107,9 @@ export function yearPage(year: number, all: OutingTable[], taken: Taken, {today,
 
 export const outingSection: Section = async ({deps, matter, may, lang, t}) => {
   const there = await takenAt(deps.db, matter.id)
-  const tie = {name: 'outing', label: t('outing.way.tie'), href: `${matterAddress(matter.id)}/outing`, next: false}
+  const tie = {name: 'outing', label: t('outing.way.tie'), href: `${matterPath(matter.id)}/outing`, next: false}
   const ways = may.keep && (there || matter.channel.includes('เคลื่อนที่')) ? [tie] : []
   if (!there) return {ways}
-  const fact = {label: t('outing.takenAt'), value: outingName(there, lang), href: outingAddress(there.outingId)}
+  const fact = {label: t('outing.takenAt'), value: outingName(there, lang), href: outingPath(there.outingId)}
   return {ways, aside: {view: 'damrongtham/mobile/_taken', model: {facts: [{...fact, note: null}]}}}
 }

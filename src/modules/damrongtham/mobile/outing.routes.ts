@@ -6,25 +6,25 @@ import {timelineFor} from '#services/history'
 import {fiscalYearOf, type Lang} from '#thai'
 import {type Ctx, queryOf, type Routes, show, wordsFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
-import {outingPage, yearAddress, yearPage} from './outing.page.ts'
+import {outingPage, yearPage, yearPath} from './outing.page.ts'
 import {mattersTaken, outingsOfYear} from './outing.store.ts'
-import {mobileAddress, outingAddress, outingSubject} from './outing.ts'
+import {mobilePath, outingPath, outingSubject} from './outing.ts'
 import {openOuting, outingFormRoutes} from './outing-form.routes.ts'
 
 export function outingRoutes(router: Routes, deps: Deps): void {
   outingFormRoutes(router, deps)
-  router.get(mobileAddress, (ctx) => showYear(ctx as Ctx, deps))
-  router.get(`${mobileAddress}/print`, async (ctx) => {
+  router.get(mobilePath, (ctx) => showYear(ctx as Ctx, deps))
+  router.get(`${mobilePath}/print`, async (ctx) => {
     const page = await readYear(ctx as Ctx, deps, 'th')
-    const sheet = {...page, crumbs: [], back: yearAddress(page.year)}
+    const sheet = {...page, crumbs: [], back: yearPath(page.year)}
     await showDocument(ctx as Ctx, deps, 'damrongtham/mobile/year-sheet', sheet)
   })
-  router.get(outingAddress(':id'), (ctx) => showOuting(ctx as Ctx, deps))
-  router.get(`${outingAddress(':id')}/print`, async (ctx) => {
+  router.get(outingPath(':id'), (ctx) => showOuting(ctx as Ctx, deps))
+  router.get(`${outingPath(':id')}/print`, async (ctx) => {
     const page = await readOuting(ctx as Ctx, deps, 'th')
     // the sheet goes to other offices, and the words of a matter may name people
     const matters = page.matters.map(({named, topic, badge}) => ({named, topic, badge}))
-    const sheet = {...page, matters, crumbs: [], back: outingAddress(page.id)}
+    const sheet = {...page, matters, crumbs: [], back: outingPath(page.id)}
     await showDocument(ctx as Ctx, deps, 'damrongtham/mobile/sheet', sheet)
   })
 }
@@ -44,10 +44,10 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'damrongtham/mobile/index', {
     ...page,
     crumbs: [{label: t('outing.many'), href: null}],
-    tabs: centreTabs(caller.ability, mobileAddress, t),
-    years: [page.year - 1, page.year + 1].map((year) => ({year, href: yearAddress(year)})),
-    add: canSome(caller.ability, 'keep', outingSubject) ? outingAddress('new') : null,
-    print: `${mobileAddress}/print?year=${page.year}`,
+    tabs: centreTabs(caller.ability, mobilePath, t),
+    years: [page.year - 1, page.year + 1].map((year) => ({year, href: yearPath(year)})),
+    add: canSome(caller.ability, 'keep', outingSubject) ? outingPath('new') : null,
+    print: `${mobilePath}/print?year=${page.year}`,
     empty: {why: t('outing.none'), todo: null, action: null},
   })
 }

@@ -1,7 +1,7 @@
 import {type Ability, entity, type Reader, visible, withEvents} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {matterSubject} from '../matter/matter.ts'
-import {outingAddress, outingSubject, servedIn} from './outing.ts'
+import {outingPath, outingSubject, servedIn} from './outing.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -17,7 +17,7 @@ export const outings = entity('outing', {
   page: {
     label: 'outing.one',
     words: 'outing',
-    href: outingAddress,
+    href: outingPath,
     abilities({allow, provinces}) {
       const keepers = provinces('centre-head', 'centre-officer')
       allow(['read', 'keep'], outingSubject, {unitId: {$in: keepers}})

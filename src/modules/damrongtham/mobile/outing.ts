@@ -2,7 +2,7 @@
 import {createHash} from 'node:crypto'
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import {deskAddress} from '../matter/matter.ts'
+import {deskPath} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
@@ -36,8 +36,8 @@ export type OutingTable = {
 }
 
 export const outingSubject = 'Outing'
-export const mobileAddress = `${deskAddress}/mobile`
-export const outingAddress = (id: string): string => `${mobileAddress}/${id}`
+export const mobilePath = `${deskPath}/mobile`
+export const outingPath = (id: string): string => `${mobilePath}/${id}`
 
 export type Served = [service: string, count: number][]
 

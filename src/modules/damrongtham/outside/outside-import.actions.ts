@@ -14,7 +14,7 @@ import {matterNumber, natures} from '../matter/matter.ts'
 import {indexesOf} from '../matter/petitioner.ts'
 import {putNumber} from './outside.actions.ts'
 import {headingsIn, layoutOf, mattersLike, numbersKeyed} from './outside.store.ts'
-import {keyOf, type Outside, provinceKept, systemAddress} from './outside.ts'
+import {keyOf, type Outside, provinceKept, systemPath} from './outside.ts'
 import {type Field, outsideForm, type RowInput, rowInput} from './outside-form.ts'
 
 /** @throws Refusal not-found */
@@ -26,7 +26,7 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
   const form = outsideForm(system, headingsIn(await layoutOf(db, outside)), lists)
   return {
     office: {area: 'damrongtham', unitId: outside.unitId},
-    from: {label: 'outside.import.title', href: systemAddress(system, '/import')},
+    from: {label: 'outside.import.title', href: systemPath(system, '/import')},
     form,
     atOnce: true,
     async take(tx, _taken, table) {
@@ -40,7 +40,7 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
       )
       if (problems.length > 0) throw invalid(problems)
       const values = await takeRows(tx, deps, outside, rows, lists)
-      return {location: systemAddress(system), said: {key: 'outside.import.said', values}}
+      return {location: systemPath(system), said: {key: 'outside.import.said', values}}
     },
   }
 }

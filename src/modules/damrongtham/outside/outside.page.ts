@@ -3,19 +3,19 @@ import {newId} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {readSetting} from '#services/settings'
 import {type FieldDefinition, formModel, type Given} from '#web'
-import {deskAddress, matterAddress, matterNumber} from '../matter/matter.ts'
+import {deskPath, matterNumber, matterPath} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import {progressOf} from '../report/report.ts'
 import {numbersOf, type Waiting} from './outside.store.ts'
-import {longestReference, numberAddress, type SheetField, systemAddress} from './outside.ts'
+import {longestReference, numberPath, type SheetField, systemPath} from './outside.ts'
 
 export const pageSize = 50
 
 export const numberField = (matterId: string): string => `number-${matterId}`
 
 export const outsideCrumbs = (system: string, t: Translate) => [
-  {label: t('centreReport.centre'), href: deskAddress},
-  {label: t('outside.many'), href: systemAddress(system)},
+  {label: t('centreReport.centre'), href: deskPath},
+  {label: t('outside.many'), href: systemPath(system)},
 ]
 
 type Read = {system: string; systems: string[]; rows: Waiting[]; total: number; after: string | null}
@@ -34,16 +34,16 @@ export function waitingPage({system, systems, rows, total, after}: Read, given: 
   const values = {...Object.fromEntries(shown.map(({id, reference}) => [numberField(id), reference])), ...given.values}
   const form = formModel({fields, submission: newId()}, values, given.problems, t)
   const ticked = [given.values?.keyed ?? []].flat()
-  const [here, last] = [systemAddress(system), rows.length > pageSize ? shown.at(-1) : undefined]
-  const link = (name: string, end: string, icon: string) => ({label: t(name), href: systemAddress(system, end), icon})
+  const [here, last] = [systemPath(system), rows.length > pageSize ? shown.at(-1) : undefined]
+  const link = (name: string, end: string, icon: string) => ({label: t(name), href: systemPath(system, end), icon})
   return {
     title: t('outside.many'),
     crumbs: outsideCrumbs(system, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
     lead: t('outside.lead', {system, count: total}),
     system,
     total,
-    systems: systems.map((name) => ({label: name, href: systemAddress(name), current: name === system})),
-    export: {href: systemAddress(system, '/export.xlsx'), count: total},
+    systems: systems.map((name) => ({label: name, href: systemPath(name), current: name === system})),
+    export: {href: systemPath(system, '/export.xlsx'), count: total},
     menu: [link('outside.import.title', '/import', 'sheet'), link('outside.layout.title', '/columns', 'pencil')],
     action: after ? `${here}&after=${after}` : here,
     form,
@@ -52,7 +52,7 @@ export function waitingPage({system, systems, rows, total, after}: Read, given: 
       const mine = ticked.find((each) => each.startsWith(`${row.id}.`))
       return {
         id: row.id,
-        href: matterAddress(row.id),
+        href: matterPath(row.id),
         ours: matterNumber(row),
         name: row.title,
         receivedOn: row.receivedOn,
@@ -96,9 +96,7 @@ export const outsideSection: Section = async ({deps: {db, clock}, matter, may, t
       reference,
       note: keyedOn ? t(note, {day: keyedOn}) : t('outside.new'),
       href:
-        may.keep && systems.includes(system)
-          ? `${numberAddress(matter.id)}?system=${encodeURIComponent(system)}`
-          : null,
+        may.keep && systems.includes(system) ? `${numberPath(matter.id)}?system=${encodeURIComponent(system)}` : null,
     }
   })
   return items.length > 0 ? {aside: {view: 'damrongtham/outside/_numbers', model: {items}}} : {}

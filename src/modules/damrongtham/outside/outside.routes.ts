@@ -22,7 +22,7 @@ import {
 import {flag, readForm} from '#web/fields'
 import {barredAmong} from '../concern/concern.store.ts'
 import {centreTabs} from '../desk/tabs.ts'
-import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import {withoutUnknown} from '../petitioner/naming.ts'
@@ -33,12 +33,12 @@ import {countWaiting, headingsIn, layoutOf, listWaiting, numberIn} from './outsi
 import {
   layoutInput,
   longestReference,
-  numberAddress,
-  outsideAddress,
+  numberPath,
+  outsidePath,
   provinceKept,
   referenceField,
   sheetFields,
-  systemAddress,
+  systemPath,
   usualHeadings,
 } from './outside.ts'
 import {mostRows} from './outside-form.ts'
@@ -46,13 +46,13 @@ import {mostRows} from './outside-form.ts'
 export function outsideRoutes(router: Routes, deps: Deps): void {
   const form = (path: string, showIt: typeof showList, submit: typeof submitTicks) =>
     formRoute(router, {path, show: (ctx, given) => showIt(ctx, deps, given), submit: (ctx) => submit(ctx, deps)})
-  form(outsideAddress, showList, submitTicks)
-  form(`${outsideAddress}/columns`, showColumns, submitColumns)
-  form(`${outsideAddress}/import`, showImport, async (ctx) =>
+  form(outsidePath, showList, submitTicks)
+  form(`${outsidePath}/columns`, showColumns, submitColumns)
+  form(`${outsidePath}/import`, showImport, async (ctx) =>
     receiveTable(ctx, deps, 'outside', {system: (await asked(ctx, deps)).system}),
   )
-  form(numberAddress(':id'), showNumber, submitNumber)
-  router.get(`${outsideAddress}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, deps))
+  form(numberPath(':id'), showNumber, submitNumber)
+  router.get(`${outsidePath}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, deps))
 }
 
 /** The system of the address, or the first. @throws Refusal not-found */
@@ -72,7 +72,7 @@ async function showList(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     countWaiting(deps.db, ability, outside),
   ])
   const page = waitingPage({...names, rows, total, after}, given, wordsFor(ctx))
-  const tabs = centreTabs(ability, outsideAddress, wordsFor(ctx))
+  const tabs = centreTabs(ability, outsidePath, wordsFor(ctx))
   show(ctx, deps, 'damrongtham/outside/list', {...page, tabs}, given.status)
 }
 
@@ -95,7 +95,7 @@ async function submitTicks(ctx: Ctx, deps: Deps): Promise<Done> {
   }))
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await keepNumbers(tx, outside, all)
-    return systemAddress(system)
+    return systemPath(system)
   })
   return {location, said: {key: 'outside.said', values: {count: ids.length}}}
 }
@@ -111,8 +111,8 @@ async function showNumber(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: matterCrumbs(matter, t),
     lead: t('outside.numberLead', {system}),
     verb: t('outside.save'),
-    action: `${numberAddress(matter.id)}?system=${encodeURIComponent(system)}`,
-    back: matterAddress(matter.id),
+    action: `${numberPath(matter.id)}?system=${encodeURIComponent(system)}`,
+    back: matterPath(matter.id),
     version: there?.version ?? 0,
     hidden: [{name: 'seen', value: String(given.values?.seen ?? matter.version)}],
   }
@@ -140,8 +140,8 @@ async function showColumns(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: outsideCrumbs(system, t),
     lead: t('outside.layout.lead', {system}),
     verb: t('outside.save'),
-    action: systemAddress(system, '/columns'),
-    back: systemAddress(system),
+    action: systemPath(system, '/columns'),
+    back: systemPath(system),
     version: layout?.version ?? 0,
   }
   const fields = sheetFields.map(
@@ -157,7 +157,7 @@ async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
   const {version: was, ...headings} = readForm(layoutInput, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await chooseColumns(tx, outside, headings, was)
-    return systemAddress(system)
+    return systemPath(system)
   })
   return {location, said: {key: 'outside.layout.said'}}
 }
@@ -169,8 +169,8 @@ async function showImport(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: outsideCrumbs(system, t),
     lead: t('outside.import.lead', {system}),
     verb: t('outside.import.verb'),
-    action: systemAddress(system, '/import'),
-    back: systemAddress(system),
+    action: systemPath(system, '/import'),
+    back: systemPath(system),
   }
   show(ctx, deps, 'form', formPage(place, [tableField('outside.import.file', mostRows)], given, t), given.status)
 }

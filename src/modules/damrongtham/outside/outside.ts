@@ -4,7 +4,7 @@ import {type Ability, branches, can, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {optionalNumberText, optionalText} from '#web/fields'
-import {deskAddress, matterAddress, matterSubject} from '../matter/matter.ts'
+import {deskPath, matterPath, matterSubject} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
@@ -39,10 +39,10 @@ export type OutsideNumber = {
 /** One other system, for one province. */
 export type Outside = {unitId: string; systemName: string}
 
-export const outsideAddress = `${deskAddress}/outside`
-export const systemAddress = (system: string, end = ''): string =>
-  `${outsideAddress}${end}?system=${encodeURIComponent(system)}`
-export const numberAddress = (matterId: string): string => `${matterAddress(matterId)}/outside`
+export const outsidePath = `${deskPath}/outside`
+export const systemPath = (system: string, end = ''): string =>
+  `${outsidePath}${end}?system=${encodeURIComponent(system)}`
+export const numberPath = (matterId: string): string => `${matterPath(matterId)}/outside`
 
 /** The same however a number is spaced or its digits are written. */
 export const keyOf = (reference: string): string => arabicDigits(reference).replace(/\s/g, '').toLowerCase()

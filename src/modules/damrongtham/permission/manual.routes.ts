@@ -20,11 +20,11 @@ import {
 import {publishManual, reviseManual, withdrawManual} from './manual.actions.ts'
 import {feeOf, manualModel, tabsOf, topCrumb} from './permission.page.ts'
 import {currentManuals, editionsOf, manuals} from './permission.store.ts'
-import {listIn, manualAddress, manualSubject, manualsAddress, publicManualsAddress} from './permission.ts'
+import {listIn, manualPath, manualSubject, manualsPath, publicManualsPath} from './permission.ts'
 import type {ManualTable} from './tables.ts'
 
 const field = fieldsIn('manual')
-const above = (t: Translate) => [topCrumb(t), {label: t('manual.many'), href: manualsAddress}]
+const above = (t: Translate) => [topCrumb(t), {label: t('manual.many'), href: manualsPath}]
 const byTitle = (one: ManualTable, other: ManualTable) => inThaiOrder(one.title, other.title)
 const badgeOf = ({state}: ManualTable, t: Translate) => ({
   tone: state === 'current' ? 'good' : 'neutral',
@@ -44,8 +44,8 @@ export async function openManual(
 }
 
 export function manualRoutes(router: Routes, deps: Deps): void {
-  router.get(manualsAddress, (ctx) => showList(ctx as Ctx, deps))
-  for (const path of [`${manualsAddress}/new`, `${manualAddress(':id')}/edition`])
+  router.get(manualsPath, (ctx) => showList(ctx as Ctx, deps))
+  for (const path of [`${manualsPath}/new`, `${manualPath(':id')}/edition`])
     formRoute(router, {
       path,
       show: (ctx, given) => showForm(ctx, deps, given),
@@ -53,20 +53,20 @@ export function manualRoutes(router: Routes, deps: Deps): void {
         const [{id}, {body, caller}] = [ctx.params, ctx.state]
         if (!canSome(caller.ability, 'keep', manualSubject)) throw notFound()
         const location = await transact(deps, callerOf(ctx), async (tx) =>
-          manualAddress(await (id === undefined ? publishManual(tx, body) : reviseManual(tx, id, body))),
+          manualPath(await (id === undefined ? publishManual(tx, body) : reviseManual(tx, id, body))),
         )
         return {location, said: {key: 'manual.said.published'}, created: true}
       },
     })
-  router.get(manualAddress(':id'), (ctx) => showManual(ctx as Ctx, deps))
-  actionRoute(router, `${manualAddress(':id')}/withdrawal`, (ctx) =>
-    changing(openManual, manualAddress)(ctx, deps, 'manual.said.withdrawn', withdrawManual),
+  router.get(manualPath(':id'), (ctx) => showManual(ctx as Ctx, deps))
+  actionRoute(router, `${manualPath(':id')}/withdrawal`, (ctx) =>
+    changing(openManual, manualPath)(ctx, deps, 'manual.said.withdrawn', withdrawManual),
   )
 }
 
 /** Behind the centre's door. */
 export function publicManualRoutes(router: Routes, deps: Deps): void {
-  router.get(publicManualsAddress, async (ctx) => {
+  router.get(publicManualsPath, async (ctx) => {
     const t = wordsFor(ctx as Ctx)
     const all = (await currentManuals(deps.db)).sort(byTitle).map((manual) => manualModel(manual, t))
     show(ctx as Ctx, deps, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
@@ -78,7 +78,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   if (!canSome(ability, 'read', manualSubject)) throw notFound()
   const rows = await manuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
   const items = rows.sort(byTitle).map((row) => ({
-    href: manualAddress(row.id),
+    href: manualPath(row.id),
     name: row.title,
     under: row.agency,
     days: String(row.days),
@@ -89,7 +89,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const place = {
     title: t('manual.many'),
     crumbs: [topCrumb(t), {label: t('manual.many'), href: null}],
-    ...(keeps && {lead: t('manual.lead'), add: `${manualsAddress}/new`, addLabel: t('manual.add')}),
+    ...(keeps && {lead: t('manual.lead'), add: `${manualsPath}/new`, addLabel: t('manual.add')}),
     ...tabsOf('manuals', t),
     empty: {why: t('manual.none'), todo: null, action: null},
   }
@@ -125,8 +125,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: above(t),
     lead: t('manual.formLead'),
     verb: t('manual.publish'),
-    action: old ? `${manualAddress(old.id)}/edition` : `${manualsAddress}/new`,
-    back: old ? manualAddress(old.id) : manualsAddress,
+    action: old ? `${manualPath(old.id)}/edition` : `${manualsPath}/new`,
+    back: old ? manualPath(old.id) : manualsPath,
   }
   const values = old && {
     title: old.title,
@@ -141,22 +141,22 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
   const [manual, t] = [await openManual(ctx, deps), wordsFor(ctx)]
-  const [address, keeps] = [manualAddress(manual.id), can(ctx.state.caller.ability, 'keep', manualSubject, manual)]
+  const [path, keeps] = [manualPath(manual.id), can(ctx.state.caller.ability, 'keep', manualSubject, manual)]
   const takes = keeps && manual.state === 'current'
-  const withdrawal = {action: `${address}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
+  const withdrawal = {action: `${path}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
   const editions = await editionsOf(deps.db, manual.firstId ?? manual.id)
   show(ctx, deps, 'damrongtham/permission/manual', {
     ...manualModel(manual, t),
     title: manual.title,
     crumbs: [...above(t), {label: manual.title, href: null}],
     badge: badgeOf(manual, t),
-    receive: takes ? `${address}/request` : null,
-    revise: keeps && manual.state !== 'replaced' ? `${address}/edition` : null,
+    receive: takes ? `${path}/request` : null,
+    revise: keeps && manual.state !== 'replaced' ? `${path}/edition` : null,
     withdraw: takes ? confirmButton(withdrawal, t) : null,
-    everybody: publicManualsAddress,
+    everybody: publicManualsPath,
     editions: editions.map(({id, edition, publishedOn, recordedByName}) => ({
       label: t('manual.published', {edition, day: publishedOn}),
-      href: id === manual.id ? null : manualAddress(id),
+      href: id === manual.id ? null : manualPath(id),
       by: recordedByName,
     })),
   })

@@ -2,7 +2,7 @@ import type {JudgedSubject, Subject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import {delaysOf, requestsJudged} from './permission.store.ts'
-import {requestAddress, requestSubject} from './permission.ts'
+import {requestPath, requestSubject} from './permission.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
@@ -54,5 +54,5 @@ export const judgedRequest: JudgedSubject = {
         }
       })
   },
-  mend: requestAddress,
+  mend: requestPath,
 }

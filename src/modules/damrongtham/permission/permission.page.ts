@@ -10,19 +10,19 @@ import {
   contactPurpose,
   duesOfRequest,
   listIn,
-  manualAddress,
-  manualsAddress,
-  requestAddress,
+  manualPath,
+  manualsPath,
   requestBadge,
-  requestsAddress,
+  requestPath,
+  requestsPath,
 } from './permission.ts'
 import type {ManualTable, RequestTable} from './tables.ts'
 
-export const topCrumb = (t: Translate) => ({label: t('permission.many'), href: requestsAddress})
+export const topCrumb = (t: Translate) => ({label: t('permission.many'), href: requestsPath})
 
 export const tabsOf = (current: 'open' | 'ended' | 'manuals', t: Translate) => ({
   tabsLabel: t('permission.many'),
-  tabs: Object.entries({open: requestsAddress, ended: `${requestsAddress}?ended=yes`, manuals: manualsAddress}).map(
+  tabs: Object.entries({open: requestsPath, ended: `${requestsPath}?ended=yes`, manuals: manualsPath}).map(
     ([name, href]) => ({label: t(`permission.tab.${name}`), href, current: name === current}),
   ),
 })
@@ -60,13 +60,13 @@ export function requestPage(
   {keys, keeps, lang, t}: {keys: Keys | null; keeps: boolean; lang: Lang; t: Translate},
 ) {
   const {request, manual, delays, today} = it
-  const [address, number, lacking] = [requestAddress(request.id), matterNumber(request), listIn(request.lacking)]
+  const [path, number, lacking] = [requestPath(request.id), matterNumber(request), listIn(request.lacking)]
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const paper = (name: string, query = '') => ({
     label: t(`permission.paper.${name}`),
-    href: `${address}/papers/${name}${query}`,
+    href: `${path}/papers/${name}${query}`,
   })
-  const ways = keeps ? waysOf(requestSteps, it, 'permission', address, t) : []
+  const ways = keeps ? waysOf(requestSteps, it, 'permission', path, t) : []
   const facts = {
     applicant: request.applicant,
     contact: keeps && keys ? contactOf(keys, request) : null,
@@ -85,7 +85,7 @@ export function requestPage(
     badge: requestBadge(request, today, t),
     manual: {
       label: t('manual.ofEdition', {title: manual.title, edition: manual.edition}),
-      href: manualAddress(manual.id),
+      href: manualPath(manual.id),
     },
     due: dueCallout(duesOfRequest(it), today, t),
     next: ways.filter(({next}) => next),

@@ -6,7 +6,7 @@ import {formatBaht} from '#thai'
 import {facts, type Leaf, longDay, numbered, paperOf, paperView} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {delayOf, manualOf, requestOf} from './permission.store.ts'
-import {listIn, requestAddress} from './permission.ts'
+import {listIn, requestPath} from './permission.ts'
 import type {ManualTable, RequestTable} from './tables.ts'
 
 async function draw(
@@ -18,7 +18,7 @@ async function draw(
   const request = await requestOf(db, id)
   const leaves = request && leavesOf(request, await manualOf(db, request.manualId))
   if (!request || !leaves) return null
-  const about = {unitId: request.unitId, reference: `คำขอที่ ${matterNumber(request)}`, back: requestAddress(id)}
+  const about = {unitId: request.unitId, reference: `คำขอที่ ${matterNumber(request)}`, back: requestPath(id)}
   return paperOf(deps, db, about, leaves)
 }
 

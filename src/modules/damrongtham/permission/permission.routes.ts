@@ -26,16 +26,9 @@ import {requestPage, tabsOf, topCrumb} from './permission.page.ts'
 import {requestPapers} from './permission.papers.ts'
 import {asOptions, field, requestSteps} from './permission.steps.ts'
 import {delaysOf, requests, requestsListed} from './permission.store.ts'
-import {
-  manualAddress,
-  manualsAddress,
-  requestAddress,
-  requestBadge,
-  requestSubject,
-  requestsAddress,
-} from './permission.ts'
+import {manualPath, manualsPath, requestBadge, requestPath, requestSubject, requestsPath} from './permission.ts'
 
-const one = requestAddress(':id')
+const one = requestPath(':id')
 const pageSize = 50
 
 async function openRequest(ctx: Ctx, {db}: Deps, action: Action<'PermissionRequest'> = 'read') {
@@ -46,19 +39,19 @@ async function openRequest(ctx: Ctx, {db}: Deps, action: Action<'PermissionReque
   return request
 }
 
-const changeRequest = changing(openRequest, requestAddress)
+const changeRequest = changing(openRequest, requestPath)
 
 export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
-  router.get(requestsAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(requestsPath, (ctx) => showList(ctx as Ctx, deps))
   router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
   router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${manualAddress(':id')}/request`,
+    path: `${manualPath(':id')}/request`,
     show: (ctx, given) => showCounter(ctx, deps, given),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
-        requestAddress(await receiveRequest(tx, deps, String(ctx.params.id), ctx.state.body)),
+        requestPath(await receiveRequest(tx, deps, String(ctx.params.id), ctx.state.body)),
       )
       return {location, said: {key: 'permission.receive.said'}, created: true}
     },
@@ -67,7 +60,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     path: `${one}/:step`,
     async show(ctx, given) {
       const request = await openRequest(ctx, deps, 'keep')
-      const [name, t, back] = [String(ctx.params.step), wordsFor(ctx), requestAddress(request.id)]
+      const [name, t, back] = [String(ctx.params.step), wordsFor(ctx), requestPath(request.id)]
       const above = [topCrumb(t), {label: matterNumber(request), href: back}]
       const place = {words: 'permission', name, above, action: `${back}/${name}`, back, version: request.version}
       const it = await caseOf(deps, deps.db, request)
@@ -89,20 +82,20 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const before = idPattern.test(query.before ?? '') ? String(query.before) : null
   const rows = await requestsListed(deps.db, caller.ability, tab === 'ended', before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((row) => ({
-    href: requestAddress(row.id),
+    href: requestPath(row.id),
     name: `${matterNumber(row)} ${row.applicant}`,
     under: row.title,
     received: formatDay(row.receivedOn, lang, 'short'),
     due: row.dueOn && formatDay(row.dueOn, lang, 'short'),
     badge: requestBadge(row, today, t),
   }))
-  const first = tab === 'ended' ? `${requestsAddress}?ended=yes` : requestsAddress
+  const first = tab === 'ended' ? `${requestsPath}?ended=yes` : requestsPath
   const next = rows.length > pageSize ? `${first}${tab === 'ended' ? '&' : '?'}before=${rows[pageSize - 1]?.id}` : null
   const place = {
     title: t('permission.many'),
     crumbs: [{label: t('permission.many'), href: null}],
     lead: t(`permission.lead.${tab}`),
-    add: canSome(caller.ability, 'keep', requestSubject) ? manualsAddress : null,
+    add: canSome(caller.ability, 'keep', requestSubject) ? manualsPath : null,
     addLabel: t('permission.receive.title'),
     ...tabsOf(tab, t),
     pager: {more: next !== null || before !== null, first: before && first, next},
@@ -125,7 +118,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 async function showCounter(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [manual, t] = [await openManual(ctx, deps, 'keep'), wordsFor(ctx)]
   if (manual.state !== 'current' && given.values === null) throw conflict('manual.notCurrent')
-  const back = manualAddress(manual.id)
+  const back = manualPath(manual.id)
   const place = {
     title: t('permission.receive.title'),
     above: [topCrumb(t), {label: manual.title, href: back}],

@@ -1,6 +1,6 @@
 import {type Abilities, type Ability, entity, namesFrom, type Reader, visible, withEvents} from '#core'
 import {matterNumber} from '../matter/matter.ts'
-import {manualAddress, manualSubject, requestAddress, requestSubject} from './permission.ts'
+import {manualPath, manualSubject, requestPath, requestSubject} from './permission.ts'
 import type {} from './tables.ts'
 
 declare module '#core' {
@@ -23,7 +23,7 @@ export const manuals = entity('permissionManual', {
   name: 'title',
   lists: ['steps', 'papers'],
   as: {firstId: 'permissionManualId', fee: 'feeAmount'},
-  page: {label: 'manual.one', words: 'manual', href: manualAddress, abilities: atTheCentre(manualSubject)},
+  page: {label: 'manual.one', words: 'manual', href: manualPath, abilities: atTheCentre(manualSubject)},
 })
 
 const told = {subject: requestSubject, event: 'damrongtham.permission'} as const
@@ -34,7 +34,7 @@ export const requests = entity('permissionRequest', {
   lists: ['gaps', 'lacking'],
   as: {manualId: 'permissionManualId'},
   untold: ['contactSealed'],
-  page: {label: 'permission.one', words: 'permission', href: requestAddress, abilities: atTheCentre(requestSubject)},
+  page: {label: 'permission.one', words: 'permission', href: requestPath, abilities: atTheCentre(requestSubject)},
 })
 
 export const delays = withEvents('permissionDelay', {...told, of: 'requestId', own: ['recordedAt', 'recordedByName']})

@@ -2,17 +2,17 @@
 import type {Translate} from '#core'
 import {addDays, type Day} from '#thai'
 import type {Due, Law} from '../counter/law.ts'
-import {deskAddress} from '../matter/matter.ts'
+import {deskPath} from '../matter/matter.ts'
 import type {DelayTable, ManualTable, RequestTable} from './tables.ts'
 
 export const requestSubject = 'PermissionRequest'
 export const manualSubject = 'PermissionManual'
 
-export const requestsAddress = `${deskAddress}/permissions`
-export const requestAddress = (id: string): string => `${requestsAddress}/requests/${id}`
-export const manualsAddress = `${requestsAddress}/manuals`
-export const manualAddress = (id: string): string => `${manualsAddress}/${id}`
-export const publicManualsAddress = '/tell/manuals'
+export const requestsPath = `${deskPath}/permissions`
+export const requestPath = (id: string): string => `${requestsPath}/requests/${id}`
+export const manualsPath = `${requestsPath}/manuals`
+export const manualPath = (id: string): string => `${manualsPath}/${id}`
+export const publicManualsPath = '/tell/manuals'
 
 export const listIn = (json: string): string[] => JSON.parse(json)
 

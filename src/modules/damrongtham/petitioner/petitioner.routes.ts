@@ -6,7 +6,7 @@ import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {petitionerFields} from '../entry/entry.ts'
 import {showReceipt} from '../entry/receipt.page.ts'
 import {matters} from '../matter/matter.store.ts'
-import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -36,7 +36,7 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
         let result!: T
         await transact(deps, callerOf(ctx), async (tx) => {
           result = await act(tx, deps.keys, matter.id, ctx.state.body)
-          return matterAddress(matter.id)
+          return matterPath(matter.id)
         })
         await answer(ctx, deps, matter, result)
         return null
@@ -85,7 +85,7 @@ async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity
       })),
     files: files.map((file) => ({...file, href: below(matter.id, `reveal/files/${file.id}`)})),
     minutes: revealMinutes,
-    back: matterAddress(matter.id),
+    back: matterPath(matter.id),
   })
 }
 

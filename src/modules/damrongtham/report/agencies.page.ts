@@ -8,7 +8,7 @@ import type {PanelsFor} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {shownGrid, yearsUpTo} from './report.page.ts'
 import {countByAgency} from './report.store.ts'
-import {agenciesAddress, type Period} from './report.ts'
+import {agenciesPath, type Period} from './report.ts'
 
 type Groups = Awaited<ReturnType<typeof countByAgency>>
 
@@ -55,7 +55,7 @@ export function agenciesPage(agencies: Agencies, year: number, today: Day, t: Tr
     lead: t('centreReport.agencies.lead', {year}),
     years: yearsUpTo(today, year).map((each) => ({
       label: String(each),
-      href: `${agenciesAddress}?year=${each}`,
+      href: `${agenciesPath}?year=${each}`,
       current: each === year,
     })),
     agencies,
@@ -81,7 +81,7 @@ export const riskPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id
   const model = {
     lead: t(`centreReport.agencies.${rows.length === 0 ? 'noneSince' : ofOne ? 'ofOne' : 'most'}`, {from}),
     table: rows.length === 0 ? null : gridOf(ofOne ? 'matter.field.topic' : 'matter.field.agencyId', rows, t),
-    href: agenciesAddress,
+    href: agenciesPath,
   }
   return [{view: 'damrongtham/report/_risk', model}]
 }

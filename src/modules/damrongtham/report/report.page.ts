@@ -3,15 +3,15 @@
 import type {Translate} from '#core'
 import type {Unrecorded} from '#services/settings'
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart, formatMonth, formatNumber, type Lang} from '#thai'
-import {deskAddress, natures} from '../matter/matter.ts'
+import {deskPath, natures} from '../matter/matter.ts'
 import {
-  agenciesAddress,
+  agenciesPath,
   type Counts,
   type MatterCounts,
   type Origins,
   type Period,
   progressColumns,
-  reportAddress,
+  reportPath,
   type Share,
 } from './report.ts'
 
@@ -97,7 +97,7 @@ export const yearsUpTo = (today: Day, asked: number): number[] => [
 
 function choicesOf({year, month}: Period, today: Day, lang: Lang, t: Translate) {
   const months = Array.from({length: 12}, (_, at) => addMonths(fiscalYearStart(year), at)).filter((day) => day <= today)
-  const item = (label: string, to: Pick<Period, 'year' | 'month'>) => ({label, href: reportAddress(to)})
+  const item = (label: string, to: Pick<Period, 'year' | 'month'>) => ({label, href: reportPath(to)})
   const whole = t('centreReport.wholeYear')
   return [
     {
@@ -124,23 +124,23 @@ export function reportPage(read: Read & {origins: Origins; least: number; today:
   const {period, counts, origins, least, today} = read
   const link = (name: string, end: string, icon: string) => ({
     label: t(`centreReport.${name}`),
-    href: reportAddress(period, end),
+    href: reportPath(period, end),
     icon,
   })
   return {
     title: t('centreReport.many'),
     crumbs: [
-      {label: t('centreReport.centre'), href: deskAddress},
+      {label: t('centreReport.centre'), href: deskPath},
       {label: t('centreReport.many'), href: null},
     ],
     lead: leadOf(read, lang, t),
     choices: choicesOf(period, today, lang, t),
-    memo: reportAddress(period, '/memo'),
+    memo: reportPath(period, '/memo'),
     menu: [
       link('letter', '/letter', 'file'),
       link('print', '/print', 'printer'),
       link('workbook', '/export.xlsx', 'download'),
-      {label: t('centreReport.agencies.title'), href: `${agenciesAddress}?year=${period.year}`, icon: 'building'},
+      {label: t('centreReport.agencies.title'), href: `${agenciesPath}?year=${period.year}`, icon: 'building'},
     ],
     period,
     counts,

@@ -7,7 +7,7 @@ import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
 import {notesOf, periodName, type Read, tablesOf, titleOf} from './report.page.ts'
 import {unrecordedIn} from './report.store.ts'
-import {reportAddress} from './report.ts'
+import {reportPath} from './report.ts'
 import {sentReportById} from './sent-report.store.ts'
 import {countsSent, periodSent, type SentReport} from './sent-report.ts'
 
@@ -54,7 +54,7 @@ export function reportPaper(kind: PaperName, read: Read, office: string, day: Da
     isMemo,
     isLetter: kind === 'letter',
     signer: postOf(isMemo ? 'head-of-office' : 'governor', names),
-    back: reportAddress(read.period),
+    back: reportPath(read.period),
     office,
     tables: tablesOf(read.counts, t).map((table, at) => ({...table, ownPage: at > 0})),
     notes: notesOf(read, t),

@@ -11,7 +11,7 @@ import {agenciesPage, readAgencies} from './agencies.page.ts'
 import {reportPage, sheetOf, titleOf} from './report.page.ts'
 import {type PaperName, papers, reportForms, reportPaper} from './report.paper.ts'
 import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
-import {agenciesAddress, originsOf, periodOf, reportsAddress, tableOf, yearPeriod} from './report.ts'
+import {agenciesPath, originsOf, periodOf, reportsPath, tableOf, yearPeriod} from './report.ts'
 import {countProvince} from './sent-report.actions.ts'
 import {compared, sendingLines, sendingLinks, sendingNotice} from './sent-report.page.ts'
 import {sendingRoutes} from './sent-report.routes.ts'
@@ -19,11 +19,11 @@ import {sentReportOf} from './sent-report.store.ts'
 import {countsSent, hasEnded, sentReportSubject} from './sent-report.ts'
 
 export function reportRoutes(router: Routes, deps: Deps): void {
-  router.get(reportsAddress, (ctx) => showReport(ctx as Ctx, deps))
-  for (const kind of papers) router.get(`${reportsAddress}/${kind}`, (ctx) => showPaper(ctx as Ctx, deps, kind))
-  router.get(`${reportsAddress}/export.xlsx`, (ctx) => sendTable(ctx as Ctx, deps))
+  router.get(reportsPath, (ctx) => showReport(ctx as Ctx, deps))
+  for (const kind of papers) router.get(`${reportsPath}/${kind}`, (ctx) => showPaper(ctx as Ctx, deps, kind))
+  router.get(`${reportsPath}/export.xlsx`, (ctx) => sendTable(ctx as Ctx, deps))
   sendingRoutes(router, deps)
-  router.get(agenciesAddress, (ctx) => showAgencies(ctx as Ctx, deps))
+  router.get(agenciesPath, (ctx) => showAgencies(ctx as Ctx, deps))
 }
 
 /**
@@ -50,7 +50,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const least = await readSetting(deps.db, 'centre.smallestShown', read.today)
   const origins = originsOf(await countPlaces(deps.db, ctx.state.caller.ability, read.period), read.lists.places, least)
   const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
-  const tabs = centreTabs(caller.ability, reportsAddress, t)
+  const tabs = centreTabs(caller.ability, reportsPath, t)
   show(ctx, deps, 'damrongtham/report/show', {
     ...reportPage({...read, origins, least}, lang, t),
     tabs,

@@ -2,10 +2,10 @@
 import {type Figure, partsShown, sum} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, isDay} from '#thai'
 import type {Lists} from '../lists.ts'
-import {deskAddress, type Nature, natures} from '../matter/matter.ts'
+import {deskPath, type Nature, natures} from '../matter/matter.ts'
 
-export const reportsAddress = `${deskAddress}/reports`
-export const agenciesAddress = `${reportsAddress}/agencies`
+export const reportsPath = `${deskPath}/reports`
+export const agenciesPath = `${reportsPath}/agencies`
 
 /** `month` is `YYYY-MM`, or null for the whole fiscal year. `until` is its last day, or today while it lasts. */
 export type Period = {year: number; month: string | null; from: Day; until: Day}
@@ -28,8 +28,8 @@ export function periodOf({year, month}: {year?: string; month?: string}, today: 
   return {year: fiscalYearOf(from), month: from.slice(0, 7), from, until: last < today ? last : today}
 }
 
-export const reportAddress = ({year, month}: Pick<Period, 'year' | 'month'>, end = ''): string =>
-  `${reportsAddress}${end}?${month ? `month=${month}` : `year=${year}`}`
+export const reportPath = ({year, month}: Pick<Period, 'year' | 'month'>, end = ''): string =>
+  `${reportsPath}${end}?${month ? `month=${month}` : `year=${year}`}`
 
 /** Official reports know three: ดำเนินการ, รายงาน, ยุติเรื่อง. */
 export const progressOf = {

@@ -1,6 +1,6 @@
 // What is said beside the table of a period: that it was sent and what differs since, or that no sending is on record.
 import type {Translate} from '#core'
-import {type MatterCounts, type Period, reportAddress} from './report.ts'
+import {type MatterCounts, type Period, reportPath} from './report.ts'
 import {countsSent, differencesOf, fingerprint, type SentReport} from './sent-report.ts'
 
 /** A sent report beside the province's numbers of today. */
@@ -43,9 +43,9 @@ export function sendingLines(state: State, t: Translate): string[] {
 /** What the centre can do about it. */
 export function sendingLinks(period: Period, {sent, isEnded, isToday}: State, t: Translate) {
   const link = (name: string, href: string) => ({label: t(`centreReport.sending.${name}`), href})
-  const form = reportAddress(period, '/sending')
+  const form = reportPath(period, '/sending')
   if (!sent) return isEnded ? [link('first', form)] : []
   if (!sent.differs) return []
-  const page = reportAddress(period)
+  const page = reportPath(period)
   return [isToday ? link('asSent', page) : link('today', `${page}&view=today`), link('again', form)]
 }

@@ -15,7 +15,7 @@ import {
 } from '#web'
 import {optionalText, readForm} from '#web/fields'
 import {periodName} from './report.page.ts'
-import {periodOf, reportAddress, reportsAddress} from './report.ts'
+import {periodOf, reportPath, reportsPath} from './report.ts'
 import {countProvince, sendReport} from './sent-report.actions.ts'
 import {sentReportOf} from './sent-report.store.ts'
 import {fingerprint, hasEnded, sentReportSubject} from './sent-report.ts'
@@ -46,14 +46,14 @@ function sendingOf(ctx: Ctx, {clock}: Deps) {
 
 export function sendingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${reportsAddress}/sending`,
+    path: `${reportsPath}/sending`,
     show: (ctx, form) => showForm(ctx, deps, form),
     async submit(ctx) {
       const {unitId, period} = sendingOf(ctx, deps)
       const input = readForm(sendingInput, ctx.state.body)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await sendReport(tx, deps, unitId, period, input)
-        return reportAddress(period)
+        return reportPath(period)
       })
       return {location, said: {key: 'centreReport.sending.done'}}
     },
@@ -70,11 +70,11 @@ async function showForm(ctx: Ctx, deps: Deps, form: Given): Promise<void> {
   const title = t(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first')
   const place = {
     title,
-    above: [{label: t('centreReport.many'), href: reportAddress(period)}],
+    above: [{label: t('centreReport.many'), href: reportPath(period)}],
     lead: `${numbers} · ${t('centreReport.sending.lead')}`,
     verb: title,
-    action: reportAddress(period, '/sending'),
-    back: reportAddress(period),
+    action: reportPath(period, '/sending'),
+    back: reportPath(period),
     version: earlier?.version ?? 0,
     hidden: [{name: 'seen', value: fingerprint(counts)}],
   }

@@ -1,5 +1,5 @@
 import {type Ability, entity, type Reader} from '#core'
-import {type Period, reportsAddress} from './report.ts'
+import {type Period, reportsPath} from './report.ts'
 import {periodKey, sentReportSubject} from './sent-report.ts'
 
 declare module '#core' {
@@ -17,7 +17,7 @@ export const sentReports = entity('centreReport', {
   page: {
     label: 'centreReport.one',
     words: 'centreReport',
-    href: () => reportsAddress,
+    href: () => reportsPath,
     abilities({allow, provinces}) {
       allow(['read', 'keep'], sentReportSubject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
       allow('read', sentReportSubject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})

@@ -17,19 +17,19 @@ import {type Concern, concernFields, concernValues, readConcern} from '../concer
 import {barLines} from '../concern/concern.page.ts'
 import {unlessShutOut} from '../concern/concern.routes.ts'
 import {barsOf} from '../concern/concern.store.ts'
-import {handoverAddress} from '../handover/handover.ts'
+import {handoverPath} from '../handover/handover.ts'
 import {listsOn} from '../lists.ts'
-import {matterAddress, natures} from '../matter/matter.ts'
+import {matterPath, natures} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {waysTo} from '../telling/telling.actions.ts'
 import {elsewhereField, placeAt, wayOptions, worded, wordsField} from '../telling/telling.form.ts'
 import {sortMatter} from './sorting.actions.ts'
-import {endsFor, maySort, sortingAddress, sortingInput, withOwn} from './sorting.ts'
+import {endsFor, maySort, sortingInput, sortingPath, withOwn} from './sorting.ts'
 
 export function sortingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: sortingAddress(':id'),
+    path: sortingPath(':id'),
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const matter = await openMatter(ctx, deps, 'keep')
@@ -42,7 +42,7 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
       )
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await sortMatter(tx, deps, matter.id, given, concern)
-        return (given.end === 'hr' ? handoverAddress : matterAddress)(matter.id)
+        return (given.end === 'hr' ? handoverPath : matterPath)(matter.id)
       })
       return unlessShutOut(ctx, deps, {location, said: {key: `sorting.said.${given.end}`}})
     },
@@ -64,7 +64,7 @@ const asTheyAre = (values: string[]) => values.map((value) => ({value, label: va
 
 async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [matter, t, {db}, today] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx), deps, deps.clock.today()]
-  if (!maySort(matter) && !given.values) return ctx.redirect(matterAddress(matter.id))
+  if (!maySort(matter) && !given.values) return ctx.redirect(matterPath(matter.id))
   const [lists, forHr, ways] = await Promise.all([
     listsOn(db, today),
     readSetting(db, 'centre.hrTopics', today),
@@ -111,7 +111,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ...concernValues(bars),
   }
   const place = {
-    ...placeAt(matter, 'sorting', sortingAddress(matter.id), t),
+    ...placeAt(matter, 'sorting', sortingPath(matter.id), t),
     hidden: [{name: 'asksConcern', value: 'yes'}],
   }
   show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)

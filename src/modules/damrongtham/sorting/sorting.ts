@@ -3,14 +3,14 @@ import {z} from 'zod'
 import {readSetting} from '#services/settings'
 import {choice, flag, optionalChoice, optionalText} from '#web/fields'
 import {below} from '../desk/matter-form.ts'
-import {handoverAddress, mayHandOver} from '../handover/handover.ts'
+import {handoverPath, mayHandOver} from '../handover/handover.ts'
 import type {Lists} from '../lists.ts'
 import {natures} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {longest, version, ways} from '../telling/telling.ts'
 
-export const sortingAddress = (id: string): string => below(id, 'sorting')
+export const sortingPath = (id: string): string => below(id, 'sorting')
 
 /** Once it is the centre's, it ends by being closed. */
 export const endsFor = ({state}: Pick<MatterTable, 'state'>) =>
@@ -40,7 +40,7 @@ export const sortingSection: Section = async ({deps: {db, clock}, matter, may, t
   if (!may.keep || !mayHandOver(matter)) return {}
   const {id, state, topic} = matter
   const isForHr = state === 'new' && (await readSetting(db, 'centre.hrTopics', clock.today())).includes(topic ?? '')
-  const sorting = {name: 'sorting', label: t('sorting.title'), href: sortingAddress(id), next: state === 'new'}
-  const handover = {name: 'handover', label: t('handover.title'), href: handoverAddress(id), next: isForHr}
+  const sorting = {name: 'sorting', label: t('sorting.title'), href: sortingPath(id), next: state === 'new'}
+  const handover = {name: 'handover', label: t('handover.title'), href: handoverPath(id), next: isForHr}
   return {ways: [...(maySort(matter) ? [sorting] : []), handover]}
 }

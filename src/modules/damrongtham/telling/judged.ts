@@ -3,7 +3,7 @@
 import type {JudgedSubject} from '#core/rules'
 import {complaintSubject} from '#modules/integrity'
 import {readSetting} from '#services/settings'
-import {answerClock, isOpen, matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {answerClock, isOpen, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {mattersToJudge} from './telling.store.ts'
 import {tellingRule, thai} from './telling.ts'
 
@@ -12,7 +12,7 @@ export const judgedMatters: JudgedSubject = {
   borrows: [tellingRule.rule, 'interior/complaint-routed'],
   record: matterSubject,
   keeper: 'centre-head',
-  mend: matterAddress,
+  mend: matterPath,
   async facts({db, clock}, which) {
     const forHr = await readSetting(db, 'centre.hrTopics', clock.today())
     return (await mattersToJudge(db, which)).map((matter) => ({

@@ -12,21 +12,21 @@ import {revealedSince, revealPetitioner} from '../petitioner/petitioner.actions.
 import {letterModel, tellingLetter} from './letter.ts'
 import {placeAt} from './telling.form.ts'
 import {hasRevealed, tellingForLetter} from './telling.store.ts'
-import {copyAddress, letterAddress} from './telling.ts'
+import {copyPath, letterPath} from './telling.ts'
 
 export function letterRoutes(router: Routes, deps: Deps): void {
-  router.get(letterAddress(':id', ':telling'), async (context) => {
+  router.get(letterPath(':id', ':telling'), async (context) => {
     const ctx = context as Ctx
     await showIssued(ctx, deps, tellingLetter, (await letterAt(ctx, deps, 'read')).id)
   })
   formRoute(router, {
-    path: copyAddress(':id', ':telling'),
+    path: copyPath(':id', ':telling'),
     show: (ctx, given) => showCopy(ctx, deps, given),
     async submit(ctx) {
       const {matter, id} = await letterAt(ctx, deps, 'keep')
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await revealPetitioner(tx, deps.keys, matter.id, ctx.state.body)
-        return copyAddress(matter.id, id)
+        return copyPath(matter.id, id)
       })
       return {location}
     },
@@ -53,6 +53,6 @@ async function showCopy(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       to: identity.name ?? model.to,
       address: identity.address,
     })
-  const place = placeAt(matter, 'telling.copy', copyAddress(matter.id, id), t)
+  const place = placeAt(matter, 'telling.copy', copyPath(matter.id, id), t)
   show(ctx, deps, 'form', formPage(place, [reasonField], given, t, {reason: t('telling.copy.reason')}), given.status)
 }

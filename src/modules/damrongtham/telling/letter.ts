@@ -4,7 +4,7 @@ import type {Deps, Reader} from '#core'
 import {lines, officeNames, shownDocument} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import {formatDay} from '#thai'
-import {matterAddress, matterNumber} from '../matter/matter.ts'
+import {matterNumber, matterPath} from '../matter/matter.ts'
 import {tellingForLetter} from './telling.store.ts'
 
 const name = 'petitioner-letter'
@@ -23,7 +23,7 @@ export async function letterModel(deps: Deps, db: Reader, id: string) {
   return {
     title: `แจ้ง${about}เรื่องร้องทุกข์`,
     crumbs: [],
-    back: matterAddress(telling.matterId),
+    back: matterPath(telling.matterId),
     letter: telling.letter,
     province: unit,
     date: formatDay(telling.onDay, 'th', 'long'),

@@ -4,7 +4,7 @@ import {type Caller, can, canSome, type Deps} from '#core'
 import {numbersInForce} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {addDays, type Day} from '#thai'
-import {answerClock, matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {answerClock, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {unanswered, untoldJoined, waitingMatters} from './telling.store.ts'
 import {closedBy, tellingRule} from './telling.ts'
 
@@ -17,7 +17,7 @@ type Waiting = Awaited<ReturnType<typeof waitingMatters>>[number]
 const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day; cameOn?: Day}): Task => ({
   label: {key: `telling.task.${name}`},
   about: {key: 'telling.task.about', values: {number: matterNumber(matter), title: matter.title}},
-  href: matterAddress(matter.id),
+  href: matterPath(matter.id),
   dueOn: null,
   ...days,
 })

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import type {FieldDefinition, FormPlace, Option} from '#web'
-import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {longest, type Way} from './telling.ts'
 
@@ -16,7 +16,7 @@ export const placeAt = (matter: MatterTable, area: string, action: string, t: Tr
   lead: `${matter.title} · ${t(`${area}.lead`)}`,
   verb: t(`${area}.verb`),
   action,
-  back: matterAddress(matter.id),
+  back: matterPath(matter.id),
   version: matter.version,
 })
 

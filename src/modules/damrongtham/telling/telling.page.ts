@@ -10,16 +10,7 @@ import {answerClock, isOpen} from '../matter/matter.ts'
 import type {Section, Way} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
-import {
-  closedBy,
-  copyAddress,
-  endsOf,
-  letterAddress,
-  type TellingTable,
-  tellable,
-  tellingRule,
-  thai,
-} from './telling.ts'
+import {closedBy, copyPath, endsOf, letterPath, type TellingTable, tellable, tellingRule, thai} from './telling.ts'
 
 /** Why it was closed, where that has not been told yet. */
 export async function closingWords({db}: Pick<Deps, 'db'>, {id, state}: MatterTable): Promise<string | null> {
@@ -62,8 +53,8 @@ export const tellingSection: Section = async ({deps, matter, may, t}) => {
       way: t(`matter.replyWay.${way}`),
       onDay,
       helped: helped && t(`matter.helped.${helped}`),
-      letter: way === 'letter' ? letterAddress(id, tellingId) : null,
-      copy: way === 'letter' && may.keep ? copyAddress(id, tellingId) : null,
+      letter: way === 'letter' ? letterPath(id, tellingId) : null,
+      copy: way === 'letter' && may.keep ? copyPath(id, tellingId) : null,
     })),
   }
   const result = told.find(({stands}) => stands === 1)

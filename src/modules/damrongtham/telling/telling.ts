@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {type Translate, translator} from '#core'
 import type {Day} from '#thai'
 import {choice, flag, optionalText, requiredText, thaiDate} from '#web/fields'
-import {matterAddress, type Outcome, outcomes} from '../matter/matter.ts'
+import {matterPath, type Outcome, outcomes} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
 declare module '#core' {
@@ -40,8 +40,8 @@ export const longest = 8000
 /** Records and papers are in Thai, whatever the language of the page. */
 export const thai: Translate = (key, values) => translator('th')(key, values)
 
-export const copyAddress = (matterId: string, id: string): string => `${matterAddress(matterId)}/telling/${id}/copy`
-export const letterAddress = (matterId: string, id: string): string => `${matterAddress(matterId)}/telling/${id}/print`
+export const copyPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/copy`
+export const letterPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/print`
 
 /** What may be told now. The result of a matter that an agency has is not known before its answer was checked. */
 export function tellable({state}: Pick<MatterTable, 'state'>, hasResult: boolean): TellingTable['what'][] {

@@ -19,7 +19,7 @@ import {
 } from '#web'
 import {type Body, typedPeriod, yearAsked, yearCrumbs} from '../asked.ts'
 import {needsOf, type Year} from '../year/year.store.ts'
-import {yearAddress} from '../year/year.ts'
+import {yearPath} from '../year/year.ts'
 import * as act from './course.actions.ts'
 import {candidatesFor, participantsFor} from './course.store.ts'
 import * as it from './course.ts'
@@ -109,11 +109,11 @@ const forms: Record<string, Form> = {
   results: {shown: resultsShown, act: act.recordResults},
 }
 
-const change = changing(openCourse, it.courseAddress, 'course.said.')
+const change = changing(openCourse, it.coursePath, 'course.said.')
 
 export function courseFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: it.courseAddress('new'),
+    path: it.coursePath('new'),
     async show(ctx, given) {
       const [year, t] = [await yearAsked(ctx, deps, 'keep'), wordsFor(ctx)]
       const place = {
@@ -121,28 +121,28 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
         above: yearCrumbs(year.fiscalYear, t),
         lead: t('course.lead.edit'),
         verb: t('course.add'),
-        action: yearAddress(year.fiscalYear, '/courses/new'),
-        back: yearAddress(year.fiscalYear),
+        action: yearPath(year.fiscalYear, '/courses/new'),
+        back: yearPath(year.fiscalYear),
       }
       const values = {need: queryOf(ctx).need, provider: 'own', trainingKind: 'course'}
       show(ctx, deps, 'form', formPage(place, await courseFields(year, ctx, deps), given, t, values), given.status)
     },
     async submit(ctx) {
       const {unitId} = await yearAsked(ctx, deps, 'keep')
-      const plan = async (tx: Tx) => it.courseAddress(await act.planCourse(tx, unitId, ctx.state.body))
+      const plan = async (tx: Tx) => it.coursePath(await act.planCourse(tx, unitId, ctx.state.body))
       return {location: await transact(deps, callerOf(ctx), plan), said: {key: 'course.said.edit'}, created: true}
     },
   })
   for (const [name, form] of Object.entries(forms))
     formRoute(router, {
-      path: `${it.courseAddress(':id')}/${name}`,
+      path: `${it.coursePath(':id')}/${name}`,
       async show(ctx, given) {
         const [course, t, {ability}] = [await openCourse(ctx, deps), wordsFor(ctx), ctx.state.caller]
         const names = name === 'participants'
         if (!(names ? canSome(ability, 'name', it.participantSubject) : can(ability, 'keep', it.courseSubject, course)))
           throw forbidden()
         const {fields, values} = await form.shown(course, ctx, deps)
-        const [title, back] = [t(`course.way.${name}`), it.courseAddress(course.id)]
+        const [title, back] = [t(`course.way.${name}`), it.coursePath(course.id)]
         const above = [...yearCrumbs(course.fiscalYear, t), {label: course.title, href: back}]
         const place = {title, above, lead: t(`course.lead.${name}`), verb: title, action: `${back}/${name}`, back}
         const seen = names ? {} : {version: course.version}
@@ -150,7 +150,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
       },
       submit: (ctx) => change(ctx, deps, name, (tx, id) => form.act(tx, id, ctx.state.body)),
     })
-  actionRoute(router, `${it.courseAddress(':id')}/participants/:participant/removal`, (ctx) =>
+  actionRoute(router, `${it.coursePath(':id')}/participants/:participant/removal`, (ctx) =>
     change(ctx, deps, 'withdrawn', (tx, id) => withdrawName(tx, id, String(ctx.params.participant))),
   )
 }

@@ -6,14 +6,14 @@ import {periodOf, yearCrumbs} from '../asked.ts'
 import {isClosed} from '../year/year.ts'
 import {takesPlace} from './course.actions.ts'
 import {participantsFor, participantsOf} from './course.store.ts'
-import {type Course, courseAddress, courseBadge, courseSubject, participantSubject} from './course.ts'
+import {type Course, courseBadge, coursePath, courseSubject, participantSubject} from './course.ts'
 import {courseFormRoutes, openCourse} from './course-form.routes.ts'
 
 const tones = {named: 'info', passed: 'good', failed: 'attention', absent: 'neutral'}
 
 export function courseRoutes(router: Routes, deps: Deps): void {
   courseFormRoutes(router, deps)
-  router.get(courseAddress(':id'), (ctx) => showCourse(ctx as Ctx, deps))
+  router.get(coursePath(':id'), (ctx) => showCourse(ctx as Ctx, deps))
 }
 
 function factsOf(course: Course, lang: Lang, t: Translate) {
@@ -48,13 +48,13 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
     isClosed(deps.db, course.unitId, course.fiscalYear),
     timelineFor(deps, caller, courseSubject, course.id, lang),
   ])
-  const [address, stands] = [courseAddress(course.id), course.state !== 'cancelled']
+  const [path, stands] = [coursePath(course.id), course.state !== 'cancelled']
   const isOpen = stands && !closed
   const free = Math.max(0, course.places - all.filter(takesPlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
   const isJudged = course.state === 'held' && all.every(({result}) => result !== 'named')
   const way = (name: string, icon: string, may: boolean, words = name) =>
-    may ? [{label: t(`course.way.${words}`), href: `${address}/${name}`, icon}] : []
+    may ? [{label: t(`course.way.${words}`), href: `${path}/${name}`, icon}] : []
   const [next = null, ...more] = [
     ...way(
       'results',
@@ -68,7 +68,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
   ]
   const rows = people.map((person) => {
     const name = fullName(person)
-    const action = `${address}/participants/${person.id}/removal`
+    const action = `${path}/participants/${person.id}/removal`
     const removable = isOpen && person.result === 'named' && can(ability, 'name', participantSubject, person)
     return {
       id: person.id,

@@ -2,7 +2,7 @@
 import {canSome, entity, type Translate} from '#core'
 import type {Day} from '#thai'
 import {namedAfterOfficial} from '../names.store.ts'
-import {developmentAddress, keepers, type Recorded} from '../year/year.ts'
+import {developmentPath, keepers, type Recorded} from '../year/year.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -61,7 +61,7 @@ export type Participant = Recorded & {
 
 export const courseSubject = 'Course'
 export const participantSubject = 'CourseParticipant'
-export const courseAddress = (id: string): string => `${developmentAddress}/courses/${id}`
+export const coursePath = (id: string): string => `${developmentPath}/courses/${id}`
 
 export const courses = entity('course', {
   subject: courseSubject,
@@ -70,7 +70,7 @@ export const courses = entity('course', {
   page: {
     label: 'course.one',
     words: 'course',
-    href: courseAddress,
+    href: coursePath,
     fields: (ability) => (field) => field !== 'participant' || canSome(ability, 'keep', courseSubject),
   },
 })

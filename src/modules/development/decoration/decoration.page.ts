@@ -1,7 +1,7 @@
 // The rows of a year's list in words, the form of each view, and the table by which it was made.
 
 import type {Translate} from '#core'
-import {decorationNames, officialAddress} from '#modules/personnel'
+import {decorationNames, officialPath} from '#modules/personnel'
 import type {Lang} from '#thai'
 import {type FieldDefinition, fieldsIn, optionsOf} from '#web'
 import type {Listed, View} from './list.ts'
@@ -27,7 +27,7 @@ export function listedRow(row: Listed, unit: string, t: Translate) {
   const {id, name, post} = row.career
   const held = highestOf(row.career)
   const cells = [post, held ? t('decoration.heldOn', {name: held.name, day: held.on}) : '', row.decoration ?? '']
-  return {id: row.id, name, href: officialAddress(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
+  return {id: row.id, name, href: officialPath(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
 }
 
 const field = fieldsIn('decoration')

@@ -20,13 +20,13 @@ import {
 import {advance, mayActOn} from './decoration.actions.ts'
 import {certaintyOf, fieldsOf, heads, listedRow, tableOf} from './decoration.page.ts'
 import {yearsProposed} from './decoration.store.ts'
-import {decorationsAddress} from './decoration.ts'
+import {decorationsPath} from './decoration.ts'
 import {isJudged, type Listed, listOf, thisYear, views} from './list.ts'
 import {termsOf} from './reach.ts'
 
 export function decorationRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: decorationsAddress,
+    path: decorationsPath,
     show: (ctx, given) => showList(ctx, deps, given),
     async submit(ctx) {
       const asked = await askedOf(ctx, deps)
@@ -34,7 +34,7 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
       return {location: asked.address({}), said: {key: 'decoration.said', values: {count}}}
     },
   })
-  router.get(`${decorationsAddress}/export.xlsx`, (ctx) => sendList(ctx as Ctx, deps))
+  router.get(`${decorationsPath}/export.xlsx`, (ctx) => sendList(ctx as Ctx, deps))
 }
 
 async function askedOf(ctx: Ctx, {db, clock}: Deps) {
@@ -51,7 +51,7 @@ async function askedOf(ctx: Ctx, {db, clock}: Deps) {
     within: ({career}: Listed) => unit === '' || isWithin(career.unitId),
     unitOf: ({career}: Listed) => directory.get(career.unitId)?.label ?? '',
     address: (other: Record<string, string>, end = '') =>
-      `${decorationsAddress}${end}?${new URLSearchParams({year: String(year), view, ...(unit && {unit}), ...other})}`,
+      `${decorationsPath}${end}?${new URLSearchParams({year: String(year), view, ...(unit && {unit}), ...other})}`,
   }
 }
 
@@ -64,7 +64,7 @@ async function showList(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const years = [...new Set([...(await yearsProposed(deps.db)), thisYear(today), thisYear(today) + 1, year])].sort()
   const ofYears = years.map((each) => ({
     label: String(each),
-    href: `${decorationsAddress}?year=${each}${unit && `&unit=${unit}`}`,
+    href: `${decorationsPath}?year=${each}${unit && `&unit=${unit}`}`,
     current: each === year,
   }))
   const ofViews = views.map((each) => ({
@@ -88,7 +88,7 @@ async function showList(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     heads,
     none: t('decoration.none'),
     act: view === 'announced' ? null : {verb: t(`decoration.verb.${view}`), total, fields: fieldsOf(view, t)},
-    filters: {action: decorationsAddress, count: unit ? 1 : 0, keep, fields},
+    filters: {action: decorationsPath, count: unit ? 1 : 0, keep, fields},
     export: rows.length > 0 ? {href: address({}, '/export.xlsx'), count: rows.length} : null,
     certainty: terms && certaintyOf(lang, t),
     table: terms && tableOf(terms, t),

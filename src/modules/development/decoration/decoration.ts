@@ -40,7 +40,7 @@ export type Proposal = {
   version: number
 }
 
-export const decorationsAddress = '/duties/decorations'
+export const decorationsPath = '/duties/decorations'
 
 export const proposals = entity('decorationProposal', {
   subject: 'DecorationProposal',
@@ -63,7 +63,7 @@ export const proposals = entity('decorationProposal', {
 
 export const decorationsNav: NavEntry = {
   label: 'decoration.title',
-  href: decorationsAddress,
+  href: decorationsPath,
   icon: 'flag',
   seldom: () => true,
   shows: (ability) => canSome(ability, 'read', 'DecorationProposal'),

@@ -5,12 +5,12 @@ import {postsHeldOn} from '#modules/personnel'
 import {type Day, formatDay, type Lang} from '#thai'
 import {confirmButton} from '#web'
 import {periodOf, yearCrumbs} from '../asked.ts'
-import {courseAddress} from '../course/course.ts'
+import {coursePath} from '../course/course.ts'
 import {hoursIn, measuresOn} from '../year/year.store.ts'
-import {yearAddress} from '../year/year.ts'
+import {yearPath} from '../year/year.ts'
 import {hindranceOf} from './plan.actions.ts'
 import {activitiesOf, appraisalWithGaps, coursesFor} from './plan.store.ts'
-import {type Activity, isAgreed, isSettled, type Plan, planAddress, planSubject} from './plan.ts'
+import {type Activity, isAgreed, isSettled, type Plan, planPath, planSubject} from './plan.ts'
 
 export type Reading = {ability: Ability; lang: Lang; t: Translate; today: Day}
 
@@ -27,7 +27,7 @@ export const planBadge = ({state}: Plan, t: Translate) => ({
 
 export const planCrumbs = ({fiscalYear}: Plan, t: Translate) => [
   ...yearCrumbs(fiscalYear, t),
-  {label: t('individualPlan.one'), href: yearAddress(fiscalYear, '/plans')},
+  {label: t('individualPlan.one'), href: yearPath(fiscalYear, '/plans')},
 ]
 
 /** The official is shown with the post he had when he agreed. */
@@ -42,10 +42,10 @@ async function whole(db: Reader, plan: Plan, today: Day) {
 function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: Reading) {
   const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
   const {id, need, way, method, progress, result, hours} = activity
-  const address = `${planAddress(plan.id)}/activities/${id}`
+  const path = `${planPath(plan.id)}/activities/${id}`
   const writes = may('write') && !isSettled(activity)
   const removal = {
-    action: `${address}/removal`,
+    action: `${path}/removal`,
     label: t('individualPlan.remove'),
     what: t('individualPlan.removeWhat', {need}),
     follows: plan.state === 'draft' ? [] : [t('individualPlan.anew')],
@@ -63,8 +63,8 @@ function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: Readi
       .filter(Boolean)
       .join(' · '),
     badge: {label: t(`individualPlan.progress.${progress}`), tone: activityTones[progress]},
-    edit: writes ? address : null,
-    follow: isAgreed(plan) && (writes || (progress === 'done' && may('settle'))) ? `${address}/follow-up` : null,
+    edit: writes ? path : null,
+    follow: isAgreed(plan) && (writes || (progress === 'done' && may('settle'))) ? `${path}/follow-up` : null,
     removal: writes ? confirmButton(removal, t) : null,
   }
 }
@@ -80,10 +80,10 @@ export async function planPage(db: Reader, plan: Plan, reading: Reading) {
     plan.appraisalId ? appraisalWithGaps(db, ability, 'id', plan.appraisalId, today) : null,
   ])
   const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
-  const [address, hindrance] = [planAddress(plan.id), hindranceOf(all)]
+  const [path, hindrance] = [planPath(plan.id), hindranceOf(all)]
   const isAsked = may('accept') ? !plan.officialAgreedOn : may('approve') && !plan.superiorAgreedOn
   const agreement = {
-    action: `${address}/agreement`,
+    action: `${path}/agreement`,
     label: t('individualPlan.agree'),
     what: t('individualPlan.agreeWhat', {count: all.length}),
     follows: [t('individualPlan.agreeFollows'), t('individualPlan.anew')],
@@ -105,13 +105,13 @@ export async function planPage(db: Reader, plan: Plan, reading: Reading) {
     lead: t(`individualPlan.stands.${plan.state === 'proposed' && plan.superiorAgreedOn ? 'approved' : plan.state}`),
     hindrance: hindrance && {tone: 'info', title: null, text: t(hindrance), items: []},
     agree: isAsked && !hindrance ? confirmButton(agreement, t) : null,
-    add: may('write') ? `${address}/activities/new` : null,
-    print: `${address}/print`,
-    onPaper: onPaper ? `${address}/paper` : null,
+    add: may('write') ? `${path}/activities/new` : null,
+    print: `${path}/print`,
+    onPaper: onPaper ? `${path}/paper` : null,
     activities: all.map((activity) => activityShown(plan, activity, reading)),
     courses: courses.map((course) => ({
       label: course.title,
-      href: courseAddress(course.id),
+      href: coursePath(course.id),
       note: `${periodOf(course, lang)} · ${t(wordOf(course.result))}`,
       tone: course.result === 'passed' ? 'good' : 'info',
     })),
@@ -132,7 +132,7 @@ export async function planPaper(db: Reader, plan: Plan, today: Day) {
   return {
     title: t('duty.name', {kind: t('individualPlan.one'), year: plan.fiscalYear}),
     crumbs: [],
-    back: planAddress(plan.id),
+    back: planPath(plan.id),
     ...official,
     rows: all.map((it) => ({
       need: it.need,

@@ -24,7 +24,7 @@ import {
 } from '#web'
 import {typedPeriod, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
 import {officialsOf} from '../names.store.ts'
-import {yearAddress} from '../year/year.ts'
+import {yearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'
 import {planBadge, planCrumbs, planPage, planPaper, type Reading} from './plan.page.ts'
 import {activitiesOf, planOfYear, plansOfYear} from './plan.store.ts'
@@ -43,8 +43,8 @@ const readingOf = (ctx: Ctx, {clock}: Deps): Reading => ({
   today: clock.today(),
 })
 
-const one = it.planAddress(':id')
-const change = changing(openPlan, it.planAddress, 'individualPlan.said.')
+const one = it.planPath(':id')
+const change = changing(openPlan, it.planPath, 'individualPlan.said.')
 
 const of = fieldsIn('individualPlan')
 const words = (name: keyof typeof act.longest, rows: number) =>
@@ -108,15 +108,15 @@ const forms: Record<string, Form> = {
 }
 
 export function planRoutes(router: Routes, deps: Deps): void {
-  router.get(it.plansAddress, (ctx) => showList(ctx as Ctx, deps))
-  actionRoute(router, it.plansAddress, async (ctx) => {
-    const begin = async (tx: Tx) => it.planAddress(await act.beginPlan(tx, queryOf(ctx).appraisal ?? null))
+  router.get(it.plansPath, (ctx) => showList(ctx as Ctx, deps))
+  actionRoute(router, it.plansPath, async (ctx) => {
+    const begin = async (tx: Tx) => it.planPath(await act.beginPlan(tx, queryOf(ctx).appraisal ?? null))
     return {location: await transact(deps, callerOf(ctx), begin), said: {key: 'individualPlan.said.begun'}}
   })
   router.get(one, async (ctx) => {
     const {caller, lang} = (ctx as Ctx).state
     const plan = await it.plans.one(deps.db, caller.ability, String(ctx.params.id))
-    const above = {label: wordsFor(ctx as Ctx)('individualPlan.one'), href: it.plansAddress}
+    const above = {label: wordsFor(ctx as Ctx)('individualPlan.one'), href: it.plansPath}
     if (!plan) return showDeleted(ctx as Ctx, deps, it.planSubject, above)
     const [page, {events, all}] = await Promise.all([
       planPage(deps.db, plan, readingOf(ctx as Ctx, deps)),
@@ -144,7 +144,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
         const activity = (await activitiesOf(deps.db, plan.id)).find(({id}) => id === ctx.params.activity) ?? null
         if (ctx.params.activity && !activity) throw notFound()
         const {fields, values} = form.shown(plan, activity, reading)
-        const back = it.planAddress(plan.id)
+        const back = it.planPath(plan.id)
         const official = (await officialsOf(deps.db, [plan.officialId])).get(plan.officialId)
         const place = {
           title: t(`individualPlan.way.${name}`),
@@ -173,16 +173,16 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     officialId === null ? undefined : planOfYear(deps.db, officialId, fiscalYear),
     deletedOfYear(deps.db, it.planSubject, unitId, fiscalYear),
   ])
-  const address = yearAddress(fiscalYear, '/plans')
-  const [first, next] = [from > 0 ? address : null, rows.length > perPage ? `${address}&from=${from + perPage}` : null]
-  const begin = {action: it.plansAddress, label: t('individualPlan.beginOwn'), what: t('individualPlan.beginOwnWhat')}
+  const path = yearPath(fiscalYear, '/plans')
+  const [first, next] = [from > 0 ? path : null, rows.length > perPage ? `${path}&from=${from + perPage}` : null]
+  const begin = {action: it.plansPath, label: t('individualPlan.beginOwn'), what: t('individualPlan.beginOwnWhat')}
   const place = {
     title: t('individualPlan.one'),
     crumbs: [...yearCrumbs(fiscalYear, t), {label: t('individualPlan.one'), href: null}],
     lead: t('individualPlan.listLead', {year: fiscalYear}),
     tabs: yearTabs(fiscalYear, '/plans'),
     tabsLabel: t('development.field.fiscalYear'),
-    own: own ? it.planAddress(own.id) : null,
+    own: own ? it.planPath(own.id) : null,
     begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
     pager: {more: Boolean(first ?? next), first, next},
     empty:
@@ -191,7 +191,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
         : {why: t('individualPlan.none'), todo: t('individualPlan.noneTodo'), action: null},
   }
   const items = rows.slice(0, perPage).map((row) => ({
-    href: it.planAddress(row.id),
+    href: it.planPath(row.id),
     name: fullName(row),
     under: row.unitName,
     superior: row.superiorName,

@@ -2,7 +2,7 @@
 import {type Ability, canSome, type DefineAbilities, entity, withEvents} from '#core'
 import type {Day} from '#thai'
 import {namedAfterOfficial} from '../names.store.ts'
-import {developmentAddress, keepers, type Recorded} from '../year/year.ts'
+import {developmentPath, keepers, type Recorded} from '../year/year.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -51,8 +51,8 @@ export type Activity = Recorded & {
 }
 
 export const planSubject = 'IndividualPlan'
-export const plansAddress = `${developmentAddress}/plans`
-export const planAddress = (id: string): string => `${plansAddress}/${id}`
+export const plansPath = `${developmentPath}/plans`
+export const planPath = (id: string): string => `${plansPath}/${id}`
 export const followJob = 'development.follow-superiors'
 
 export const isSettled = ({progress}: Activity): boolean => progress === 'done' || progress === 'moved'
@@ -84,7 +84,7 @@ export const plans = entity('individualPlan', {
   event,
   name: namedAfterOfficial('individualPlan'),
   untold: ['officialId', 'appraisalId', 'superiorId', 'upperId'],
-  page: {label: 'individualPlan.one', words: 'individualPlan', href: planAddress, abilities},
+  page: {label: 'individualPlan.one', words: 'individualPlan', href: planPath, abilities},
 })
 
 export const activities = withEvents('planActivity', {subject: planSubject, of: 'planId', event, known: ['need']})

@@ -1,5 +1,5 @@
 import {can, type Deps, type Translate, transact, translator} from '#core'
-import {dutyAddress, dutyOfYear} from '#modules/duties'
+import {dutyOfYear, dutyPath} from '#modules/duties'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {blocksModel, counting} from '#services/live-pages'
@@ -16,38 +16,38 @@ import {
   wordsFor,
 } from '#web'
 import {periodOf, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
-import {courseAddress, courseBadge} from '../course/course.ts'
+import {courseBadge, coursePath} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
 import {courseRecords} from '../records-begin.store.ts'
 import {planYear} from './year.actions.ts'
 import {budgetMeasure, planPage, reportPage} from './year.live.ts'
 import {type Figures, figuresOf, needsOf, yearPlanOf} from './year.store.ts'
-import {developmentAddress, yearAddress, yearSubject} from './year.ts'
+import {developmentPath, yearPath, yearSubject} from './year.ts'
 
 const papers = {plan: planPage, report: counting(courseRecords, reportPage)}
 /** Needs that people wrote themselves are many, and most stand on one form only. */
 const mostNeeds = 40
 
 export function yearRoutes(router: Routes, deps: Deps): void {
-  router.get(developmentAddress, (ctx) => showYear(ctx as Ctx, deps))
+  router.get(developmentPath, (ctx) => showYear(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${developmentAddress}/edit`,
+    path: `${developmentPath}/edit`,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: async (ctx) => {
       const year = await yearAsked(ctx, deps, 'keep')
       await transact(deps, callerOf(ctx), (tx) => planYear(tx, year, ctx.state.body))
-      return {location: yearAddress(year.fiscalYear), said: {key: 'development.said'}}
+      return {location: yearPath(year.fiscalYear), said: {key: 'development.said'}}
     },
   })
   for (const [name, page] of Object.entries(papers))
-    router.get(`${developmentAddress}/${name}/print`, async (ctx) => {
+    router.get(`${developmentPath}/${name}/print`, async (ctx) => {
       const {unitId: provinceId, fiscalYear} = await yearAsked(ctx as Ctx, deps)
       const [t, on] = [translator('th'), deps.clock.today()]
       const blocks = await page({deps, db: deps.db, provinceId, fiscalYear, on, t})
       await showDocument(ctx as Ctx, deps, 'development/year/print', {
         title: t('duty.name', {kind: t(`live.development-${name}`), year: fiscalYear}),
         crumbs: [],
-        back: yearAddress(fiscalYear),
+        back: yearPath(fiscalYear),
         on: t('development.paper.on', {on}),
         blocks: blocksModel(blocks ?? [{text: t('development.paper.nothing')}]),
       })
@@ -90,11 +90,11 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   ])
   const {plan, courses} = figures
   const may = keeps && !duty?.closedOn
-  const add = yearAddress(fiscalYear, '/courses/new')
+  const add = yearPath(fiscalYear, '/courses/new')
   const title = t('development.title', {year: fiscalYear})
   const printed = (name: string) => ({
     label: t(`development.print.${name}`),
-    href: yearAddress(fiscalYear, `/${name}/print`),
+    href: yearPath(fiscalYear, `/${name}/print`),
     icon: 'printer',
   })
   const readsDuty = duty && can(caller.ability, 'read', 'Duty', duty)
@@ -104,11 +104,11 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     status: duty?.closedOn ? {label: t('development.closed'), tone: 'neutral'} : null,
     tabs: yearTabs(fiscalYear, ''),
     add: may ? add : null,
-    edit: may ? yearAddress(fiscalYear, '/edit') : null,
-    plans: mayListPlans(caller.ability) ? yearAddress(fiscalYear, '/plans') : null,
+    edit: may ? yearPath(fiscalYear, '/edit') : null,
+    plans: mayListPlans(caller.ability) ? yearPath(fiscalYear, '/plans') : null,
     more: [
       ...Object.keys(papers).map(printed),
-      ...(readsDuty ? [{label: t('development.items'), href: dutyAddress(duty.id), icon: 'clipboard'}] : []),
+      ...(readsDuty ? [{label: t('development.items'), href: dutyPath(duty.id), icon: 'clipboard'}] : []),
     ],
     tiles: tilesOf(figures, t),
     measures: t('development.measure.own', figures.measures),
@@ -128,7 +128,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
       })),
     },
     courses: courses.map((it) => ({
-      href: courseAddress(it.id),
+      href: coursePath(it.id),
       title: it.title,
       under: t(`course.provider.${it.provider}`),
       period: periodOf(it, lang),
@@ -163,8 +163,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: yearCrumbs(fiscalYear, t),
     lead: t('development.editLead'),
     verb: t('development.save'),
-    action: yearAddress(fiscalYear, '/edit'),
-    back: yearAddress(fiscalYear),
+    action: yearPath(fiscalYear, '/edit'),
+    back: yearPath(fiscalYear),
     version: plan?.version ?? 0,
   }
   const amounts = plan && {

@@ -28,8 +28,8 @@ declare module '#core' {
 
 export const keepers = ['hr-head', 'hr-officer'] as const
 export const yearSubject = 'DevelopmentYear'
-export const developmentAddress = '/duties/development'
-export const yearAddress = (fiscalYear: number, page = ''): string => `${developmentAddress}${page}?year=${fiscalYear}`
+export const developmentPath = '/duties/development'
+export const yearPath = (fiscalYear: number, page = ''): string => `${developmentPath}${page}?year=${fiscalYear}`
 
 export const years = entity('developmentYear', {
   subject: yearSubject,

@@ -2,14 +2,14 @@ import type {Deps} from '#core'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
 import {dutyName} from '../duty.store.ts'
-import {dutyAddress, itemAddress} from '../duty.ts'
+import {dutyPath, itemPath} from '../duty.ts'
 import {dueBetween, type Standing} from '../item/standing.store.ts'
 import {tally} from '../item/standing.ts'
-import {askedYear, calendarAddress, dutyTabs, yearsBeside} from '../tabs.ts'
+import {askedYear, calendarPath, dutyTabs, yearsBeside} from '../tabs.ts'
 import {monthsOf} from './calendar.ts'
 
 export function calendarRoutes(router: Routes, deps: Deps): void {
-  router.get(calendarAddress, (ctx) => showCalendar(ctx as Ctx, deps))
+  router.get(calendarPath, (ctx) => showCalendar(ctx as Ctx, deps))
 }
 
 /** More items of one duty on one day stand as one line, for who may open their year. */
@@ -17,7 +17,7 @@ const mostApart = 3
 
 async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
   const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), deps.clock.today()]
-  const [year, tabs] = [askedYear(ctx, today), dutyTabs(caller.ability, calendarAddress, t)]
+  const [year, tabs] = [askedYear(ctx, today), dutyTabs(caller.ability, calendarPath, t)]
   const due = await dueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
   const lines = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
     .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))
@@ -30,7 +30,7 @@ async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
         dueOn: item.dueOn,
         label: some.length > 1 ? t('duty.itemsDue', {count: some.length}) : `${item.code} ${item.title}`,
         note: t(note, {day: item.dueOn, duty: dutyName(item, t), open, waived}),
-        href: some.length > 1 ? dutyAddress(item.dutyId) : itemAddress(item.id),
+        href: some.length > 1 ? dutyPath(item.dutyId) : itemPath(item.id),
         tone: late > 0 ? 'attention' : open > 0 ? 'info' : waived > 0 ? 'neutral' : 'good',
       }
     })
@@ -39,7 +39,7 @@ async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [{label: t('duty.calendar'), href: null}],
     year,
     tabs,
-    years: yearsBeside(calendarAddress, year),
+    years: yearsBeside(calendarPath, year),
     months: monthsOf(year, today, lang).map((each) => ({
       ...each,
       due: lines.filter(({dueOn}) => dueOn.startsWith(each.month)),

@@ -15,7 +15,7 @@ import {
   yearOf,
 } from '#thai'
 import type {Panel} from '#web'
-import {calendarAddress} from '../tabs.ts'
+import {calendarPath} from '../tabs.ts'
 
 export function monthsOf(fiscalYear: number, today: Day, lang: Lang) {
   const {entries = []} = year.versions.findLast(({from}) => from <= fiscalYear) ?? year.versions[0] ?? {}
@@ -31,6 +31,6 @@ export function monthsOf(fiscalYear: number, today: Day, lang: Lang) {
 
 export async function calendarPanel({clock}: Deps, _caller: unknown, lang: Lang): Promise<Panel[]> {
   const fiscalYear = fiscalYearOf(clock.today())
-  const model = {year: fiscalYear, months: monthsOf(fiscalYear, clock.today(), lang), href: calendarAddress}
+  const model = {year: fiscalYear, months: monthsOf(fiscalYear, clock.today(), lang), href: calendarPath}
   return [{view: 'duties/first-page', model}]
 }

@@ -18,7 +18,7 @@ import {optionalText, readForm, requiredText} from '#web/fields'
 import {provinceFor} from '../duty.store.ts'
 import {advise, ask} from './ethics.actions.ts'
 import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'
-import {ethicsAddress, questionAddress, questionSubject, standardsOn} from './ethics.ts'
+import {ethicsPath, questionPath, questionSubject, standardsOn} from './ethics.ts'
 
 const most = 4000
 
@@ -31,9 +31,9 @@ async function provinceOf(ctx: Ctx, {db}: Deps): Promise<string> {
 }
 
 export function adviceRoutes(router: Routes, deps: Deps): void {
-  router.get(ethicsAddress, (ctx) => showAdvice(ctx as Ctx, deps))
+  router.get(ethicsPath, (ctx) => showAdvice(ctx as Ctx, deps))
   formRoute(router, {
-    path: questionAddress('new'),
+    path: questionPath('new'),
     async show(ctx, given) {
       await provinceOf(ctx, deps)
       const fields: FieldDefinition[] = [
@@ -44,13 +44,13 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const unitId = await provinceOf(ctx, deps)
       const {question} = readForm(z.object({question: requiredText(most)}), ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => ask(tx, unitId, question).then(() => ethicsAddress))
-      return {location: ethicsAddress, said: {key: 'advice.asked'}, created: true}
+      await transact(deps, callerOf(ctx), (tx) => ask(tx, unitId, question).then(() => ethicsPath))
+      return {location: ethicsPath, said: {key: 'advice.asked'}, created: true}
     },
   })
-  router.get(questionAddress(':id'), (ctx) => showQuestion(ctx as Ctx, deps))
+  router.get(questionPath(':id'), (ctx) => showQuestion(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${questionAddress(':id')}/answer`,
+    path: `${questionPath(':id')}/answer`,
     async show(ctx, given) {
       const {question, answer, forAll, version, ...row} = await opened(ctx, deps)
       if (!can(ctx.state.caller.ability, 'answer', questionSubject, row)) throw forbidden()
@@ -75,8 +75,8 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
         version: z.coerce.number().catch(0),
       })
       const {version, ...given} = readForm(input, ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => advise(tx, id, version, given).then(() => ethicsAddress))
-      return {location: ethicsAddress, said: {key: 'dutyItem.said'}}
+      await transact(deps, callerOf(ctx), (tx) => advise(tx, id, version, given).then(() => ethicsPath))
+      return {location: ethicsPath, said: {key: 'dutyItem.said'}}
     },
   })
 }
@@ -89,17 +89,17 @@ async function opened(ctx: Ctx, {db}: Deps) {
 
 async function showQuestion(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await questions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) return showDeleted(ctx, deps, questionSubject, {label: wordsFor(ctx)('advice.one'), href: ethicsAddress})
+  if (!row) return showDeleted(ctx, deps, questionSubject, {label: wordsFor(ctx)('advice.one'), href: ethicsPath})
   ctx.status = 303
-  ctx.redirect(`${ethicsAddress}#q-${row.id}`)
+  ctx.redirect(`${ethicsPath}#q-${row.id}`)
 }
 
 type Form = {name: string; lead: string; fields: FieldDefinition[]; version?: number}
 
 function showForm(ctx: Ctx, deps: Deps, given: Given, {name, fields, ...more}: Form, values = {}): void {
   const t = wordsFor(ctx)
-  const [title, above] = [t(`advice.${name}`), [{label: t('ethics.way.advice'), href: ethicsAddress}]]
-  const place = {...more, title, above, verb: title, action: ctx.path, back: ethicsAddress}
+  const [title, above] = [t(`advice.${name}`), [{label: t('ethics.way.advice'), href: ethicsPath}]]
+  const place = {...more, title, above, verb: title, action: ctx.path, back: ethicsPath}
   show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }
 
@@ -111,7 +111,7 @@ async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'duties/ethics/advice', {
     title,
     crumbs: [{label: title, href: null}],
-    ask: questionAddress('new'),
+    ask: questionPath('new'),
     source: t('ethics.standardsOf', citation),
     standards,
     advice: (await adviceForAll(deps.db, unitId)).map(({forAll}) => forAll),
@@ -120,7 +120,7 @@ async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
       .map((row) => ({
         ...{id: row.id, question: row.question, askedOn: row.askedOn, by: row.recordedByName},
         ...{answer: row.answer, answeredOn: row.answeredOn, answeredBy: row.answeredByName},
-        reply: can(ability, 'answer', questionSubject, row) ? `${questionAddress(row.id)}/answer` : null,
+        reply: can(ability, 'answer', questionSubject, row) ? `${questionPath(row.id)}/answer` : null,
       })),
   })
 }

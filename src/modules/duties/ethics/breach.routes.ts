@@ -3,7 +3,7 @@
 import {z} from 'zod'
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
-import {officialAddress} from '#modules/personnel'
+import {officialPath} from '#modules/personnel'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -19,7 +19,7 @@ import {
 } from '#web'
 import {choice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
 import {breaches, officialsNamed} from './ethics.store.ts'
-import {type BreachTable, breachAddress, breachesAddress, breachSubject, measures, standardsOn} from './ethics.ts'
+import {type BreachTable, breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
 
 const field = fieldsIn('misconduct')
 
@@ -40,14 +40,14 @@ async function opened(ctx: Ctx, {db, clock}: Deps) {
 }
 
 export function breachRoutes(router: Routes, deps: Deps): void {
-  router.get(breachesAddress, (ctx) => showList(ctx as Ctx, deps))
-  router.get(breachAddress(':id'), async (ctx) => {
+  router.get(breachesPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(breachPath(':id'), async (ctx) => {
     const row = await breaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
     if (!row) throw notFound()
     ctx.status = 303
-    ctx.redirect(`${officialAddress(row.officialId)}#misconduct`)
+    ctx.redirect(`${officialPath(row.officialId)}#misconduct`)
   })
-  for (const path of [`${breachesAddress}/of/:official`, `${breachAddress(':id')}/edit`])
+  for (const path of [`${breachesPath}/of/:official`, `${breachPath(':id')}/edit`])
     formRoute(router, {path, show: (ctx, given) => showForm(ctx, deps, given), submit: (ctx) => submit(ctx, deps)})
 }
 
@@ -69,7 +69,7 @@ async function submit(ctx: Ctx, deps: Deps) {
       const held = await breaches.held(tx, row.id, 'keep', version)
       await breaches.change(tx, held, {...given, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
     } else await breaches.add(tx, 'keep', {...given, ...of})
-    return breachesAddress
+    return breachesPath
   })
   return {location, said: {key: 'dutyItem.said'}}
 }
@@ -88,11 +88,11 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   ]
   const place = {
     title: t('misconduct.one'),
-    above: [{label: name, href: officialAddress(of.officialId)}],
+    above: [{label: name, href: officialPath(of.officialId)}],
     lead: t('misconduct.lead', {name}),
     verb: t('dutyItem.save'),
     action: ctx.path,
-    back: officialAddress(of.officialId),
+    back: officialPath(of.officialId),
     ...(row && {version: row.version}),
   }
   const {version: _, ...values} = {...row, orderedOn: row && formatDay(row.orderedOn, 'th', 'numeric')}
@@ -117,7 +117,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const items = rows.map(({id, officialId, standard, measure, orderedOn, retractedOn}) => ({
     ...{id, measure, orderedOn, retractedOn},
-    href: `${officialAddress(officialId)}#misconduct`,
+    href: `${officialPath(officialId)}#misconduct`,
     name: named.get(officialId)?.name ?? '',
     under: standard,
   }))

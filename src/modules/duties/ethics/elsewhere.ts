@@ -3,7 +3,7 @@ import {type Caller, can, canSome, type Deps, translator} from '#core'
 import type {Task} from '#services/tasks'
 import type {PanelsFor} from '#web'
 import {breaches, unanswered} from './ethics.store.ts'
-import {breachAddress, breachesAddress, breachSubject, questionAddress, questionSubject} from './ethics.ts'
+import {breachesPath, breachPath, breachSubject, questionPath, questionSubject} from './ethics.ts'
 
 export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang) => {
   if (!canSome(ability, 'read', breachSubject)) return []
@@ -11,12 +11,12 @@ export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang)
   const [t, keeps] = [translator(lang), canSome(ability, 'keep', breachSubject) && actor.officialId !== id]
   if (rows.length === 0 && !keeps) return []
   const model = {
-    add: keeps ? `${breachesAddress}/of/${id}` : null,
+    add: keeps ? `${breachesPath}/of/${id}` : null,
     breaches: rows.map((row) => ({
       ...{standard: row.standard, what: row.what, result: row.result, reason: row.reason},
       measure: t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
       ...{orderedOn: row.orderedOn, orderedBy: row.orderedBy},
-      edit: can(ability, 'keep', breachSubject, row) ? `${breachAddress(row.id)}/edit` : null,
+      edit: can(ability, 'keep', breachSubject, row) ? `${breachPath(row.id)}/edit` : null,
     })),
   }
   return [{view: 'duties/ethics/breaches', model}]
@@ -29,7 +29,7 @@ export async function adviceTasks({db}: Deps, {ability}: Caller): Promise<Task[]
     .map(({id, askedOn}) => ({
       label: {key: 'advice.reply'},
       about: {key: 'advice.one'},
-      href: `${questionAddress(id)}/answer`,
+      href: `${questionPath(id)}/answer`,
       dueOn: null,
       cameOn: askedOn,
     }))

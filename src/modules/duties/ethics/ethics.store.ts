@@ -1,7 +1,7 @@
 import {type Ability, entity, keptQuery, type Reader, withEvents} from '#core'
 import type {Day} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
-import {breachAddress, breachSubject, questionAddress, questionSubject} from './ethics.ts'
+import {breachPath, breachSubject, questionPath, questionSubject} from './ethics.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -26,7 +26,7 @@ export const questions = entity('ethicsQuestion', {
   untold: 'all',
   page: {
     label: 'advice.one',
-    href: questionAddress,
+    href: questionPath,
     abilities({allow, forbid, provinces, actor: {accountId}}) {
       allow(['read', 'answer'], questionSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})
       if (!accountId) return
@@ -44,7 +44,7 @@ export const breaches = entity('ethicsBreach', {
   page: {
     label: 'misconduct.one',
     words: 'misconduct',
-    href: breachAddress,
+    href: breachPath,
     confidential: true,
     abilities({allow, forbid, provinces, actor: {officialId}}) {
       allow(['read', 'keep'], breachSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})

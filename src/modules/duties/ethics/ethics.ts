@@ -68,8 +68,8 @@ export type BreachTable = Own & {
 export const questionSubject = 'EthicsQuestion'
 export const breachSubject = 'EthicsBreach'
 
-export const ethicsAddress = '/duties/ethics'
-export const questionAddress = (id: string): string => `${ethicsAddress}/questions/${id}`
-export const breachesAddress = `${ethicsAddress}/breaches`
-export const breachAddress = (id: string): string => `${breachesAddress}/${id}`
-export const ethicsYearAddress = (dutyId: string): string => `${ethicsAddress}/years/${dutyId}`
+export const ethicsPath = '/duties/ethics'
+export const questionPath = (id: string): string => `${ethicsPath}/questions/${id}`
+export const breachesPath = `${ethicsPath}/breaches`
+export const breachPath = (id: string): string => `${breachesPath}/${id}`
+export const ethicsYearPath = (dutyId: string): string => `${ethicsPath}/years/${dutyId}`

@@ -5,7 +5,7 @@ import {fiscalYearEnd} from '#thai'
 import type {DutyTable} from '../duty.ts'
 import type {WorkOfKind} from '../work-of-kind.ts'
 import {activitiesOf, ethicsYearOf, ethicsYears} from './ethics.store.ts'
-import {breachesAddress, breachSubject, ethicsAddress, ethicsYearAddress} from './ethics.ts'
+import {breachesPath, breachSubject, ethicsPath, ethicsYearPath} from './ethics.ts'
 
 /** Whether the province sends a report of its own is not certain (EC-03). */
 export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'fiscalYear'>): Promise<boolean> =>
@@ -14,7 +14,7 @@ export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'f
 export const ethicsWork: WorkOfKind = {
   async year({deps: {db, clock}, caller, duty, may, t}) {
     const [year, held] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
-    const at = ethicsYearAddress(duty.id)
+    const at = ethicsYearPath(duty.id)
     const over = clock.today() > fiscalYearEnd(duty.fiscalYear)
     const way = (shown: boolean, name: string, next = false, href = `${at}/${name}`) =>
       shown ? [{name, label: t(`ethics.way.${name}`), href, next}] : []
@@ -35,8 +35,8 @@ export const ethicsWork: WorkOfKind = {
         ...way(may.keep, 'activity'),
         ...way(year !== undefined, 'report'),
         ...way(may.keep && year !== undefined, 'sending', over && !year?.sentOn && (await reportsItself(db, duty))),
-        ...way(true, 'advice', false, ethicsAddress),
-        ...way(canSome(caller.ability, 'keep', breachSubject), 'breaches', false, breachesAddress),
+        ...way(true, 'advice', false, ethicsPath),
+        ...way(canSome(caller.ability, 'keep', breachSubject), 'breaches', false, breachesPath),
       ],
     }
   },

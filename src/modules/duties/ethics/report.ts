@@ -4,7 +4,7 @@ import type {PaperForm} from '#services/documents'
 import type {Block, LivePage} from '#services/live-pages'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {dutyById, dutyOfYear} from '../duty.store.ts'
-import {dutyAddress} from '../duty.ts'
+import {dutyPath} from '../duty.ts'
 import {drawLive, sheetOf} from '../evidence/live.ts'
 import {activitiesOf, adviceForAll, casesBetween, ethicsYearOf} from './ethics.store.ts'
 import {measures, questionSubject, standardsOn} from './ethics.ts'
@@ -70,7 +70,7 @@ export const reportPaper: PaperForm = {
   async draw(deps, db, id) {
     const {unitId, fiscalYear} = await dutyById(db, id)
     const blocks = await drawLive(deps, db, unitId, {page: 'ethics-report', fiscalYear})
-    const head = {unitId, fiscalYear, title: 'รายงานผลการดำเนินงานด้านจริยธรรม', back: dutyAddress(id)}
+    const head = {unitId, fiscalYear, title: 'รายงานผลการดำเนินงานด้านจริยธรรม', back: dutyPath(id)}
     return blocks && {model: await sheetOf(deps, db, head, blocks), named: []}
   },
   unkept: async () => [],

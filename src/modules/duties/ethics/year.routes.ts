@@ -15,12 +15,12 @@ import {
   show,
 } from '#web'
 import {choice, flag, optionalText, readForm, requiredText, thaiDate, wholeNumber} from '#web/fields'
-import {type DutyTable, dutyAddress} from '../duty.ts'
+import {type DutyTable, dutyPath} from '../duty.ts'
 import {dueIn} from '../list/list.ts'
 import {openedYear} from '../year/opened.ts'
 import {addActivity, changeActivity, nameResponsible, sendReport} from './ethics.actions.ts'
 import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
-import {activityKinds, ethicsYearAddress} from './ethics.ts'
+import {activityKinds, ethicsYearPath} from './ethics.ts'
 import {reportPaper} from './report.ts'
 
 type Opened = Awaited<ReturnType<typeof openedYear>>
@@ -60,17 +60,17 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     act: (tx: Tx, duty: DutyTable, ctx: Ctx) => Promise<unknown>,
   ) =>
     formRoute(router, {
-      path: `${ethicsYearAddress(':id')}/${path}`,
+      path: `${ethicsYearPath(':id')}/${path}`,
       async show(ctx, given) {
         const opened = await openedYear(ctx, deps, 'keep', 'ethics')
         const [{t, above, duty}, {fields, values, ...seen}] = [opened, await form(opened, ctx)]
         const said = {title: t(`ethics.way.${name}`), lead: t(`ethics.lead.${name}`), verb: t('dutyItem.save')}
-        const place = {...said, ...seen, above, action: ctx.path, back: dutyAddress(duty.id)}
+        const place = {...said, ...seen, above, action: ctx.path, back: dutyPath(duty.id)}
         show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
       },
       async submit(ctx) {
         const {duty} = await openedYear(ctx, deps, 'keep', 'ethics')
-        const location = dutyAddress(duty.id)
+        const location = dutyPath(duty.id)
         await transact(deps, callerOf(ctx), (tx) => act(tx, duty, ctx).then(() => location))
         return {location, said: {key: 'dutyItem.said'}}
       },
@@ -136,7 +136,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       return sendReport(tx, deps, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
     },
   )
-  router.get(`${ethicsYearAddress(':id')}/report`, async (ctx) => {
+  router.get(`${ethicsYearPath(':id')}/report`, async (ctx) => {
     const {duty} = await openedYear(ctx as Ctx, deps, 'read', 'ethics')
     await showIssued(ctx as Ctx, deps, reportPaper, duty.id)
   })

@@ -9,7 +9,7 @@ import {fiscalYearOf, formatDay} from '#thai'
 import {type Ctx, type FieldDefinition, formRoute, type Routes} from '#web'
 import {choice, readForm, requiredText, thaiDate, wholeNumber} from '#web/fields'
 import {dutyById, evidenceById, items} from '../duty.store.ts'
-import {evidenceAddress} from '../duty.ts'
+import {evidencePath} from '../duty.ts'
 import {itemForm, reasonField} from '../item/item-form.ts'
 import {addEvidence, withdrawEvidence} from './evidence.actions.ts'
 import {evidencePaper} from './live.ts'
@@ -18,7 +18,7 @@ const title: FieldDefinition = {name: 'title', kind: 'text', label: 'dutyItem.ev
 const onDay: FieldDefinition = {name: 'onDay', kind: 'date', label: 'dutyItem.field.onDay'}
 const files = {name: 'files', kind: 'file', label: 'dutyItem.files', multiple: true, accept: acceptedFiles()} as const
 
-export const webAddress = () =>
+export const webUrl = () =>
   requiredText(2000).refine((url) => /^https?:\/\/\S+$/i.test(url) && URL.canParse(url), 'dutyItem.noAddress')
 
 export function evidenceRoutes(router: Routes, deps: Deps): void {
@@ -28,7 +28,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     title: requiredText(240),
     onDay: thaiDate().refine((day) => day <= deps.clock.today(), 'dutyItem.dayAhead'),
   })
-  router.get(evidenceAddress(':id'), (ctx) => showLive(ctx as Ctx, deps))
+  router.get(evidencePath(':id'), (ctx) => showLive(ctx as Ctx, deps))
   route({
     name: 'file',
     by: 'answer',
@@ -52,7 +52,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       values: today(),
     }),
     act(tx, {item}, {state}) {
-      const given = readForm(named.extend({url: webAddress()}), state.body)
+      const given = readForm(named.extend({url: webUrl()}), state.body)
       return addEvidence(tx, deps, item.id, {form: 'link', ...given, uploads: uploadsOf(state.uploads)})
     },
   })

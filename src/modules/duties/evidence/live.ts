@@ -4,7 +4,7 @@ import {officeNames} from '#services/approvals'
 import type {PaperForm} from '#services/documents'
 import {type Block, blocksModel, livePagesOf} from '#services/live-pages'
 import {dutyById, evidenceById} from '../duty.store.ts'
-import {type EvidenceTable, itemAddress} from '../duty.ts'
+import {type EvidenceTable, itemPath} from '../duty.ts'
 
 type Which = Pick<EvidenceTable, 'page' | 'fiscalYear'>
 
@@ -34,7 +34,7 @@ export const evidencePaper: PaperForm = {
     if (!row) return null
     const {unitId} = await dutyById(db, row.dutyId)
     const blocks = await drawLive(deps, db, unitId, row)
-    const head = {unitId, title: row.title, fiscalYear: row.fiscalYear, back: itemAddress(row.itemId)}
+    const head = {unitId, title: row.title, fiscalYear: row.fiscalYear, back: itemPath(row.itemId)}
     return blocks && {model: await sheetOf(deps, db, head, blocks), named: []}
   },
   unkept: async () => [],

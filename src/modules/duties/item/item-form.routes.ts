@@ -4,7 +4,7 @@ import {notFound} from '#lib'
 import {fiscalYearEnd, formatDay} from '#thai'
 import {type Ctx, callerOf, type FieldDefinition, formPage, formRoute, type Routes, show} from '#web'
 import {choices, flag, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
-import {dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
+import {dutyPath, type ItemTable, itemPath} from '../duty.ts'
 import {openedYear} from '../year/opened.ts'
 import {addItem, answerItem, changeItem, reopenItem, waiveItem} from './item.actions.ts'
 import {hasOwnAnswer, itemForm, type Opened, reasonField} from './item-form.ts'
@@ -66,18 +66,18 @@ async function answerForm(opened: Opened, db: Reader = opened.deps.db) {
 export function itemFormRoutes(router: Routes, deps: Deps): void {
   const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(deps, form))
   formRoute(router, {
-    path: `${dutyAddress(':id')}/item`,
+    path: `${dutyPath(':id')}/item`,
     async show(ctx, given) {
       const opened = await openedYear(ctx, deps, 'keep')
       const {duty, t, above} = opened
-      const [title, back] = [t('duty.way.item'), dutyAddress(duty.id)]
+      const [title, back] = [t('duty.way.item'), dutyPath(duty.id)]
       const place = {title, above, lead: t('duty.lead.item'), verb: t('dutyItem.save'), action: ctx.path, back}
       const values = {dueOn: formatDay(fiscalYearEnd(duty.fiscalYear), 'th', 'numeric')}
       show(ctx, deps, 'form', formPage(place, await itemFields(opened, true), given, t, values), given.status)
     },
     async submit(ctx) {
       const [{duty}, given] = [await openedYear(ctx, deps, 'keep'), readForm(ownItem, ctx.state.body)]
-      const location = await transact(deps, callerOf(ctx), async (tx) => itemAddress(await addItem(tx, duty.id, given)))
+      const location = await transact(deps, callerOf(ctx), async (tx) => itemPath(await addItem(tx, duty.id, given)))
       return {location, said: {key: 'dutyItem.said'}, created: true}
     },
   })

@@ -2,7 +2,7 @@
 
 import {type Deps, type Reader, type Tx, transact} from '#core'
 import {type Ctx, callerOf, type FieldDefinition, type FormRoute, type FormValues, formPage, show} from '#web'
-import {itemAddress} from '../duty.ts'
+import {itemPath} from '../duty.ts'
 import {doubted} from '../list/doubt.ts'
 import {works} from '../works.ts'
 import {openedItem} from '../year/opened.ts'
@@ -19,7 +19,7 @@ type ItemForm = {
 }
 
 export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm): FormRoute => ({
-  path: `${itemAddress(':id')}/${name}${below}`,
+  path: `${itemPath(':id')}/${name}${below}`,
   async show(ctx, given) {
     const opened = await openedItem(ctx, deps, by)
     const [{item, duty, t, above}, {fields, values}] = [opened, await form(opened, ctx)]
@@ -29,7 +29,7 @@ export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm
       lead: `${item.code} ${item.title}`,
       verb: t('dutyItem.save'),
       action: ctx.path,
-      back: itemAddress(item.id),
+      back: itemPath(item.id),
       version: item.version,
     }
     const page = formPage(place, fields, given, t, values)
@@ -39,7 +39,7 @@ export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm
     const opened = await openedItem(ctx, deps, by)
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       await act(tx, opened, ctx)
-      return itemAddress(opened.item.id)
+      return itemPath(opened.item.id)
     })
     return {location, said: {key: 'dutyItem.said'}}
   },

@@ -5,7 +5,7 @@ import {livePagesOf} from '#services/live-pages'
 import {formatDay} from '#thai'
 import {type Ctx, type Routes, show} from '#web'
 import {dutyName, evidenceOf} from '../duty.store.ts'
-import {type EvidenceTable, evidenceAddress, evidenceSubject, itemAddress, itemSubject} from '../duty.ts'
+import {type EvidenceTable, evidencePath, evidenceSubject, itemPath, itemSubject} from '../duty.ts'
 import {doubtOf} from '../list/doubt.ts'
 import {works} from '../works.ts'
 import {openedItem, sectionsOf} from '../year/opened.ts'
@@ -17,7 +17,7 @@ import {itemRows} from './standing.ts'
 type Opened = Awaited<ReturnType<typeof openedItem>>
 
 export function itemRoutes(router: Routes, deps: Deps): void {
-  router.get(itemAddress(':id'), (ctx) => showItem(ctx as Ctx, deps))
+  router.get(itemPath(':id'), (ctx) => showItem(ctx as Ctx, deps))
 }
 
 function waysOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], own: boolean) {
@@ -26,7 +26,7 @@ function waysOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], o
   const offered = livePagesOf(deps).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
   const first = state === 'open' && shown.length === 0 && !own
   const way = (shows: boolean, name: string, next = false) =>
-    shows ? [{name, label: t(`dutyItem.way.${name}`), href: `${itemAddress(id)}/${name}`, next}] : []
+    shows ? [{name, label: t(`dutyItem.way.${name}`), href: `${itemPath(id)}/${name}`, next}] : []
   return [
     ...way(answers, 'page', state === 'open' && offered && !own),
     ...way(answers, 'file', first && !offered),
@@ -48,7 +48,7 @@ async function evidenceShown({deps, caller, duty, may, t, item}: Opened, rows: r
     const about = form === 'page' ? (kept ? 'frozen' : gone ? 'gone' : 'live') : form
     return {
       ...{id, form, title, url, onDay, withdrawnOn, reason, gone},
-      href: form === 'page' && !gone && !withdrawnOn ? evidenceAddress(id) : null,
+      href: form === 'page' && !gone && !withdrawnOn ? evidencePath(id) : null,
       note: t(`dutyItem.about.${about}`, {
         day: onDay,
         by: recordedByName,
@@ -56,8 +56,7 @@ async function evidenceShown({deps, caller, duty, may, t, item}: Opened, rows: r
         closedOn: duty.closedOn ?? '',
       }),
       files: files.get(id) ?? [],
-      withdraw:
-        may.answer && !withdrawnOn && item.state !== 'dropped' ? `${itemAddress(item.id)}/withdrawal/${id}` : null,
+      withdraw: may.answer && !withdrawnOn && item.state !== 'dropped' ? `${itemPath(item.id)}/withdrawal/${id}` : null,
     }
   })
 }

@@ -1,7 +1,7 @@
 // How items stand, in words.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import {itemAddress} from '../duty.ts'
+import {itemPath} from '../duty.ts'
 import type {Standing} from './standing.store.ts'
 
 const tones = {open: 'info', late: 'attention', done: 'good', waived: 'neutral', dropped: 'neutral'}
@@ -17,7 +17,7 @@ export function itemRows(all: readonly Standing[], today: Day, t: Translate) {
   const [nobody, left] = [t('dutyItem.nobody'), t('dutyItem.ownerLeft')]
   return all.map((item) => ({
     id: item.id,
-    href: itemAddress(item.id),
+    href: itemPath(item.id),
     code: item.code,
     title: item.title,
     state: item.state,

@@ -8,8 +8,8 @@ import {livePagesOf} from '#services/live-pages'
 import {type Ctx, callerOf, type FieldDefinition, type FormValues, formPage, formRoute, type Routes, show} from '#web'
 import {choices, optionalText, optionalWholeNumber, readForm, requiredText, wholeNumber} from '#web/fields'
 import {evidenceOf} from '../duty.store.ts'
-import {type ItemTable, itemAddress} from '../duty.ts'
-import {webAddress} from '../evidence/evidence.routes.ts'
+import {type ItemTable, itemPath} from '../duty.ts'
+import {webUrl} from '../evidence/evidence.routes.ts'
 import {type Opened, reasonField} from '../item/item-form.ts'
 import {doubted, doubtOf} from '../list/doubt.ts'
 import {openedItem} from '../year/opened.ts'
@@ -23,7 +23,7 @@ import {
   withdrawEdition,
 } from './disclosure.actions.ts'
 import {editionOf, scoresOf} from './disclosure.store.ts'
-import {disclosureAddress, pagesOf} from './disclosure.ts'
+import {disclosurePath, pagesOf} from './disclosure.ts'
 import {measuresOfYear} from './measure/measure.ts'
 import {partsModel} from './parts.page.ts'
 
@@ -39,7 +39,7 @@ type Form = {
 
 function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form): void {
   formRoute(router, {
-    path: disclosureAddress(':id', name + below),
+    path: disclosurePath(':id', name + below),
     async show(ctx, given) {
       const opened = await openedItem(ctx, deps, 'keep', 'openness')
       const {item, duty, above, t} = opened
@@ -50,7 +50,7 @@ function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form):
         lead: t(`openness.lead.${name}`, {item: `${item.code} ${item.title}`}),
         verb: t(`openness.verb.${name}`),
         action: ctx.path,
-        back: itemAddress(item.id),
+        back: itemPath(item.id),
         version,
       }
       const page = formPage(place, fields, given, t, values)
@@ -62,7 +62,7 @@ function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form):
       const opened = await openedItem(ctx, deps, 'keep', 'openness')
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await act(tx, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
-        return itemAddress(opened.item.id)
+        return itemPath(opened.item.id)
       })
       return {location, said: {key: `openness.said.${name}`}}
     },
@@ -140,7 +140,7 @@ const linking: Form = {
     const uploads = uploadsOf(state.uploads)
     const pictured = uploads.length > 0 || (await isPictured(tx.db, item.id, String(state.body.url).trim()))
     const none = pictured ? [] : [{field: 'files', message: {key: 'openness.problem.noPicture'}}]
-    const given = readForm(checkOf(item).input.extend({url: webAddress()}), state.body, none)
+    const given = readForm(checkOf(item).input.extend({url: webUrl()}), state.body, none)
     await publishLink(tx, deps, item.id, {...given, version, uploads})
   },
 }
@@ -188,7 +188,7 @@ const scoring: Form = {
 
 export function disclosureRoutes(router: Routes, deps: Deps): void {
   for (const form of [publishing, linking, withdrawing, scoring]) route(router, deps, form)
-  router.get(disclosureAddress(':id', 'editions/:edition'), async (context) => {
+  router.get(disclosurePath(':id', 'editions/:edition'), async (context) => {
     const ctx = context as Ctx
     const {item, above, t} = await openedItem(ctx, deps, 'read', 'openness')
     const row = await editionOf(deps.db, item.id, String(ctx.params.edition))

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Block} from '#services/live-pages'
 import {type Day, isDay} from '#thai'
-import {type DutyTable, dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
+import {type DutyTable, dutyPath, type ItemTable, itemPath} from '../duty.ts'
 import {dueIn} from '../list/list.ts'
 
 declare module '#core' {
@@ -41,11 +41,11 @@ export type ScoreTable = OfItem & {
 export type Part = {name: string; title: string; fiscalYear: number; blocks: Block[]}
 
 export const openWord = 'open'
-export const openAddress = (year?: number, code?: string): string =>
+export const openPath = (year?: number, code?: string): string =>
   ['', openWord, ...(year ? [year] : []), ...(code ? [encodeURIComponent(code)] : [])].join('/')
-export const disclosureAddress = (itemId: string, end: string): string => `${itemAddress(itemId)}/disclosure/${end}`
-export const disclosuresAddress = (dutyId: string): string => `${dutyAddress(dutyId)}/disclosures`
-export const publicationAddress = (dutyId: string): string => `${dutyAddress(dutyId)}/publication`
+export const disclosurePath = (itemId: string, end: string): string => `${itemPath(itemId)}/disclosure/${end}`
+export const disclosuresPath = (dutyId: string): string => `${dutyPath(dutyId)}/disclosures`
+export const publicationPath = (dutyId: string): string => `${dutyPath(dutyId)}/publication`
 
 const monthDay = z.string().refine((day) => isDay(`2001-${day.replace(/^\+/, '')}`))
 const windowNames = ['register', 'publish', 'survey', 'explain', 'confirm', 'result'] as const

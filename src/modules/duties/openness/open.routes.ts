@@ -7,13 +7,13 @@ import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Ctx, type DefinePages, doorsOf, show, wordsFor} from '#web'
 import {editionOf, publicItems, publicYears} from './disclosure.store.ts'
-import {openAddress, openWord, type Part} from './disclosure.ts'
+import {openPath, openWord, type Part} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
 
 export const openRoutes: DefinePages = (router, deps) => {
-  router.get(openAddress(), (ctx) => showYear(ctx as Ctx, deps))
-  router.get(`${openAddress()}/:year`, (ctx) => showYear(ctx as Ctx, deps))
-  router.get(`${openAddress()}/:year/:code`, (ctx) => showItem(ctx as Ctx, deps))
+  router.get(openPath(), (ctx) => showYear(ctx as Ctx, deps))
+  router.get(`${openPath()}/:year`, (ctx) => showYear(ctx as Ctx, deps))
+  router.get(`${openPath()}/:year/:code`, (ctx) => showItem(ctx as Ctx, deps))
 }
 
 export const hasPublished = async ({db}: Deps): Promise<boolean> =>
@@ -38,10 +38,10 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'duties/openness/open', {
     ...page,
     title: wordsFor(ctx)('openness.public.title'),
-    years: years.map((year) => ({label: String(year), href: openAddress(year), current: year === page.year})),
+    years: years.map((year) => ({label: String(year), href: openPath(year), current: year === page.year})),
     items: rows.map(({code, title, edition, publishedOn, url}) => ({
       ...{code, title, edition, publishedOn, url},
-      href: openAddress(page.year ?? 0, code),
+      href: openPath(page.year ?? 0, code),
     })),
   })
 }
@@ -72,7 +72,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'duties/openness/open-item', {
     ...page,
     title: `${item.code} ${item.title}`,
-    back: openAddress(page.year ?? 0),
+    back: openPath(page.year ?? 0),
     edition: row.edition,
     publishedOn: row.publishedOn,
     url: row.url,

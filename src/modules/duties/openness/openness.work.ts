@@ -5,16 +5,9 @@ import {evidenceOf} from '../duty.store.ts'
 import {itemSubject} from '../duty.ts'
 import type {Reading, Way, WorkOfKind} from '../work-of-kind.ts'
 import {editionsOf, scoresOf, standingOf} from './disclosure.store.ts'
-import {
-  disclosureAddress,
-  disclosuresAddress,
-  isOwed,
-  openAddress,
-  publicationAddress,
-  windowsOf,
-} from './disclosure.ts'
+import {disclosurePath, disclosuresPath, isOwed, openPath, publicationPath, windowsOf} from './disclosure.ts'
 import {resultFacts} from './measure/measure.page.ts'
-import {measuresOfYear, points, resultAddress, resultOf} from './measure/measure.ts'
+import {measuresOfYear, points, resultOf, resultPath} from './measure/measure.ts'
 
 const card = (id: string, title: string, facts: object[]) => ({view: 'duties/openness/card', model: {id, title, facts}})
 
@@ -35,10 +28,10 @@ export const opennessWork: WorkOfKind = {
     const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
     const given = all.flatMap(({score}) => (score ? [score.finalScore ?? score.score] : []))
     const mean = given.length > 0 ? points((100 * given.reduce((sum, each) => sum + each)) / given.length) : null
-    const address = all.some(({latest}) => latest?.state === 'standing') ? openAddress(year) : null
+    const address = all.some(({latest}) => latest?.state === 'standing') ? openPath(year) : null
     const published = [
       ...fact(t('openness.state.standing'), t('openness.of', {some: owed.length - waiting.length, all: owed.length})),
-      ...fact(t('openness.address'), address, {href: openAddress(year)}),
+      ...fact(t('openness.address'), address, {href: openPath(year)}),
       ...fact(t('openness.mean'), mean, {note: t('openness.meanOf', {count: given.length})}),
     ]
     const windows = windowsOf(duty).flatMap(({name, from, until}) =>
@@ -54,10 +47,10 @@ export const opennessWork: WorkOfKind = {
         ...(windows.length > 0 ? [card('windows', t('openness.windows'), windows)] : []),
       ],
       ways: [
-        ...way(producible, 'all', publicationAddress(id), true),
-        ...way(true, 'addresses', disclosuresAddress(id)),
+        ...way(producible, 'all', publicationPath(id), true),
+        ...way(true, 'addresses', disclosuresPath(id)),
         ...way(true, 'measures', measuresOfYear(year)),
-        ...way(may.keep && year <= fiscalYearOf(today), 'result', resultAddress(year)),
+        ...way(may.keep && year <= fiscalYearOf(today), 'result', resultPath(year)),
       ],
     }
   },
@@ -70,12 +63,12 @@ export const opennessWork: WorkOfKind = {
       evidenceOf(deps.db, 'itemId', item.id),
     ])
     const standing = editions.find(({state}) => state === 'standing')
-    const [way, at] = [waysIn(reading), (end: string) => disclosureAddress(item.id, end)]
+    const [way, at] = [waysIn(reading), (end: string) => disclosurePath(item.id, end)]
     const publishes = may.keep && isOwed(item)
     const isBacked = evidence.some(
       ({url, page, withdrawnOn}) => !withdrawnOn && (standing?.url ? url === standing.url : page === item.page),
     )
-    const href = openAddress(duty.fiscalYear, item.code)
+    const href = openPath(duty.fiscalYear, item.code)
     const published = [
       ...(standing
         ? fact(t('openness.address'), (deps.config.publicUrl ?? '') + href, {

@@ -15,18 +15,18 @@ import {
 } from '#web'
 import {choices, flag, optionalText, readForm} from '#web/fields'
 import {itemsOf} from '../duty.store.ts'
-import {dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
+import {dutyPath, type ItemTable, itemPath} from '../duty.ts'
 import {doubtOf} from '../list/doubt.ts'
 import {openedYear} from '../year/opened.ts'
 import {produce, publishAll, seenField} from './disclosure.actions.ts'
 import {standingOf} from './disclosure.store.ts'
-import {disclosureAddress, disclosuresAddress, isOwed, openAddress, publicationAddress} from './disclosure.ts'
+import {disclosurePath, disclosuresPath, isOwed, openPath, publicationPath} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
 
 export function opennessYearRoutes(router: Routes, deps: Deps): void {
-  router.get(disclosuresAddress(':id'), (ctx) => showAll(ctx as Ctx, deps))
+  router.get(disclosuresPath(':id'), (ctx) => showAll(ctx as Ctx, deps))
   formRoute(router, {
-    path: publicationAddress(':id'),
+    path: publicationPath(':id'),
     show: (ctx, given) => showReady(ctx, deps, given),
     async submit(ctx) {
       const {duty} = await openedYear(ctx, deps, 'keep', 'openness')
@@ -40,7 +40,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         const ids = (await itemsOf(tx.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
         await publishAll(tx, deps, ids, given)
-        return dutyAddress(duty.id)
+        return dutyPath(duty.id)
       })
       return {location, said: {key: 'openness.said.all', values: {count: codes.length}}}
     },
@@ -72,12 +72,12 @@ async function showReady(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     lead: t(ready.length > 0 ? 'openness.lead.all' : 'openness.noneReady'),
     verb: t('openness.verb.pages'),
     action: ctx.path,
-    back: dutyAddress(duty.id),
+    back: dutyPath(duty.id),
     hidden: [seenField(ready.map(({parts}) => parts))],
   }
   // what was withdrawn goes out again only when somebody ticks it
   const values = {items: ready.filter(({latest}) => !latest).map(({item}) => item.code)}
-  const items = empty.map(({item}) => ({text: nameOf(item), href: disclosureAddress(item.id, 'pages')}))
+  const items = empty.map(({item}) => ({text: nameOf(item), href: disclosurePath(item.id, 'pages')}))
   const page = {
     ...formPage(place, fields, given, t, values),
     doubt: doubtOf(duty, t),
@@ -93,10 +93,10 @@ async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
   const rows = (await standingOf(deps.db, duty.id))
     .filter(({item, latest}) => item.state !== 'dropped' || latest?.state === 'standing')
     .map(({item, latest, score}) => ({
-      href: itemAddress(item.id),
+      href: itemPath(item.id),
       name: nameOf(item),
       code: item.code,
-      under: latest?.state === 'standing' ? site + openAddress(duty.fiscalYear, item.code) : null,
+      under: latest?.state === 'standing' ? site + openPath(duty.fiscalYear, item.code) : null,
       state: latest?.state ?? 'none',
       publishedOn: latest?.state === 'standing' ? formatDay(latest.publishedOn, lang, 'short') : null,
       score: score?.score.toString() ?? null,

@@ -15,7 +15,7 @@ import {
   show,
 } from '#web'
 import {choices, flag, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
-import {itemAddress} from '../duty.ts'
+import {itemPath} from '../duty.ts'
 import {drawLive} from '../evidence/live.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {doubted, doubtNotes} from '../list/doubt.ts'
@@ -47,7 +47,7 @@ async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'answer' | 'keep') 
 }
 type Opened = Awaited<ReturnType<typeof opened>>
 
-const change = changing(async (ctx) => ({id: String(ctx.params.id)}), itemAddress, 'pmqa.said.')
+const change = changing(async (ctx) => ({id: String(ctx.params.id)}), itemPath, 'pmqa.said.')
 
 export function answerRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
@@ -93,7 +93,7 @@ const placeOf = ({item, above, t}: Opened, name: string) => ({
   lead: t(`pmqa.lead.${name}`, {name: `${item.code} ${item.title}`, lines: room.lines, letters: room.letters}),
   verb: t('dutyItem.save'),
   action: itemWay(item.id, name),
-  back: itemAddress(item.id),
+  back: itemPath(item.id),
 })
 
 /** The item's evidence, and the offered live pages that have something to tell. */

@@ -17,7 +17,7 @@ import {
   wordsFor,
 } from '#web'
 import {choice, optionalChoice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
-import {dutyAddress} from '../duty.ts'
+import {dutyPath} from '../duty.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {doubtNotes, doubtOf} from '../list/doubt.ts'
 import {openedYear} from '../year/opened.ts'
@@ -190,7 +190,7 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
   },
 }
 
-const change = changing(async (ctx) => ({id: String(ctx.params.id)}), dutyAddress, 'pmqa.said.')
+const change = changing(async (ctx) => ({id: String(ctx.params.id)}), dutyPath, 'pmqa.said.')
 
 const stepRoute = (deps: Deps, step: Step): FormRoute => ({
   path: yearWay(':id', step),
@@ -198,7 +198,7 @@ const stepRoute = (deps: Deps, step: Step): FormRoute => ({
     const year = await opened(ctx, deps, 'keep')
     const [{duty, above, assessment, t}, {fields, values, lead, told = []}] = [year, await forms[step](year)]
     const title = t(`pmqa.way.${step}`)
-    const place = {title, above, verb: title, action: yearWay(duty.id, step), back: dutyAddress(duty.id)}
+    const place = {title, above, verb: title, action: yearWay(duty.id, step), back: dutyPath(duty.id)}
     const version = assessment?.version ?? 0
     const page = formPage({...place, lead: t(`pmqa.lead.${step}`, lead), version}, fields, given, t, values)
     show(ctx, deps, 'form', {...page, refused: page.refused ?? notice([...told, ...warningsOf(year, t)])}, given.status)

@@ -1,7 +1,7 @@
 import type {JudgedSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from '../duty.store.ts'
-import {dutyAddress, dutySubject, itemSubject} from '../duty.ts'
+import {dutyPath, dutySubject, itemSubject} from '../duty.ts'
 
 const store = () => import('./pmqa.store.ts')
 
@@ -40,7 +40,7 @@ export const judgedPmqa: JudgedSubject = {
       },
     }))
   },
-  mend: dutyAddress,
+  mend: dutyPath,
   touchedBy: {
     hears: [itemSubject],
     ids: async (db, events) => (await store()).yearsOfItems(db, [...new Set(events.map(({subjectId}) => subjectId))]),

@@ -1,11 +1,11 @@
 // What PMQA adds to the pages of its year and of its items.
 
 import {can, type Deps, type Translate} from '#core'
-import {indicatorAddress, yearlyIndicators} from '#modules/performance'
-import {decisionAddress, decisionsOf, knownDecision} from '#services/approvals'
+import {indicatorPath, yearlyIndicators} from '#modules/performance'
+import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
 import {blocksModel} from '#services/live-pages'
 import {formatDay} from '#thai'
-import {dutySubject, type ItemTable, itemAddress, itemSubject} from '../duty.ts'
+import {dutySubject, type ItemTable, itemPath, itemSubject} from '../duty.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 import {itemRows} from '../item/standing.ts'
 import type {Reading, Section, Way, WorkOfKind} from '../work-of-kind.ts'
@@ -68,7 +68,7 @@ async function reportedOf(now: Standing, {deps, t}: Reading) {
 async function paperOf({deps: {db}, caller, duty, t}: Reading): Promise<Way[]> {
   const [latest] = await decisionsOf(db, dutySubject, duty.id)
   if (!latest || !(await knownDecision(db, caller.ability, latest.id))) return []
-  return [{name: 'decision', label: t('pmqa.way.decision'), href: decisionAddress(latest.id), next: false}]
+  return [{name: 'decision', label: t('pmqa.way.decision'), href: decisionPath(latest.id), next: false}]
 }
 
 async function year(reading: Reading): Promise<Section> {
@@ -106,7 +106,7 @@ async function year(reading: Reading): Promise<Section> {
         href: null,
         note: t('pmqa.asIndicatorNote', {score: formatScore(final.overall)}),
       },
-      ...reported.fact.map(({id, ...fact}) => ({...fact, href: id && readsAgreement ? indicatorAddress(id) : null})),
+      ...reported.fact.map(({id, ...fact}) => ({...fact, href: id && readsAgreement ? indicatorPath(id) : null})),
       ...(now.assessment?.assessorNote
         ? [{label: t('duty.field.assessorNote'), value: now.assessment.assessorNote, href: null, note: null}]
         : []),
@@ -115,7 +115,7 @@ async function year(reading: Reading): Promise<Section> {
     isAssessed: assessed !== null,
     items: asked.map((each) => ({
       name: `${each.item.code} ${each.item.title}`,
-      href: itemAddress(each.item.id),
+      href: itemPath(each.item.id),
       own: told(own.items.get(each.item.code)),
       assessor: told(assessed?.items.get(each.item.code)),
       gaps: gapsOf(each).join(' · '),
@@ -183,7 +183,7 @@ async function item(reading: Reading, row: ItemTable): Promise<Section> {
       ...actions.map(({id, title, state}) => ({
         label: t('pmqa.plan'),
         value: title,
-        href: itemAddress(id),
+        href: itemPath(id),
         note: t(`dutyItem.state.${state}`),
       })),
     ],

@@ -6,7 +6,7 @@ import {cell, figure, namesSaid, officeNames, type PaperKind, text} from '#servi
 import type {PaperForm} from '#services/documents'
 import {type Block, blocksModel, type LivePage} from '#services/live-pages'
 import {dutyById} from '../duty.store.ts'
-import {dutyAddress, dutySubject, itemAddress} from '../duty.ts'
+import {dutyPath, dutySubject, itemPath} from '../duty.ts'
 import {doubtNotes} from '../list/doubt.ts'
 import {decided} from './assessment.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
@@ -89,7 +89,7 @@ const titleOf = ({duty}: Standing) => thai('pmqa.report', {year: duty.fiscalYear
 export const itemDocument = (standing: Standing, asked: Asked) => ({
   title: `${titleOf(standing)} ${asked.item.code}`,
   crumbs: [],
-  back: itemAddress(asked.item.id),
+  back: itemPath(asked.item.id),
   front: null,
   items: [itemSheet(standing, asked)],
 })
@@ -102,7 +102,7 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
   const model = {
     title: titleOf(now),
     crumbs: [],
-    back: dutyAddress(id),
+    back: dutyPath(id),
     front: {province, blocks: blocksModel([scores, ...profileBlocks(now.assessment, thai)])},
     items: now.asked.map((asked) => itemSheet(now, asked)),
   }
@@ -129,7 +129,7 @@ export const pmqaPaper: PaperKind = {
       ],
     },
   ],
-  href: dutyAddress,
+  href: dutyPath,
   printed: pmqaDocument,
   ended: decided,
   doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,

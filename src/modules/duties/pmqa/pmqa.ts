@@ -1,6 +1,6 @@
 // The province's self-assessment by PMQA 4.0: one for a year's duty, with an answer to each listed item.
 import type {Day} from '#thai'
-import {dutyAddress, itemAddress} from '../duty.ts'
+import {dutyPath, itemPath} from '../duty.ts'
 
 /** ลักษณะสำคัญขององค์การ, beside the numbers of staff. */
 export const profileParts = [
@@ -69,8 +69,8 @@ export type Claims = Record<string, string>
 export type Staff = {kind: string; level: string; count: number}
 
 export const pmqaMatter = 'pmqa-assessment'
-export const yearWay = (dutyId: string, name: string): string => `${dutyAddress(dutyId)}/pmqa/${name}`
-export const itemWay = (itemId: string, name: string): string => `${itemAddress(itemId)}/pmqa/${name}`
+export const yearWay = (dutyId: string, name: string): string => `${dutyPath(dutyId)}/pmqa/${name}`
+export const itemWay = (itemId: string, name: string): string => `${itemPath(itemId)}/pmqa/${name}`
 
 /**
  * What two pages hold beside an item's headings, score and evidence, also where the official typeface is missing and a

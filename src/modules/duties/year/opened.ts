@@ -3,15 +3,7 @@ import {type Ability, type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, wordsFor} from '#web'
 import {duties, dutyById, dutyName, items} from '../duty.store.ts'
-import {
-  type DutyKind,
-  type DutyTable,
-  dutiesAddress,
-  dutyAddress,
-  dutySubject,
-  itemAddress,
-  itemSubject,
-} from '../duty.ts'
+import {type DutyKind, type DutyTable, dutiesPath, dutyPath, dutySubject, itemPath, itemSubject} from '../duty.ts'
 import type {Reading, Section} from '../work-of-kind.ts'
 
 type DutySubject = 'Duty' | 'DutyItem'
@@ -28,8 +20,8 @@ function reading(
   const may = {keep: !duty.closedOn && allows('keep'), answer: !duty.closedOn && allows('answer')}
   const [t, seesYear] = [wordsFor(ctx), can(caller.ability, 'read', dutySubject, duty)]
   const above = [
-    {label: t('duty.many'), href: `${dutiesAddress}?year=${duty.fiscalYear}`},
-    {label: dutyName(duty, t), href: dutyAddress(duty.id)},
+    {label: t('duty.many'), href: `${dutiesPath}?year=${duty.fiscalYear}`},
+    {label: dutyName(duty, t), href: dutyPath(duty.id)},
   ]
   return {...({deps, caller, duty, may, lang, t} satisfies Reading), above: seesYear ? above : []}
 }
@@ -57,7 +49,7 @@ export async function openedItem(ctx: Ctx, deps: Deps, action: Action<DutySubjec
   const item = await items.one(deps.db, ability, String(ctx.params.id))
   if (!item || (kind && item.kind !== kind)) throw notFound()
   const read = reading(ctx, deps, await dutyById(deps.db, item.dutyId), allowing(ability, itemSubject, item), action)
-  return {...read, item, above: [...read.above, {label: item.code, href: itemAddress(item.id)}]}
+  return {...read, item, above: [...read.above, {label: item.code, href: itemPath(item.id)}]}
 }
 
 export function sectionsOf({main = [], aside = [], ways = [], leads}: Section = {}, own: Section['ways'] = []) {

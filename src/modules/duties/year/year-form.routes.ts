@@ -19,7 +19,7 @@ import {
 } from '#web'
 import {choice, flag, optionalThaiDate, readForm, requiredText, ticked, wholeNumber} from '#web/fields'
 import {itemsOf, provinceFor} from '../duty.store.ts'
-import {dutiesAddress, dutyAddress, dutyKinds, dutySubject} from '../duty.ts'
+import {dutiesPath, dutyKinds, dutyPath, dutySubject} from '../duty.ts'
 import {assignItems} from '../item/item.actions.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {standingOfYear} from '../item/standing.store.ts'
@@ -29,18 +29,18 @@ import {openedYear} from './opened.ts'
 import {closeDuty, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
 
 const version = z.coerce.number().int().catch(0)
-const change = changing(async (ctx, deps) => (await openedYear(ctx, deps, 'keep')).duty, dutyAddress, 'duty.said.')
+const change = changing(async (ctx, deps) => (await openedYear(ctx, deps, 'keep')).duty, dutyPath, 'duty.said.')
 
 type Opened = Awaited<ReturnType<typeof openedYear>>
 type Form = {fields?: FieldDefinition[]; values?: FormValues; place?: Partial<FormPlace>; told?: string[]}
 
 /** A form at the year's address; `told` stands above it. */
 const shown = (deps: Deps, name: string, of: (opened: Opened) => Promise<Form>) => ({
-  path: `${dutyAddress(':id')}/${name}`,
+  path: `${dutyPath(':id')}/${name}`,
   async show(ctx: Ctx, given: Given) {
     const opened = await openedYear(ctx, deps, 'keep')
     const [{duty, t, above}, {fields = [], values, place, told = []}] = [opened, await of(opened)]
-    const [title, back] = [t(`duty.way.${name}`), dutyAddress(duty.id)]
+    const [title, back] = [t(`duty.way.${name}`), dutyPath(duty.id)]
     const usual = {title, above, lead: t(`duty.lead.${name}`), verb: title, action: `${back}/${name}`, back}
     const page = formPage({...usual, ...place}, fields, given, t, values)
     const notice = {tone: 'attention', title: null, text: null, items: told.map((text) => ({text, href: null}))}
@@ -51,13 +51,13 @@ const shown = (deps: Deps, name: string, of: (opened: Opened) => Promise<Form>) 
 
 export function yearFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: dutyAddress('new'),
+    path: dutyPath('new'),
     show: (ctx, given) => showOpening(ctx, deps, given),
     async submit(ctx) {
       const {unitId, kinds, latest} = await keptBy(ctx, deps)
       const input = z.object({kind: choice(kinds), fiscalYear: wholeNumber(2560, latest), copy: flag()})
       const given = {...readForm(input, ctx.state.body), unitId}
-      const location = await transact(deps, callerOf(ctx), async (tx) => dutyAddress(await openDuty(tx, deps, given)))
+      const location = await transact(deps, callerOf(ctx), async (tx) => dutyPath(await openDuty(tx, deps, given)))
       return {location, said: {key: 'duty.said.opened'}, created: true}
     },
   })
@@ -112,8 +112,8 @@ async function showOpening(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     {name: 'fiscalYear', kind: 'number', label: 'duty.field.fiscalYear'},
     {name: 'copy', kind: 'checkbox', label: 'duty.copy', help: 'duty.copyHelp', optional: true},
   ]
-  const [title, above] = [t('duty.way.new'), [{label: t('duty.many'), href: dutiesAddress}]]
-  const place = {title, above, lead: t('duty.lead.new'), verb: title, action: dutyAddress('new'), back: dutiesAddress}
+  const [title, above] = [t('duty.way.new'), [{label: t('duty.many'), href: dutiesPath}]]
+  const place = {title, above, lead: t('duty.lead.new'), verb: title, action: dutyPath('new'), back: dutiesPath}
   const values = {kind, fiscalYear: year ?? String(latest - 1), copy: 'yes'}
   show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }

@@ -4,7 +4,7 @@ import {translator} from '#core'
 import type {PaperForm} from '#services/documents'
 import {formatDay} from '#thai'
 import {dutyById, evidenceOf, itemsOf} from '../duty.store.ts'
-import {dutyAddress} from '../duty.ts'
+import {dutyPath} from '../duty.ts'
 import {sheetOf} from '../evidence/live.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 
@@ -33,7 +33,7 @@ export const yearPaper: PaperForm = {
       ])
     const head = ['code', 'title', 'owner', 'state', 'evidence'].map((name) => t(`dutyItem.field.${name}`))
     const title = t('duty.summaryOf', {kind: t(`duty.kind.${kind}`)})
-    const model = await sheetOf(deps, db, {unitId, title, fiscalYear, back: dutyAddress(id)}, [{table: {head, rows}}])
+    const model = await sheetOf(deps, db, {unitId, title, fiscalYear, back: dutyPath(id)}, [{table: {head, rows}}])
     return {model, named: []}
   },
   unkept: async () => [],

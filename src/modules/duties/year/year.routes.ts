@@ -5,7 +5,7 @@ import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {type Ctx, panelsOf, queryOf, type Routes, show, wantsJson} from '#web'
 import {dutyName} from '../duty.store.ts'
-import {type DutyTable, dutyAddress, dutySubject} from '../duty.ts'
+import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
 import {type Standing, standingOfYear} from '../item/standing.store.ts'
 import {itemRows, tally} from '../item/standing.ts'
 import {listFor} from '../list/list.ts'
@@ -14,8 +14,8 @@ import {anyYear, openedYear, sectionsOf} from './opened.ts'
 import {yearPaper} from './year.paper.ts'
 
 export function yearRoutes(router: Routes, deps: Deps): void {
-  router.get(dutyAddress(':id'), (ctx) => showYear(ctx as Ctx, deps))
-  router.get(`${dutyAddress(':id')}/print`, async (ctx) => {
+  router.get(dutyPath(':id'), (ctx) => showYear(ctx as Ctx, deps))
+  router.get(`${dutyPath(':id')}/print`, async (ctx) => {
     const {duty} = await openedYear(ctx as Ctx, deps)
     await showIssued(ctx as Ctx, deps, yearPaper, duty.id, {drafting: !duty.closedOn})
   })
@@ -42,7 +42,7 @@ function partOf(ctx: Ctx, id: string, all: Standing[]) {
   const shown = parts[Number(queryOf(ctx).part) - 1] ?? parts[0] ?? []
   const tabs = parts.map((part, at) => ({
     label: `${part[0]?.code} – ${part.at(-1)?.code}`,
-    href: `${dutyAddress(id)}?part=${at + 1}#items`,
+    href: `${dutyPath(id)}?part=${at + 1}#items`,
     current: part === shown,
   }))
   return {shown, tabs}
@@ -65,7 +65,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const [counts, {shown, tabs}] = [tally(all, today), partOf(ctx, id, all)]
   const {changed, wrong} = may.keep ? newsOfList(deps, duty) : {changed: false, wrong: null}
   const way = (offered: boolean, name: string, next = false) =>
-    offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyAddress(id)}/${name}`, next}] : []
+    offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyPath(id)}/${name}`, next}] : []
   const ways = [
     ...way(changed, 'list', true),
     ...way(may.keep, 'owners', counts.orphans > 0),

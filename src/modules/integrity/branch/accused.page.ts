@@ -2,7 +2,7 @@
 import {numbersInForce} from '#modules/compliance'
 import {type Leaving, leavingOf, postsHeldOn} from '#modules/personnel'
 import {addMonths, addYears, type Day} from '#thai'
-import {newStepAddress} from '../docket/docket.ts'
+import {newStepPath} from '../docket/docket.ts'
 import type {Reading, Section} from '../docket/section.ts'
 import {ever, hasMovedAway} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
@@ -37,7 +37,7 @@ async function leavingNotice(reading: Reading, who: AccusedTable, {on, how}: Lea
   const isAhead = on !== null && on > deps.clock.today()
   const kinds = isAhead ? [] : how ? ['accused-left'] : ['accused-left', 'accused-moved', 'accused-died']
   const links = kinds.map((kind) =>
-    item(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepAddress(opened.docket.id, kind, who.id)),
+    item(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepPath(opened.docket.id, kind, who.id)),
   )
   const name = on === null ? 'leftUndated' : isAhead ? (how ?? 'other') : 'left'
   return {
@@ -72,7 +72,7 @@ export const registerSection: Section = async (reading) => {
         items: [
           item(
             t('branch.news.record', {step: t('docket.step.accused-moved')}),
-            newStepAddress(opened.docket.id, 'accused-moved', who.id),
+            newStepPath(opened.docket.id, 'accused-moved', who.id),
           ),
         ],
       })

@@ -3,16 +3,16 @@ import {notFound} from '#lib'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
 import {docketTabs, hasLists} from '../docket/tabs.ts'
 import {clocksByDay, pageSize, wordingOf} from './clock.page.ts'
-import {clocksAddress, type Owner, owners} from './clock.ts'
+import {clocksPath, type Owner, owners} from './clock.ts'
 import {watchedBy} from './ticking.ts'
 
 export function clockRoutes(router: Routes, deps: Deps): void {
-  router.get(clocksAddress, (ctx) => showClocks(ctx as Ctx, deps))
+  router.get(clocksPath, (ctx) => showClocks(ctx as Ctx, deps))
 }
 
-function addressOf(whose: Owner | null, page = 1): string {
+function pathOf(whose: Owner | null, page = 1): string {
   const query = new URLSearchParams({...(whose && {whose}), ...(page > 1 && {page: String(page)})})
-  return query.size > 0 ? `${clocksAddress}?${query}` : clocksAddress
+  return query.size > 0 ? `${clocksPath}?${query}` : clocksPath
 }
 
 async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
@@ -23,21 +23,21 @@ async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
   const page = /^[1-9]\d{0,5}$/.test(String(ctx.query.page)) ? Number(ctx.query.page) : 1
   const [watched, wording] = await Promise.all([watchedBy(deps, caller), wordingOf(deps, lang, t)])
   const found = clocksByDay(watched, {whose, skip: (page - 1) * pageSize}, wording)
-  const next = found.total > page * pageSize ? addressOf(whose, page + 1) : null
+  const next = found.total > page * pageSize ? pathOf(whose, page + 1) : null
   const title = t('deadline.title')
   show(ctx, deps, 'integrity/clock/index', {
     title,
     crumbs: [{label: title, href: null}],
-    ...docketTabs(caller.ability, clocksAddress, t),
+    ...docketTabs(caller.ability, clocksPath, t),
     sentence: t('deadline.sentence', {total: found.total, overdue: found.overdue, today: wording.today}),
     owners: [null, ...owners].map((each) => ({
       label: t(`deadline.whose.${each ?? 'all'}`),
-      href: addressOf(each),
+      href: pathOf(each),
       current: each === whose,
     })),
     only: whose && t(`deadline.whose.${whose}`),
     ...found,
-    pager: {more: page > 1 || next !== null, first: page > 1 ? addressOf(whose) : null, next},
+    pager: {more: page > 1 || next !== null, first: page > 1 ? pathOf(whose) : null, next},
     empty: {why: t('deadline.none'), todo: t('deadline.noneWhy'), action: null},
   })
 }

@@ -3,7 +3,7 @@ import {addDays, addYears, type Calendar, type Day, firstWorkingDay, isWorkingDa
 import type {StepName} from '../docket/details.ts'
 import type {Law, LawNumber} from '../law.ts'
 
-export const clocksAddress = '/integrity/clocks'
+export const clocksPath = '/integrity/clocks'
 
 /** `person`: the accused, or whoever files a grievance. `other`: another body. */
 export const owners = ['office', 'committee', 'person', 'other'] as const

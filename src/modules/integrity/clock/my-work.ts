@@ -2,9 +2,9 @@
 import type {Caller, Deps} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import type {Day} from '#thai'
-import {complaintsAddress, docketAddress, newStepAddress} from '../docket/docket.ts'
+import {complaintsPath, docketPath, newStepPath} from '../docket/docket.ts'
 import type {UnderWay} from './clock.store.ts'
-import {type Clock, clockState, clocksAddress, isOpen} from './clock.ts'
+import {type Clock, clockState, clocksPath, isOpen} from './clock.ts'
 import {type Watched, watchedBy} from './ticking.ts'
 
 /** The others stand on the page of the clocks, to which a tile leads. */
@@ -32,7 +32,7 @@ export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const dockets = await watched(deps, caller)
   const tasks = dockets.flatMap(({docket, clocks}): Task[] => {
     const about = {key: 'deadline.about', values: {reference: docket.reference}}
-    const href = docketAddress(docket.id)
+    const href = docketPath(docket.id)
     const own = clocks.filter(({clock}) => isOwed(clock, today) && isHis(docket, clock))
     const once = new Map(own.map(({clock}) => [`${clock.name} ${clock.dueOn}`, clock]))
     if (once.size > 0)
@@ -51,7 +51,7 @@ const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
   (docket.keep === 1 ? payerUntold : []).map((accusedId) => ({
     label: {key: 'docket.step.payer-told'},
     about: {key: 'deadline.about', values: {reference: docket.reference}},
-    href: newStepAddress(docket.id, 'payer-told', accusedId),
+    href: newStepPath(docket.id, 'payer-told', accusedId),
     dueOn: null,
   }))
 
@@ -65,9 +65,9 @@ export async function clockTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
   const overdue = owed.filter(({clock}) => clock.dueOn < today).length
   const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received').length
   const tiles: Tile[] = [
-    {label: {key: 'deadline.tile.overdue'}, count: overdue, href: clocksAddress, tone: 'breached'},
-    {label: {key: 'deadline.tile.fresh'}, count: fresh, href: complaintsAddress, tone: 'due'},
-    {label: {key: 'deadline.tile.running'}, count: owed.length - overdue, href: clocksAddress, tone: 'neutral'},
+    {label: {key: 'deadline.tile.overdue'}, count: overdue, href: clocksPath, tone: 'breached'},
+    {label: {key: 'deadline.tile.fresh'}, count: fresh, href: complaintsPath, tone: 'due'},
+    {label: {key: 'deadline.tile.running'}, count: owed.length - overdue, href: clocksPath, tone: 'neutral'},
   ]
   return tiles.filter(({count}) => count !== 0)
 }

@@ -4,7 +4,7 @@ import {addDays, type Day} from '#thai'
 import {type Action, maySome} from '../docket/access.store.ts'
 import type {StepName} from '../docket/details.ts'
 import {dossiersOf} from '../docket/docket.store.ts'
-import {docketAddress, newStepAddress} from '../docket/docket.ts'
+import {docketPath, newStepPath} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {kindOf} from '../kinds.ts'
 import {lawOf} from '../law.ts'
@@ -25,7 +25,7 @@ export function wayOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): W
     return whom.map((who) => ({kind, who, when: whenOf(kind, {...dossier, who, today})}))
   })
   const {kind, who} = ways.find(({when}) => when === 'next') ?? ways.find(({when}) => when) ?? {}
-  return kind?.by ? {kind: kind.kind, by: kind.by, href: newStepAddress(dossier.docket.id, kind.kind, who?.id)} : null
+  return kind?.by ? {kind: kind.kind, by: kind.by, href: newStepPath(dossier.docket.id, kind.kind, who?.id)} : null
 }
 
 /** `place`: of the accused, where there are several. */
@@ -33,7 +33,7 @@ export type Ticking = {clock: Clock; way: Way | null; place: number | null}
 /** `payerUntold`: the accused whose payer has still to be told of an order. */
 export type Watched = {docket: UnderWay; clocks: Ticking[]; payerUntold: string[]}
 
-export const clocksOnPage = (docketId: string): string => `${docketAddress(docketId)}#clocks`
+export const clocksOnPage = (docketId: string): string => `${docketPath(docketId)}#clocks`
 
 /** A complainant may still have to be told of a docket that was closed. */
 const daysAfterClosing = 30

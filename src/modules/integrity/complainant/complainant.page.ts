@@ -6,7 +6,7 @@ import {filesForMany, filesOfRecords} from '#services/files'
 import {readSettings} from '#services/settings'
 import {confirmButton} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
-import {docketAddress, newStepAddress} from '../docket/docket.ts'
+import {docketPath, newStepPath} from '../docket/docket.ts'
 import type {Opened} from '../docket/held.ts'
 import type {Section} from '../docket/section.ts'
 import type {DocketTable} from '../docket/tables.ts'
@@ -15,11 +15,11 @@ import {complainantsOf, custodianOf, unsealingsOf} from './complainant.store.ts'
 import {
   complainantKeys,
   complainantSubject,
-  followAddress,
+  followPath,
   identityOf,
   identityParts,
   openMinutes,
-  sealedAddress,
+  sealedPath,
 } from './complainant.ts'
 import {owedWord} from './told.ts'
 
@@ -46,18 +46,18 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
       holdsAny && (custodian ? t('complainant.custodianIs', {name: custodian.name}) : t('complainant.noCustodian')),
     ].filter(Boolean),
     sentAt: docket.channel === 'web' ? (rows[0]?.recordedAt ?? null) : null,
-    tell: owed && {label: t(`complainant.owed.${owed}`), href: newStepAddress(docket.id, 'told')},
-    receipt: uncoded ? sealedAddress(docket.id, `${uncoded.id}/receipt`) : null,
-    mask: allowed.keep ? sealedAddress(docket.id, 'masking') : null,
-    name: holdsAny && allowed.assign ? sealedAddress(docket.id, 'custodian') : null,
-    open: holdsAny && custodian?.accountId === caller.actor.accountId ? sealedAddress(docket.id, 'opening') : null,
+    tell: owed && {label: t(`complainant.owed.${owed}`), href: newStepPath(docket.id, 'told')},
+    receipt: uncoded ? sealedPath(docket.id, `${uncoded.id}/receipt`) : null,
+    mask: allowed.keep ? sealedPath(docket.id, 'masking') : null,
+    name: holdsAny && allowed.assign ? sealedPath(docket.id, 'custodian') : null,
+    open: holdsAny && custodian?.accountId === caller.actor.accountId ? sealedPath(docket.id, 'opening') : null,
     openings: openings.map(({recordedByName: by, recordedAt: at, reason, notedByName}) => ({
       by,
       at,
       reason,
       notedByName,
     })),
-    note: isUnnoted ? {action: sealedAddress(docket.id, 'noted'), latest: openings[0]?.id} : null,
+    note: isUnnoted ? {action: sealedPath(docket.id, 'noted'), latest: openings[0]?.id} : null,
   }
   return {view: 'integrity/complainant/_section', model}
 }
@@ -70,7 +70,7 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Transl
   const people = [...Map.groupBy(read, ({identity}) => JSON.stringify(identity)).values()].map((own) => {
     const [{id, identity, identitySealed}] = own as [(typeof own)[number]]
     const replace = {
-      action: sealedAddress(docket.id, `${id}/code`),
+      action: sealedPath(docket.id, `${id}/code`),
       label: t('complainant.code.label'),
       what: t('complainant.code.what'),
     }
@@ -81,7 +81,7 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Transl
       nobody: identity ? null : t(identitySealed === null ? 'complainant.unsigned' : 'complainant.keyLost'),
       files: own
         .flatMap((row) => files.get(row.id) ?? [])
-        .map((file) => ({...file, href: sealedAddress(docket.id, `files/${file.id}`)})),
+        .map((file) => ({...file, href: sealedPath(docket.id, `files/${file.id}`)})),
       replace: identity && confirmButton(replace, t),
     }
   })
@@ -91,7 +91,7 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Transl
     crumbs: [...docketCrumbs(docket, t), {label: title, href: null}],
     lead: t('complainant.unsealed.lead', {minutes: openMinutes}),
     people,
-    back: docketAddress(docket.id),
+    back: docketPath(docket.id),
   }
 }
 
@@ -101,11 +101,11 @@ export async function receiptPage({db, clock, config}: Deps, docket: DocketTable
   return {
     title: 'ใบรับเรื่องร้องเรียน',
     crumbs: [],
-    back: docketAddress(docket.id),
+    back: docketPath(docket.id),
     office: setting('office.name'),
     reference: docket.reference,
     received: longDay(docket.receivedOn),
     code,
-    follow: setting('report.open') === 'on' ? `${config.publicUrl ?? origin}${followAddress}` : null,
+    follow: setting('report.open') === 'on' ? `${config.publicUrl ?? origin}${followPath}` : null,
   }
 }

@@ -20,16 +20,16 @@ import {
 import {readForm, requiredText} from '#web/fields'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {docketAddress} from '../docket/docket.ts'
+import {docketPath} from '../docket/docket.ts'
 import {type Opened, openDocket} from '../docket/held.ts'
 import * as act from './complainant.actions.ts'
 import {receiptPage, unsealedPage} from './complainant.page.ts'
 import {complainantsOf, custodianOf} from './complainant.store.ts'
-import {complainantKeys, complainantSubject, sealedAddress} from './complainant.ts'
+import {complainantKeys, complainantSubject, sealedPath} from './complainant.ts'
 import {maskInDocket} from './masking.actions.ts'
 
-const change = changing(async (ctx, deps) => (await openDocket(ctx, deps)).docket, docketAddress, 'complainant.said.')
-const at = (below: string) => sealedAddress(':id', below)
+const change = changing(async (ctx, deps) => (await openDocket(ctx, deps)).docket, docketPath, 'complainant.said.')
+const at = (below: string) => sealedPath(':id', below)
 const reasonInput = z.object({reason: requiredText(1000)})
 const maskingFields: FieldDefinition[] = [
   {
@@ -109,8 +109,8 @@ function showForm(
     above: docketCrumbs(docket, t),
     lead: t(`complainant.${name}.${fields[0]?.options?.length === 0 ? 'nobody' : 'lead'}`),
     verb: t(`complainant.${name}.title`),
-    action: sealedAddress(docket.id, name),
-    back: docketAddress(docket.id),
+    action: sealedPath(docket.id, name),
+    back: docketPath(docket.id),
   }
   show(ctx, deps, 'form', formPage(place, fields, given, t, first), given.status)
 }

@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import {type Ability, type Caller, canSome, type Deps, type Reader, withEvents} from '#core'
 import type {Tile} from '#services/tasks'
 import {docketsFor} from '../docket/access.store.ts'
-import {docketAddress, docketSubject} from '../docket/docket.ts'
+import {docketPath, docketSubject} from '../docket/docket.ts'
 import type {} from './tables.ts'
 
 const within = {
@@ -64,7 +64,7 @@ export async function unsealingTiles({db}: Deps, {ability}: Caller): Promise<Til
   return rows.map(({id, reference, times}) => ({
     label: {key: 'complainant.tile', values: {reference}},
     count: Number(times),
-    href: `${docketAddress(id)}#complainant`,
+    href: `${docketPath(id)}#complainant`,
     tone: 'due',
   }))
 }

@@ -1,16 +1,15 @@
 // Who sent a complaint. It is kept apart from the docket, under a key that opens nothing else.
 import {type Keys, keyFor, seal, unseal} from '#lib'
 import {certainMentionsOf, withoutMentions} from '#thai'
-import {docketAddress} from '../docket/docket.ts'
+import {docketPath} from '../docket/docket.ts'
 import type {ComplainantTable} from './tables.ts'
 
 /** Of the files on the sealed side. */
 export const complainantSubject = 'Complainant'
 
-export const reportAddress = '/report'
-export const followAddress = `${reportAddress}/follow`
-export const sealedAddress = (docketId: string, below: string): string =>
-  `${docketAddress(docketId)}/complainant/${below}`
+export const reportPath = '/report'
+export const followPath = `${reportPath}/follow`
+export const sealedPath = (docketId: string, below: string): string => `${docketPath(docketId)}/complainant/${below}`
 
 export const identityParts = ['name', 'address', 'phone', 'email', 'nationalId'] as const
 export type Identity = Record<(typeof identityParts)[number], string | null>

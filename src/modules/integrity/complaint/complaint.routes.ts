@@ -7,14 +7,14 @@ import {readSetting} from '#services/settings'
 import {cleanText, formatDay} from '#thai'
 import {type Ctx, callerOf, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
-import {complaintsAddress, docketAddress, docketSubject} from '../docket/docket.ts'
+import {complaintsPath, docketPath, docketSubject} from '../docket/docket.ts'
 import {officialMeant} from '../step/ask.ts'
 import {enterComplaint} from './complaint.actions.ts'
-import {bodies, entryAddress, entryFields, entryInput, entryProblems} from './complaint.ts'
+import {bodies, entryFields, entryInput, entryPath, entryProblems} from './complaint.ts'
 
 export function complaintRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: entryAddress,
+    path: entryPath,
     show: (ctx, given) => showEntry(ctx, deps, given),
     submit: (ctx) => submitEntry(ctx, deps),
   })
@@ -32,11 +32,11 @@ async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const t = wordsFor(ctx)
   const place = {
     title: t('intake.title'),
-    above: [{label: t('docket.complaints'), href: complaintsAddress}],
+    above: [{label: t('docket.complaints'), href: complaintsPath}],
     lead: t('intake.lead'),
     verb: t('intake.verb'),
-    action: entryAddress,
-    back: complaintsAddress,
+    action: entryPath,
+    back: complaintsPath,
   }
   const fields = entryFields(t)
   const first = {receivedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
@@ -84,7 +84,7 @@ async function submitEntry(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, given, accused, files})
     said = isRepeated ? 'repeated' : 'entered'
-    return id === null ? complaintsAddress : docketAddress(id)
+    return id === null ? complaintsPath : docketPath(id)
   })
   // a program is answered with the docket at once, which only his new duty opens
   ctx.state.caller.ability = await deps.abilityOf(ctx.state.caller.actor)

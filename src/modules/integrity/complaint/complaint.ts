@@ -6,10 +6,10 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {type Day, readThaiDate} from '#thai'
 import {type FieldDefinition, optionsOf, type State} from '#web'
 import {choice, optionalText, optionalThaiDate, thaiDate} from '#web/fields'
-import {channels, complaintsAddress} from '../docket/docket.ts'
+import {channels, complaintsPath} from '../docket/docket.ts'
 import {isTyped, letterFields, letterInput, signatureProblems} from './letter.ts'
 
-export const entryAddress = `${complaintsAddress}/new`
+export const entryPath = `${complaintsPath}/new`
 
 const entered = channels.filter((channel) => channel !== 'web')
 

@@ -7,7 +7,7 @@ import {formatDay} from '#thai'
 import {type Ctx, listPage, show, wordsFor} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {stepAddress} from '../docket/docket.ts'
+import {stepPath} from '../docket/docket.ts'
 import {stepPaper} from '../step/paper.ts'
 import {destroyedDocket, ordersLeft} from './destroyed.store.ts'
 
@@ -30,7 +30,7 @@ export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean
     empty: {why: t('docket.destroyed.nothing'), todo: null, action: null},
   }
   const items = left.orders.map(({id: stepId, kind, letter, onDay}) => ({
-    href: `${stepAddress(id, stepId)}/paper`,
+    href: `${stepPath(id, stepId)}/paper`,
     name: t(`docket.step.${kind}`),
     under: letter,
     day: formatDay(onDay, ctx.state.lang, 'short'),

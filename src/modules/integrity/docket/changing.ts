@@ -1,7 +1,7 @@
 import {type Deps, type Tx, transact} from '#core'
 import {type Ctx, callerOf, type Done} from '#web'
 import {knownDocket} from './access.store.ts'
-import {docketAddress} from './docket.ts'
+import {docketPath} from './docket.ts'
 import {openDocket} from './held.ts'
 
 /** The `submit` of a form that changes the docket of its address. Whom the change shuts out is led to his first page. */
@@ -14,7 +14,7 @@ export async function changeDocket(
   const {id} = (await openDocket(ctx, deps)).docket
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id)
-    return (await knownDocket(tx.db, tx.ability, id)) ? docketAddress(id) : '/'
+    return (await knownDocket(tx.db, tx.ability, id)) ? docketPath(id) : '/'
   })
   return {location, said: {key: location === '/' ? 'docket.said.shutOut' : said}}
 }

@@ -5,7 +5,7 @@ import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import type {Panel} from '#web'
-import {casesAddress, complaintsAddress, type DocketState, docketAddress, isEnd} from './docket.ts'
+import {casesPath, complaintsPath, type DocketState, docketPath, isEnd} from './docket.ts'
 import type {Opened} from './held.ts'
 import {stateOf} from './standing.ts'
 import type {DocketTable} from './tables.ts'
@@ -16,14 +16,12 @@ export const stateBadge = (state: DocketState, t: Translate) => ({
 })
 
 export const listCrumb = ({caseOn}: Pick<DocketTable, 'caseOn'>, t: Translate) =>
-  caseOn === null
-    ? {label: t('docket.complaints'), href: complaintsAddress}
-    : {label: t('docket.cases'), href: casesAddress}
+  caseOn === null ? {label: t('docket.complaints'), href: complaintsPath} : {label: t('docket.cases'), href: casesPath}
 
 /** The pages above one that belongs to a docket. */
 export const docketCrumbs = (docket: DocketTable, t: Translate) => [
   listCrumb(docket, t),
-  {label: docket.reference, href: docketAddress(docket.id)},
+  {label: docket.reference, href: docketPath(docket.id)},
 ]
 
 /** A step that the reader can take now. `next`: the proceedings wait for it. */

@@ -7,12 +7,12 @@ import {sectionsOf} from '../sections.ts'
 import {shownSteps, waysIn, withReturned} from '../step/step.page.ts'
 import {docketPage} from './docket.page.ts'
 import {dockets, stepRowsOf} from './docket.store.ts'
-import {docketAddress, docketSubject, stepSubject} from './docket.ts'
+import {docketPath, docketSubject, stepSubject} from './docket.ts'
 import {openDocket} from './held.ts'
 import {accusedWays} from './people/people.page.ts'
 
 export function docketRoutes(router: Routes, deps: Deps): void {
-  router.get(docketAddress(':id'), (ctx) => showDocket(ctx as Ctx, deps))
+  router.get(docketPath(':id'), (ctx) => showDocket(ctx as Ctx, deps))
 }
 
 async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {

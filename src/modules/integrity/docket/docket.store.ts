@@ -1,7 +1,7 @@
 import {hash} from 'node:crypto'
 import {type Reader, type RecordKind, withEvents} from '#core'
 import {docketsFor, maySome} from './access.store.ts'
-import {docketAddress, docketSubject, stepSubject} from './docket.ts'
+import {docketPath, docketSubject, stepSubject} from './docket.ts'
 import type {Dossier, Step} from './dossier.ts'
 import type {DocketTable} from './tables.ts'
 
@@ -36,7 +36,7 @@ export const docketRecords: Record<string, RecordKind> = {
     table: 'docket',
     confidential: true,
     routine: [`${told.event}.viewed`],
-    href: docketAddress,
+    href: docketPath,
     readable: (db, ability) => (maySome(ability) ? docketsFor(db, ability).select('docket.id') : null),
     async names(db, ids) {
       const rows = await db.selectFrom('docket').select(['id', 'reference']).where('id', 'in', ids).execute()

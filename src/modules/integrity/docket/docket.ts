@@ -8,12 +8,12 @@ export const stepSubject = 'DocketStep'
 /** The matter of its papers among those for decision, and in orders of delegation. */
 export const disciplineMatter = 'discipline'
 
-export const complaintsAddress = '/integrity/complaints'
-export const casesAddress = '/integrity/cases'
-export const docketAddress = (id: string): string => `/integrity/dockets/${id}`
-export const stepAddress = (docketId: string, stepId: string): string => `${docketAddress(docketId)}/steps/${stepId}`
-export const newStepAddress = (docketId: string, kind: string, accusedId: string | null = null): string =>
-  `${docketAddress(docketId)}/steps/new/${kind}${accusedId === null ? '' : `?accused=${accusedId}`}`
+export const complaintsPath = '/integrity/complaints'
+export const casesPath = '/integrity/cases'
+export const docketPath = (id: string): string => `/integrity/dockets/${id}`
+export const stepPath = (docketId: string, stepId: string): string => `${docketPath(docketId)}/steps/${stepId}`
+export const newStepPath = (docketId: string, kind: string, accusedId: string | null = null): string =>
+  `${docketPath(docketId)}/steps/new/${kind}${accusedId === null ? '' : `?accused=${accusedId}`}`
 
 export const channels = ['letter', 'telephone', 'in-person', 'web', 'damrongtham', 'nacc', 'pacc', 'commander'] as const
 export type Channel = (typeof channels)[number]

@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Translate} from '#core'
-import {countsOwn, mayCount, statisticsAddress} from '../statistics/statistics.ts'
+import {countsOwn, mayCount, statisticsPath} from '../statistics/statistics.ts'
 import {maySome} from './access.store.ts'
-import {casesAddress, complaintsAddress, docketSubject} from './docket.ts'
+import {casesPath, complaintsPath, docketSubject} from './docket.ts'
 
 export const mayEnter = (ability: Ability): boolean => canSome(ability, 'enter', docketSubject)
 
@@ -9,12 +9,12 @@ export const mayEnter = (ability: Ability): boolean => canSome(ability, 'enter',
 export const hasLists = (ability: Ability): boolean => mayEnter(ability) || maySome(ability)
 
 const tabs = [
-  {label: 'docket.complaints', href: complaintsAddress, shows: hasLists},
-  {label: 'docket.cases', href: casesAddress, shows: hasLists},
+  {label: 'docket.complaints', href: complaintsPath, shows: hasLists},
+  {label: 'docket.cases', href: casesPath, shows: hasLists},
   {label: 'dockets.clocks', href: '/integrity/clocks', shows: hasLists},
   {
     label: 'dockets.statistics',
-    href: statisticsAddress,
+    href: statisticsPath,
     shows: (ability: Ability) => countsOwn(ability) || mayCount(ability),
   },
 ]

@@ -10,7 +10,7 @@ import {fieldsIn, optionsOf} from '#web'
 import {alsoBetween, choice, optionalText, problemAt, readForm, requiredText, thaiDate} from '#web/fields'
 import {dayProblems, type RecordForm, type RecordForms, type Sent, versionSent} from '../record-form.ts'
 import {gifts} from './gift.store.ts'
-import {giftAddress, giftName, giftSubject, giftsAddress, outcomes} from './gift.ts'
+import {giftName, giftPath, giftSubject, giftsPath, outcomes} from './gift.ts'
 import {type GiftLaw, giftLaw} from './law.ts'
 import {filesField, readReport} from './report.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
@@ -197,10 +197,10 @@ export const giftForms: RecordForms<GiftTable, 'Gift'> = {
   subject: giftSubject,
   words: 'gift',
   rows: gifts,
-  address: giftAddress,
+  address: giftPath,
   above: (gift, t) => [
-    {label: t('gift.many'), href: giftsAddress},
-    {label: giftName(gift), href: giftAddress(gift.id)},
+    {label: t('gift.many'), href: giftsPath},
+    {label: giftName(gift), href: giftPath(gift.id)},
   ],
   about: ({reporter, giver, amount, items}, t) => t('gift.about', {reporter, giver, amount, what: giftName({items})}),
   forms,

@@ -2,10 +2,10 @@ import {type Ability, can, canSome, type Translate, translator} from '#core'
 import {cell, figure, memo, type PaperBlock, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay, type Lang} from '#thai'
 import {listPage} from '#web'
-import {interestsAddress} from '../interest/interest.ts'
+import {interestsPath} from '../interest/interest.ts'
 import {factsOf, waysOf} from '../record-form.ts'
 import {giftForms, isChangeable, rulingsOf} from './gift.actions.ts'
-import {giftAddress, giftName, giftSubject, giftsAddress, itemsOf, policiesAddress} from './gift.ts'
+import {giftName, giftPath, giftSubject, giftsPath, itemsOf, policiesPath} from './gift.ts'
 import type {GiftLaw} from './law.ts'
 import type {GiftTable} from './tables.ts'
 
@@ -14,9 +14,9 @@ export type PageReader = {ability: Ability; lang: Lang; t: Translate}
 export const giftTabs = (current: string, {ability, t}: Omit<PageReader, 'lang'>) => ({
   tabsLabel: t('gift.nav'),
   tabs: [
-    {label: t('gift.many'), href: giftsAddress},
-    ...(canSome(ability, 'read', 'Interest') ? [{label: t('interest.many'), href: interestsAddress}] : []),
-    {label: t('giftPolicy.one'), href: policiesAddress},
+    {label: t('gift.many'), href: giftsPath},
+    ...(canSome(ability, 'read', 'Interest') ? [{label: t('interest.many'), href: interestsPath}] : []),
+    {label: t('giftPolicy.one'), href: policiesPath},
   ].map((tab) => ({...tab, current: tab.href === current})),
 })
 
@@ -36,21 +36,21 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
     title: t('gift.many'),
     crumbs: [{label: t('gift.many'), href: null}],
     lead: [t('gift.lead', {year}), ...lacking].join(' '),
-    add: `${giftsAddress}/new`,
+    add: `${giftsPath}/new`,
     addLabel: t('gift.add'),
-    ...giftTabs(giftsAddress, reader),
+    ...giftTabs(giftsPath, reader),
     years: years
       .filter((each) => each !== year)
       .map((each) => ({
         label: t('giftPolicy.year', {year: each}),
-        href: `${giftsAddress}?year=${each}`,
+        href: `${giftsPath}?year=${each}`,
         icon: 'calendar',
       })),
     empty: {why: t(deleted > 0 ? 'gift.deleted' : 'gift.none', {count: deleted}), todo: null, action: null},
   }
   const items = rows.map((gift) => {
     const {id, reporter, giver, receivedOn, amount} = gift
-    return {href: giftAddress(id), name: giftName(gift), reporter, giver, receivedOn, amount, badge: badgeOf(gift, t)}
+    return {href: giftPath(id), name: giftName(gift), reporter, giver, receivedOn, amount, badge: badgeOf(gift, t)}
   })
   return listPage(
     place,
@@ -69,8 +69,8 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
 
 export function giftPage(gift: GiftTable, giversAgency: string | null, {ability, lang, t}: PageReader) {
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
-  const [title, address] = [giftName(gift), giftAddress(gift.id)]
-  const {reporter, post, agency, receiver, relation, giver, giverAddress, occasion} = gift
+  const [title, path] = [giftName(gift), giftPath(gift.id)]
+  const {reporter, post, agency, receiver, relation, giver, giverAddress: giverPath, occasion} = gift
   const {sentUpTo, sentUpLetter, ruling, rulingWords, decidedByName, outcome, settledWords} = gift
   const ways = waysOf(giftForms, gift, ability, t)
   const main = ways.find(({name}) => name !== 'withdrawal') ?? null
@@ -78,7 +78,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
   return {
     title,
     crumbs: [
-      {label: t('gift.many'), href: giftsAddress},
+      {label: t('gift.many'), href: giftsPath},
       {label: title, href: null},
     ],
     version: gift.version,
@@ -86,8 +86,8 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     badge: badgeOf(gift, t),
     main,
     menu: [
-      {label: t('gift.print'), href: `${address}/print`, icon: 'printer'},
-      ...(corrects ? [{label: t('gift.correct'), href: `${address}/edit`, icon: 'pencil'}] : []),
+      {label: t('gift.print'), href: `${path}/print`, icon: 'printer'},
+      ...(corrects ? [{label: t('gift.correct'), href: `${path}/edit`, icon: 'pencil'}] : []),
       ...ways
         .filter((way) => way !== main)
         .map((way) => ({...way, icon: way.name === 'withdrawal' ? 'trash' : 'check'})),
@@ -98,7 +98,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
       'gift',
       {
         ...{reporter, post, agency, reportedOn: day(gift.reportedOn), receiver, relation, knownOn: day(gift.knownOn)},
-        ...{giver, giverIs: t(`gift.giverIs.${gift.giverIs}`), agencyId: giversAgency, giverAddress},
+        ...{giver, giverIs: t(`gift.giverIs.${gift.giverIs}`), agencyId: giversAgency, giverAddress: giverPath},
         ...{receivedOn: day(gift.receivedOn), occasion},
       },
       t,
@@ -121,7 +121,19 @@ const said = (...words: (string | null | false)[]) => words.filter(Boolean).join
 
 /** The report in the order of the regulation's own form, with the decision under it. */
 export function giftSheet(gift: GiftTable, {office, governor}: {office: string; governor: string}, law: GiftLaw) {
-  const {reporter, post, agency, receiver, relation, knownOn, giver, giverAddress, ruling, outcome, settledOn} = gift
+  const {
+    reporter,
+    post,
+    agency,
+    receiver,
+    relation,
+    knownOn,
+    giver,
+    giverAddress: giverPath,
+    ruling,
+    outcome,
+    settledOn,
+  } = gift
   const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : governor
   const table: PaperBlock = {
     kind: 'table',
@@ -142,7 +154,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
       agency && `สังกัด ${agency}`,
       receiver ? `ขอรายงานว่า ${receiver} ซึ่งมีความสัมพันธ์เป็น${relation}ของข้าพเจ้า` : 'ขอรายงานว่าข้าพเจ้า',
       `ได้รับของขวัญจาก ${giver} (${thai(`gift.giverIs.${gift.giverIs}`)})`,
-      giverAddress && `ที่อยู่ ${giverAddress}`,
+      giverPath && `ที่อยู่ ${giverPath}`,
       `เมื่อวันที่ ${long(gift.receivedOn)}`,
       knownOn && `ซึ่งข้าพเจ้าทราบเมื่อวันที่ ${long(knownOn)}`,
       'ดังนี้',
@@ -153,7 +165,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
   const title = `รายงานรายละเอียดข้อเท็จจริงเกี่ยวกับการรับของขวัญ${gift.state === 'withdrawn' ? ' (ถอนรายงานแล้ว)' : ''}`
   return {
     ...memo({title, day: gift.reportedOn, to, from: agency ?? office, document, letter: gift.sentUpLetter}),
-    back: giftAddress(gift.id),
+    back: giftPath(gift.id),
     signature: [`(${reporter})`, ...(post && post !== reporter ? [post] : [])],
     ruling: ruling
       ? said(thai(`gift.ruling.${ruling}`), gift.rulingWords)

@@ -12,7 +12,7 @@ import {recordFormRoutes, rowAsked, typedDay} from '../record-form.ts'
 import {correctGift, giftForms, isChangeable, reportGift} from './gift.actions.ts'
 import {giftPage, giftSheet, giftsPage, type PageReader} from './gift.page.ts'
 import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
-import {giftAddress, giftSubject, giftsAddress} from './gift.ts'
+import {giftPath, giftSubject, giftsPath} from './gift.ts'
 import {giftLaw} from './law.ts'
 import {agencyOptions, reportFields, reportValues} from './report.ts'
 import type {GiftTable} from './tables.ts'
@@ -24,26 +24,26 @@ export const readerOf = (ctx: Ctx): PageReader => ({
 })
 
 export function giftRoutes(router: Routes, deps: Deps): void {
-  router.get(giftsAddress, (ctx) => showGifts(ctx as Ctx, deps))
+  router.get(giftsPath, (ctx) => showGifts(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${giftsAddress}/new`,
+    path: `${giftsPath}/new`,
     show: (ctx, given) => showReport(ctx, deps, null, given),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
-        giftAddress(await reportGift(tx, deps, ctx.state)),
+        giftPath(await reportGift(tx, deps, ctx.state)),
       )
       return {location, said: {key: 'gift.said.reported'}, created: true}
     },
   })
-  router.get(giftAddress(':id'), (ctx) => showGift(ctx as Ctx, deps))
-  router.get(`${giftAddress(':id')}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(giftPath(':id'), (ctx) => showGift(ctx as Ctx, deps))
+  router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${giftAddress(':id')}/edit`,
+    path: `${giftPath(':id')}/edit`,
     show: async (ctx, given) => showReport(ctx, deps, await rowAsked(giftForms, ctx, deps), given),
     async submit(ctx) {
       const id = String(ctx.params.id)
       const location = await transact(deps, callerOf(ctx), (tx) =>
-        correctGift(tx, id, ctx.state).then(() => giftAddress(id)),
+        correctGift(tx, id, ctx.state).then(() => giftPath(id)),
       )
       return {location, said: {key: 'gift.said.corrected'}}
     },
@@ -66,7 +66,7 @@ async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const [{caller, lang}, reader] = [ctx.state, readerOf(ctx)]
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
-  if (!gift) return showDeleted(ctx, deps, giftSubject, {label: reader.t('gift.many'), href: giftsAddress})
+  if (!gift) return showDeleted(ctx, deps, giftSubject, {label: reader.t('gift.many'), href: giftsPath})
   const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit
   show(ctx, deps, 'integrity/gift/show', {
     ...giftPage(gift, agency, reader),
@@ -94,11 +94,11 @@ async function showReport(ctx: Ctx, deps: Deps, gift: GiftTable | null, given: G
   const law = await giftLaw(deps, deps.db)
   const place = {
     title: t(gift ? 'gift.correct' : 'gift.add'),
-    above: gift ? giftForms.above(gift, t) : [{label: t('gift.many'), href: giftsAddress}],
+    above: gift ? giftForms.above(gift, t) : [{label: t('gift.many'), href: giftsPath}],
     lead: t('gift.formLead', {baht: law('customaryBaht', today), days: law('reportDays', today)}),
     verb: t(gift ? 'gift.save' : 'gift.send'),
-    action: gift ? `${giftAddress(gift.id)}/edit` : `${giftsAddress}/new`,
-    back: gift ? giftAddress(gift.id) : giftsAddress,
+    action: gift ? `${giftPath(gift.id)}/edit` : `${giftsPath}/new`,
+    back: gift ? giftPath(gift.id) : giftsPath,
     ...(gift && {version: gift.version}),
   }
   const groups = reportFields(await agencyOptions(deps.db), t)

@@ -1,6 +1,6 @@
 import {type Ability, entity, namesFrom, type Reader} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
-import {giftAddress, giftName, giftSubject, itemsOf} from './gift.ts'
+import {giftName, giftPath, giftSubject, itemsOf} from './gift.ts'
 
 export const gifts = entity('gift', {
   subject: giftSubject,
@@ -11,7 +11,7 @@ export const gifts = entity('gift', {
     ofGovernor: (is) => is === 1,
   },
   untold: ['accountId', 'officialId', 'state'],
-  page: {label: 'gift.one', words: 'gift', href: giftAddress, confidential: true},
+  page: {label: 'gift.one', words: 'gift', href: giftPath, confidential: true},
 })
 
 export const openGifts = (db: Reader, ability: Ability) =>

@@ -5,13 +5,13 @@ import {isOfOneRecord} from '#services/accounts'
 import type {GiftTable} from './tables.ts'
 
 export const giftSubject = 'Gift'
-export const giftsAddress = '/integrity/gifts'
-export const giftAddress = (id: string): string => `${giftsAddress}/${id}`
+export const giftsPath = '/integrity/gifts'
+export const giftPath = (id: string): string => `${giftsPath}/${id}`
 
 export const policySubject = 'GiftPolicy'
 export const policyMatter = 'gift-policy'
-export const policiesAddress = '/integrity/gift-policies'
-export const policyAddress = (id: string): string => `${policiesAddress}/${id}`
+export const policiesPath = '/integrity/gift-policies'
+export const policyPath = (id: string): string => `${policiesPath}/${id}`
 
 export const givers = ['connected', 'colleague', 'relative', 'other'] as const
 export const outcomes = ['returned', 'handed-over', 'kept'] as const
@@ -46,7 +46,7 @@ const isOfficial = ({officialId, grants}: Actor): boolean =>
 
 export const giftTiles: NonNullable<Module['tiles']> = async (_, {ability}) =>
   canSome(ability, 'report', giftSubject)
-    ? [{label: {key: 'gift.nav'}, count: null, href: giftsAddress, tone: 'neutral', icon: 'shield'}]
+    ? [{label: {key: 'gift.nav'}, count: null, href: giftsPath, tone: 'neutral', icon: 'shield'}]
     : []
 
 /**

@@ -1,6 +1,6 @@
 import type {Fact, JudgedSubject, Subject} from '#core/rules'
 import {standingGifts} from './gift.store.ts'
-import {countsFrom, giftAddress, giftName, giftSubject} from './gift.ts'
+import {countsFrom, giftName, giftPath, giftSubject} from './gift.ts'
 
 const fact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({type, label: {th, en}})
 
@@ -40,7 +40,7 @@ export const judgedGifts: JudgedSubject = {
   record: giftSubject,
   keeper: 'hr-head',
   secret: true,
-  mend: giftAddress,
+  mend: giftPath,
   async facts({db}, which, on) {
     const all = standingGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
     const some =

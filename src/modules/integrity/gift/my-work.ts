@@ -3,9 +3,9 @@ import {type Action, can, canSome, type Module} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
 import {openPostChanges, ownInterests} from '../interest/interest.store.ts'
-import {awaitsDeclaration, givingUpOf, postChangeAddress, postChangeSubject} from '../interest/interest.ts'
+import {awaitsDeclaration, givingUpOf, postChangePath, postChangeSubject} from '../interest/interest.ts'
 import {openGifts} from './gift.store.ts'
-import {giftAddress, giftName, giftSubject} from './gift.ts'
+import {giftName, giftPath, giftSubject} from './gift.ts'
 import {giftLaw} from './law.ts'
 
 export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, actor}) => {
@@ -22,7 +22,7 @@ export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, ac
       tasks.push({
         label: {key: `gift.task.${key}`},
         about: {key: 'gift.task.about', values: {reporter: gift.reporter, what: giftName(gift)}},
-        href: giftAddress(gift.id),
+        href: giftPath(gift.id),
         // the regulation wants it done at once
         dueOn: null,
         cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
@@ -40,7 +40,7 @@ export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, ac
       tasks.push({
         label: {key: `postChange.task.${key}`},
         about: {key: 'postChange.task.about', values: {name, post: change.postTaken ?? change.postLeft ?? ''}},
-        href: postChangeAddress(id),
+        href: postChangePath(id),
         dueOn: days ? addDays(from, law(days, from)) : null,
         cameOn: effectiveOn,
       })

@@ -2,7 +2,7 @@
 import {lines, officeNames, type PaperKind, postOf} from '#services/approvals'
 import type {PaperForm} from '#services/documents'
 import {formatDay} from '#thai'
-import {policiesAddress, policyMatter, policySubject} from './gift.ts'
+import {policiesPath, policyMatter, policySubject} from './gift.ts'
 import {policyEnded} from './policy.actions.ts'
 import {policyById} from './policy.store.ts'
 import type {GiftPolicyTable} from './tables.ts'
@@ -23,7 +23,7 @@ export const policySheet: PaperForm = {
     const model = {
       title: policyTitle(fiscalYear),
       crumbs: [],
-      back: policiesAddress,
+      back: policiesPath,
       province: names.unit,
       paragraphs: paragraphsOf(policy),
       date: declaredOn && formatDay(declaredOn, 'th', 'long'),
@@ -47,7 +47,7 @@ export const policyPaper: PaperKind = {
     },
     {id: 'governor', label: 'giftPolicy.route.governor', steps: [governor]},
   ],
-  href: () => policiesAddress,
+  href: () => policiesPath,
   async draw(db, id) {
     const policy = await policyById(db, id)
     if (!policy) return null

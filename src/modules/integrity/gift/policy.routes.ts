@@ -1,32 +1,32 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {decisionAddress, openDecision} from '#services/approvals'
+import {decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, callerOf, fieldsIn, formPage, formRoute, type Given, listPage, type Routes, show} from '#web'
 import {rowAsked} from '../record-form.ts'
 import {giftTabs} from './gift.page.ts'
 import {readerOf} from './gift.routes.ts'
-import {policiesAddress, policyAddress, policySubject} from './gift.ts'
+import {policiesPath, policyPath, policySubject} from './gift.ts'
 import {proposePolicy, usualWords, yearsOpen} from './policy.actions.ts'
 import {policyPaper, policySheet} from './policy.paper.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
 export function policyRoutes(router: Routes, deps: Deps): void {
-  router.get(policiesAddress, (ctx) => showPolicies(ctx as Ctx, deps))
+  router.get(policiesPath, (ctx) => showPolicies(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${policiesAddress}/new`,
+    path: `${policiesPath}/new`,
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const unitId = (await provinceUnit(deps.db)) ?? ''
       const location = await transact(deps, callerOf(ctx), async (tx) =>
-        decisionAddress(await proposePolicy(tx, deps, unitId, ctx.state.body)),
+        decisionPath(await proposePolicy(tx, deps, unitId, ctx.state.body)),
       )
       return {location, said: {key: 'giftPolicy.said'}, created: true}
     },
   })
-  router.get(`${policyAddress(':id')}/print`, async (ctx) => {
+  router.get(`${policyPath(':id')}/print`, async (ctx) => {
     const {id} = await rowAsked({rows: policies}, ctx as Ctx, deps)
     await showIssued(ctx as Ctx, deps, policySheet, id)
   })
@@ -42,16 +42,15 @@ async function showPolicies(ctx: Ctx, deps: Deps): Promise<void> {
     title: t('giftPolicy.one'),
     crumbs: [{label: t('giftPolicy.one'), href: null}],
     lead: t('giftPolicy.lead'),
-    add: canSome(ability, 'propose', policySubject) ? `${policiesAddress}/new` : null,
+    add: canSome(ability, 'propose', policySubject) ? `${policiesPath}/new` : null,
     addLabel: t('giftPolicy.add'),
-    ...giftTabs(policiesAddress, {ability, t}),
+    ...giftTabs(policiesPath, {ability, t}),
     empty: {why: t('giftPolicy.none'), todo: null, action: null},
   }
   const items = []
   for (const {id, fiscalYear: year, state, declaredOn} of rows) {
     const paper = state === 'proposed' ? await openDecision(deps.db, policySubject, id) : null
-    const href =
-      paper && can(ability, 'read', 'Decision', paper) ? decisionAddress(paper.id) : `${policyAddress(id)}/print`
+    const href = paper && can(ability, 'read', 'Decision', paper) ? decisionPath(paper.id) : `${policyPath(id)}/print`
     items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
   }
   const page = listPage(
@@ -76,11 +75,11 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [years, earlier] = [yearsOpen(deps.clock.today()), await policiesOf(deps.db, unitId)]
   const place = {
     title: t('giftPolicy.add'),
-    above: [{label: t('giftPolicy.one'), href: policiesAddress}],
+    above: [{label: t('giftPolicy.one'), href: policiesPath}],
     lead: t('giftPolicy.formLead'),
     verb: t('giftPolicy.verb'),
-    action: `${policiesAddress}/new`,
-    back: policiesAddress,
+    action: `${policiesPath}/new`,
+    back: policiesPath,
   }
   const fields = [
     field('fiscalYear', 'radios', {options: years.map((year) => ({value: year, label: year}))}),

@@ -1,6 +1,6 @@
 import {entity, namesFrom, type Reader} from '#core'
 import type {Day} from '#thai'
-import {policiesAddress, policySubject} from './gift.ts'
+import {policiesPath, policySubject} from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
 export const policies = entity('giftPolicy', {
@@ -10,7 +10,7 @@ export const policies = entity('giftPolicy', {
   name: namesFrom('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
   lists: ['signature'],
   untold: ['state'],
-  page: {label: 'giftPolicy.one', words: 'giftPolicy', href: () => policiesAddress},
+  page: {label: 'giftPolicy.one', words: 'giftPolicy', href: () => policiesPath},
 })
 
 export const policyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>

@@ -2,19 +2,19 @@ import {type Deps, transact} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
 import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
-import {complaintsAddress, docketAddress} from '../docket/docket.ts'
+import {complaintsPath, docketPath} from '../docket/docket.ts'
 import {fieldOf} from '../step/step-form.ts'
 import {fileGrievance, grievanceForm} from './grievance.actions.ts'
-import {newGrievanceAddress} from './grievance.ts'
+import {newGrievancePath} from './grievance.ts'
 
 export function grievanceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: newGrievanceAddress,
+    path: newGrievancePath,
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         const {id, isFree} = await fileGrievance(tx, deps, ctx.state.body, uploadsOf(ctx.state.uploads))
-        return isFree ? docketAddress(id) : '/'
+        return isFree ? docketPath(id) : '/'
       })
       return {location, said: {key: location === '/' ? 'grievance.passedOn' : 'grievance.filed'}, created: true}
     },
@@ -37,11 +37,11 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   ]
   const place = {
     title: t('grievance.new'),
-    above: [{label: t('docket.complaints'), href: complaintsAddress}],
+    above: [{label: t('docket.complaints'), href: complaintsPath}],
     lead: t('grievance.lead'),
     verb: t('grievance.file'),
-    action: newGrievanceAddress,
-    back: complaintsAddress,
+    action: newGrievancePath,
+    back: complaintsPath,
   }
   show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: asks.receivedOn.first ?? ''}), given.status)
 }

@@ -7,7 +7,7 @@ import * as ask from '../step/ask.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
 
-export const newGrievanceAddress = '/integrity/grievances/new'
+export const newGrievancePath = '/integrity/grievances/new'
 
 type Cause = (typeof grievanceCauses)[number]
 

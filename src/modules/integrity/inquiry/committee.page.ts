@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import type {Member} from '../docket/details.ts'
-import {docketAddress} from '../docket/docket.ts'
+import {docketPath} from '../docket/docket.ts'
 import {isBarred, isSame} from '../docket/guard.ts'
 import type {Opened} from '../docket/held.ts'
 import type {Section} from '../docket/section.ts'
@@ -12,7 +12,7 @@ import {asSomebody} from './naming.ts'
 import {factFindingOf, type Sitting, sittingOf} from './stage.ts'
 import {capacityIn} from './wording.ts'
 
-export const receiptAddress = (docketId: string): string => `${docketAddress(docketId)}/order-receipt`
+export const receiptPath = (docketId: string): string => `${docketPath(docketId)}/order-receipt`
 
 type State = 'working' | 'resting' | 'barred' | 'out'
 const tones = {working: 'good', resting: 'attention', barred: 'attention', out: 'neutral'}
@@ -71,7 +71,7 @@ function committeeModel(opened: Opened, committee: Sitting, today: Day, t: Trans
     members: committeeRows(opened, committee, today, t),
     receipts: unserved.map(({id, name}) => ({
       label: t('inquiry.panel.receipt', {name}),
-      href: `${receiptAddress(opened.docket.id)}?accused=${id}`,
+      href: `${receiptPath(opened.docket.id)}?accused=${id}`,
     })),
   }
 }

@@ -7,12 +7,12 @@ import {dockets} from '../docket/docket.store.ts'
 import {openDocket} from '../docket/held.ts'
 import {blankSheet, stepPaper} from '../step/paper.ts'
 import {whoOf} from '../step/step.actions.ts'
-import {receiptAddress} from './committee.page.ts'
+import {receiptPath} from './committee.page.ts'
 import {orderServed, receiptOf} from './informing.ts'
 import {sittingOf} from './stage.ts'
 
 export function receiptRoutes(router: Routes, deps: Deps): void {
-  router.get(receiptAddress(':id'), (ctx) => showReceipt(ctx as Ctx, deps))
+  router.get(receiptPath(':id'), (ctx) => showReceipt(ctx as Ctx, deps))
 }
 
 /** It is taken along when the order is served, so it is printed before there is a step. */

@@ -12,12 +12,12 @@ import {interests, ownInterests, postChanges} from './interest.store.ts'
 import {
   awaitsDeclaration,
   holders,
-  interestAddress,
+  interestPath,
   interestSubject,
-  interestsAddress,
-  interestsOfAddress,
+  interestsOfPath,
+  interestsPath,
   natures,
-  postChangeAddress,
+  postChangePath,
   postChangeSubject,
 } from './interest.ts'
 import type {InterestTable, PostChangeTable} from './tables.ts'
@@ -47,8 +47,8 @@ export const interestForms: RecordForms<InterestTable, 'Interest'> = {
   subject: interestSubject,
   words: 'interest',
   rows: interests,
-  address: interestAddress,
-  above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfAddress(officialId)}],
+  address: interestPath,
+  above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfPath(officialId)}],
   about: ({party}) => party,
   forms: {
     end: {
@@ -94,10 +94,10 @@ export const postChangeForms: RecordForms<PostChangeTable, 'PostChange'> = {
   subject: postChangeSubject,
   words: 'postChange',
   rows: postChanges,
-  address: postChangeAddress,
+  address: postChangePath,
   above: ({id, name}, t) => [
-    {label: t('interest.many'), href: interestsAddress},
-    {label: name, href: postChangeAddress(id)},
+    {label: t('interest.many'), href: interestsPath},
+    {label: name, href: postChangePath(id)},
   ],
   about: ({name, postTaken, postLeft}) => `${name} ${postTaken ?? postLeft}`,
   forms: {

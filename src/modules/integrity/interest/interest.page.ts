@@ -9,9 +9,9 @@ import {
   awaitsDeclaration,
   givingUpOf,
   interestSubject,
-  interestsAddress,
-  interestsOfAddress,
-  postChangeAddress,
+  interestsOfPath,
+  interestsPath,
+  postChangePath,
 } from './interest.ts'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
@@ -32,19 +32,19 @@ export function listOfPostChanges({changes, interests, names, ownId}: Listed, re
     title: t('interest.many'),
     crumbs: [{label: t('interest.many'), href: null}],
     lead: t('postChange.lead'),
-    add: ownId && interestsOfAddress(ownId),
+    add: ownId && interestsOfPath(ownId),
     addLabel: t('interest.own'),
-    ...giftTabs(interestsAddress, reader),
+    ...giftTabs(interestsPath, reader),
     empty: {why: t('postChange.none'), todo: null, action: null},
   }
   const items = [
     ...changes.map((change) => {
       const {id, name, postTaken, postLeft, effectiveOn} = change
       const day = formatDay(effectiveOn, lang, 'short')
-      return {href: postChangeAddress(id), name, postTaken, postLeft, day, badge: badgeOf(change, interests, t)}
+      return {href: postChangePath(id), name, postTaken, postLeft, day, badge: badgeOf(change, interests, t)}
     }),
     ...[...names].map(([id, name]) => ({
-      ...{href: interestsOfAddress(id), name, postTaken: null, postLeft: null, day: null},
+      ...{href: interestsOfPath(id), name, postTaken: null, postLeft: null, day: null},
       badge: {tone: 'info', label: t('interest.volunteered')},
     })),
   ]
@@ -70,7 +70,7 @@ export function interestsCard(
   {ability, t}: PageReader,
   from?: string,
 ) {
-  const add = `${interestsOfAddress(holder.officialId)}/new${from ? `?from=${from}` : ''}`
+  const add = `${interestsOfPath(holder.officialId)}/new${from ? `?from=${from}` : ''}`
   return {
     add: can(ability, 'declare', interestSubject, holder) ? add : null,
     rows: rows.map((row) => ({
@@ -104,7 +104,7 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
   return {
     title: name,
     crumbs: [
-      {label: t('interest.many'), href: interestsAddress},
+      {label: t('interest.many'), href: interestsPath},
       {label: name, href: null},
     ],
     version: change.version,

@@ -1,9 +1,9 @@
 import {canSome} from '#core'
 import type {PanelsFor} from '#web'
-import {interestSubject, interestsOfAddress} from './interest.ts'
+import {interestSubject, interestsOfPath} from './interest.ts'
 
 /** The way from an official's file to his interests. It does not tell whether he has any. */
 export const interestsPanel: PanelsFor = async (_, {ability}, {id}) =>
   canSome(ability, 'list', interestSubject)
-    ? [{view: 'integrity/interest/way', model: {href: interestsOfAddress(id)}}]
+    ? [{view: 'integrity/interest/way', model: {href: interestsOfPath(id)}}]
     : []

@@ -28,18 +28,18 @@ import {interests, ownInterests, postChanges} from './interest.store.ts'
 import {
   holders,
   interestSubject,
-  interestsAddress,
-  interestsOfAddress,
+  interestsOfPath,
+  interestsPath,
   natures,
-  postChangeAddress,
+  postChangePath,
   postChangeSubject,
 } from './interest.ts'
 
 export function interestRoutes(router: Routes, deps: Deps): void {
-  router.get(interestsAddress, (ctx) => showList(ctx as Ctx, deps))
-  router.get(interestsOfAddress(':id'), (ctx) => showAsked(ctx as Ctx, deps))
+  router.get(interestsPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(interestsOfPath(':id'), (ctx) => showAsked(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${interestsOfAddress(':id')}/new`,
+    path: `${interestsOfPath(':id')}/new`,
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) => {
@@ -50,7 +50,7 @@ export function interestRoutes(router: Routes, deps: Deps): void {
     },
   })
   recordFormRoutes(router, deps, interestForms)
-  router.get(postChangeAddress(':id'), (ctx) => showPostChange(ctx as Ctx, deps))
+  router.get(postChangePath(':id'), (ctx) => showPostChange(ctx as Ctx, deps))
   recordFormRoutes(router, deps, postChangeForms)
 }
 
@@ -59,8 +59,7 @@ function fromOf(ctx: Ctx): string | null {
   return typeof from === 'string' && idPattern.test(from) ? from : null
 }
 
-const backOf = (ctx: Ctx, from = fromOf(ctx)) =>
-  from ? postChangeAddress(from) : interestsOfAddress(String(ctx.params.id))
+const backOf = (ctx: Ctx, from = fromOf(ctx)) => (from ? postChangePath(from) : interestsOfPath(String(ctx.params.id)))
 
 /** Whoever may see only his own finds these here. */
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
@@ -82,7 +81,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 async function showAsked(ctx: Ctx, deps: Deps): Promise<void> {
   const [{ability, t}, id] = [readerOf(ctx), String(ctx.params.id)]
   if (await deletedById(deps.db, interestSubject, id))
-    return showDeleted(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsAddress})
+    return showDeleted(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsPath})
   await showInterests(ctx, deps, (await interests.one(deps.db, ability, id))?.officialId ?? id)
 }
 
@@ -100,11 +99,11 @@ async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<
   show(ctx, deps, 'integrity/interest/show', {
     title,
     crumbs: [{label: title, href: null}],
-    ...giftTabs(interestsAddress, reader),
+    ...giftTabs(interestsPath, reader),
     interests: interestsCard(holder, rows, await directoryFor(db, ability), reader),
     changes: changes.map((change) => {
       const {tone, label: note} = badgeOf(change, rows, t)
-      return {label: change.postTaken ?? change.postLeft, href: postChangeAddress(change.id), tone, note}
+      return {label: change.postTaken ?? change.postLeft, href: postChangePath(change.id), tone, note}
     }),
     history: (await timelineFor(deps, ctx.state.caller, interestSubject, officialId, lang)).events,
   })
@@ -135,7 +134,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: [{label: t('interest.of', {name: holder.name}), href: backOf(ctx)}],
     lead: t('interest.lead'),
     verb: t('gift.save'),
-    action: `${interestsOfAddress(holder.officialId)}/new${from ? `?from=${from}` : ''}`,
+    action: `${interestsOfPath(holder.officialId)}/new${from ? `?from=${from}` : ''}`,
     back: backOf(ctx),
   }
   const fields = [

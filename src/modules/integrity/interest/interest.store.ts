@@ -1,6 +1,6 @@
 import {type Ability, entity, namesFrom, type Reader} from '#core'
 import {fullName} from '#thai'
-import {interestSubject, interestsOfAddress, postChangeAddress, postChangeSubject} from './interest.ts'
+import {interestSubject, interestsOfPath, postChangePath, postChangeSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
 /** All of one official have one history. */
@@ -10,7 +10,7 @@ export const interests = entity('interest', {
   event: 'integrity.interest',
   name: namesFrom('official', fullName),
   known: ['party'],
-  page: {label: 'interest.one', words: 'interest', href: interestsOfAddress},
+  page: {label: 'interest.one', words: 'interest', href: interestsOfPath},
 })
 
 export const postChanges = entity('postChange', {
@@ -18,7 +18,7 @@ export const postChanges = entity('postChange', {
   event: 'integrity.postChange',
   name: 'name',
   untold: ['officialId', 'orderId', 'state'],
-  page: {label: 'postChange.one', words: 'postChange', href: postChangeAddress, confidential: true},
+  page: {label: 'postChange.one', words: 'postChange', href: postChangePath, confidential: true},
 })
 
 export const ownInterests = (db: Reader, officialIds: readonly string[]): Promise<InterestTable[]> =>

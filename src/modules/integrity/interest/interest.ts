@@ -6,12 +6,12 @@ import {searchText} from '#thai'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
 export const interestSubject = 'Interest'
-export const interestsAddress = '/integrity/interests'
-export const interestAddress = (id: string): string => `${interestsAddress}/${id}`
-export const interestsOfAddress = (officialId: string): string => `${interestsAddress}/officials/${officialId}`
+export const interestsPath = '/integrity/interests'
+export const interestPath = (id: string): string => `${interestsPath}/${id}`
+export const interestsOfPath = (officialId: string): string => `${interestsPath}/officials/${officialId}`
 
 export const postChangeSubject = 'PostChange'
-export const postChangeAddress = (id: string): string => `/integrity/post-changes/${id}`
+export const postChangePath = (id: string): string => `/integrity/post-changes/${id}`
 
 /** CI-04, and `other` for a tie that no law forbids. */
 export const natures = ['contract', 'shares', 'concession', 'job', 'other'] as const

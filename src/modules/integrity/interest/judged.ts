@@ -1,7 +1,7 @@
 import type {JudgedSubject} from '#core/rules'
 import {appointmentSubject, rulesOfListedPosts} from '#modules/personnel'
 import {ownInterests, standingPostChanges} from './interest.store.ts'
-import {givingUpOf, interestSubject, postChangeAddress, postChangeSubject} from './interest.ts'
+import {givingUpOf, interestSubject, postChangePath, postChangeSubject} from './interest.ts'
 
 /** Not the lines of the order themselves: whoever leaves is judged too, and not all who read an order may know this. */
 export const judgedPostChanges: JudgedSubject = {
@@ -14,7 +14,7 @@ export const judgedPostChanges: JudgedSubject = {
   record: postChangeSubject,
   keeper: 'hr-head',
   secret: true,
-  mend: postChangeAddress,
+  mend: postChangePath,
   within: (db, {subject, id}) =>
     subject === 'Order' ? standingPostChanges(db).clearSelect().select('id').where('orderId', '=', id) : null,
   touchedBy: {

@@ -4,20 +4,20 @@ import type {RecordKind} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {later} from '#lib'
 import {docketsFor, maySome} from '../docket/access.store.ts'
-import {docketAddress, docketSubject} from '../docket/docket.ts'
+import {docketPath, docketSubject} from '../docket/docket.ts'
 import {accusedIn} from './judged.store.ts'
 import {subjects} from './subjects.ts'
 
 const accusedSubject = 'Accused'
 
 /** Leads to his docket. */
-export const accusedAddress = (id: string): string => `/integrity/accused/${id}`
+export const accusedPath = (id: string): string => `/integrity/accused/${id}`
 
 export const judgedRecords: Record<string, RecordKind> = {
   [accusedSubject]: {
     label: 'docket.accused',
     confidential: true,
-    href: accusedAddress,
+    href: accusedPath,
     readable: (db, ability) =>
       maySome(ability)
         ? docketsFor(db, ability).innerJoin('accused', 'accused.docketId', 'docket.id').select('accused.id')
@@ -35,13 +35,13 @@ const byDocket = (name: keyof typeof subjects): JudgedSubject => ({
   keeper: 'hr-head',
   secret: true,
   facts: later(async () => (await import('./records.ts')).records[name]),
-  mend: docketAddress,
+  mend: docketPath,
 })
 
 const byAccused = (name: keyof typeof subjects): JudgedSubject => ({
   ...byDocket(name),
   record: accusedSubject,
-  mend: accusedAddress,
+  mend: accusedPath,
   within: (db, page) => (page.subject === docketSubject ? accusedIn(db, [page.id]) : null),
   hasNoPage: true,
   touchedBy: {

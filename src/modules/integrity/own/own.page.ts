@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import type {Step} from '../docket/dossier.ts'
 import type {AccusedTable, DocketTable} from '../docket/tables.ts'
-import {type Own, ownAddress} from './own.ts'
+import {type Own, ownPath} from './own.ts'
 
 /** `due`: the last days of what he may still do. */
 export type Served = {docket: DocketTable; who: AccusedTable; own: Own[]; due: {name: string; lastDay: string}[]}
@@ -28,7 +28,7 @@ export function ownPage(served: readonly Served[], papers: ReadonlySet<string>, 
         what: t(step.kind === 'inquiry-reported' ? 'dockets.own.result' : `docket.step.${step.kind}`),
         onDay: step.onDay,
         letter: shows === 'paper' ? step.letter : null,
-        href: shows === 'paper' && papers.has(step.id) ? `${ownAddress}/${step.id}` : null,
+        href: shows === 'paper' && papers.has(step.id) ? `${ownPath}/${step.id}` : null,
         outcome: shows === 'outcome' ? outcomeOf(step, who, t) : null,
       })),
     })),

@@ -11,11 +11,11 @@ import {lawOf} from '../law.ts'
 import {stepPaper} from '../step/paper.ts'
 import {ownPage, type Served} from './own.page.ts'
 import {servedOn, withPapers} from './own.store.ts'
-import {ownAddress, ownSteps} from './own.ts'
+import {ownPath, ownSteps} from './own.ts'
 
 export function ownRoutes(router: Routes, deps: Deps): void {
-  router.get(ownAddress, (ctx) => showOwn(ctx as Ctx, deps))
-  router.get(`${ownAddress}/:step`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(ownPath, (ctx) => showOwn(ctx as Ctx, deps))
+  router.get(`${ownPath}/:step`, (ctx) => showPaper(ctx as Ctx, deps))
 }
 
 async function servedOf(ctx: Ctx, deps: Deps): Promise<Served[]> {
@@ -60,5 +60,5 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   if (!found || !(await papersOf(deps, served)).has(id)) throw notFound()
   const after = {step: found.step.kind}
   await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, found.docket, 'viewed', {after}))
-  await showIssued(ctx, deps, stepPaper, id, {back: ownAddress})
+  await showIssued(ctx, deps, stepPaper, id, {back: ownPath})
 }

@@ -3,7 +3,7 @@ import type {StepName} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
 import {stepsOf, type Whose} from '../docket/standing.ts'
 
-export const ownAddress = '/integrity/own'
+export const ownPath = '/integrity/own'
 
 /** A step of service, and the kind of paper that it hands over. */
 const serves = {

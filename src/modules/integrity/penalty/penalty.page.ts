@@ -1,6 +1,6 @@
 // What the personnel file says of an accused and should not, or should and does not. A docket writes there only by orders.
-import {officialAddress, unansweredAbsences} from '#modules/personnel'
-import {newStepAddress} from '../docket/docket.ts'
+import {officialPath, unansweredAbsences} from '#modules/personnel'
+import {newStepPath} from '../docket/docket.ts'
 import type {Section} from '../docket/section.ts'
 import {ever} from '../docket/standing.ts'
 import {suspensionOf} from './course.ts'
@@ -24,11 +24,11 @@ export const fileSection: Section = async ({deps, opened, t}) => {
       text: null,
       items: [{text: t(what === 'absent' ? 'penalty.notice.noteCase' : 'docket.step.brought-back'), href}],
     })
-    const back = newStepAddress(id, 'brought-back', who.id)
+    const back = newStepPath(id, 'brought-back', who.id)
     return [
       ...(suspensionOf(whose) ? [mustReturn(whose) ? notice('overdue', back) : notice('away', back, 'info')] : []),
       ...(officialId && absent.includes(officialId)
-        ? [notice('absent', `${officialAddress(officialId)}/correction`)]
+        ? [notice('absent', `${officialPath(officialId)}/correction`)]
         : []),
     ]
   })

@@ -1,6 +1,6 @@
 // The power over each accused on the page of a docket, and the notice that a docket concerns the governor.
 import type {Translate} from '#core'
-import {isEnd, newStepAddress} from '../docket/docket.ts'
+import {isEnd, newStepPath} from '../docket/docket.ts'
 import type {Opened} from '../docket/held.ts'
 import type {Section} from '../docket/section.ts'
 import {ever, isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
@@ -27,7 +27,7 @@ function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
       fact(t('power.commander'), commanderOf(who, t), note),
       ...(subcommittee ? [fact(t('power.decides'), t(`power.subcommittee.${subcommittee}`))] : []),
     ],
-    state: wanted && isOpen && opened.allowed.keep ? newStepAddress(opened.docket.id, 'post-stated', who.id) : null,
+    state: wanted && isOpen && opened.allowed.keep ? newStepPath(opened.docket.id, 'post-stated', who.id) : null,
   }
 }
 

@@ -9,16 +9,16 @@ import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
 import type {Ctx, Routes} from '#web'
 import {dockets, stepRowsOf} from '../docket/docket.store.ts'
-import {docketAddress, docketSubject, stepSubject} from '../docket/docket.ts'
+import {docketPath, docketSubject, stepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {openDocket} from '../docket/held.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {facts, longDay, thai, withPost} from '../step/paper.ts'
 import {stepName} from '../step/step.page.ts'
-import {coverAddress} from './cover.ts'
+import {coverPath} from './cover.ts'
 
 export function coverRoutes(router: Routes, deps: Deps): void {
-  router.get(coverAddress(':id'), (ctx) => showCover(ctx as Ctx, deps))
+  router.get(coverPath(':id'), (ctx) => showCover(ctx as Ctx, deps))
 }
 
 function entryOf({docket, accused}: Dossier, files: number): PaperBlock[] {
@@ -65,7 +65,7 @@ async function showCover(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'integrity/resolution/cover', {
     title: `ใบปะหน้าแฟ้ม${thai(`docket.kind.${docket.kind}`)}`,
     crumbs: [],
-    back: docketAddress(docket.id),
+    back: docketPath(docket.id),
     reference: docket.reference,
     office: await readSetting(db, 'office.name', today),
     document: shownDocument({opening: '', blocks, closing: `ข้อมูล ณ วันที่ ${longDay(today)}`}),

@@ -1,9 +1,9 @@
-import {docketAddress} from '../docket/docket.ts'
+import {docketPath} from '../docket/docket.ts'
 import type {Section} from '../docket/section.ts'
 
-export const coverAddress = (id: string): string => `${docketAddress(id)}/cover`
+export const coverPath = (id: string): string => `${docketPath(id)}/cover`
 
 export const coverSection: Section = async ({opened}) => ({
   view: 'integrity/resolution/_cover',
-  model: {href: coverAddress(opened.docket.id)},
+  model: {href: coverPath(opened.docket.id)},
 })

@@ -12,10 +12,10 @@ import {concernsOf} from '../docket/guard.ts'
 import {inWords, stepPaper, withPost} from '../step/paper.ts'
 import {unadmitted} from './admission.ts'
 import {unbarredDocketOf} from './item-file.store.ts'
-import {fileOf, itemFileAddress} from './resolution.ts'
+import {fileOf, itemFilePath} from './resolution.ts'
 
 export function itemFileRoutes(router: Routes, deps: Deps): void {
-  const base = itemFileAddress(':item')
+  const base = itemFilePath(':item')
   router.get(base, (ctx) => showFile(ctx as Ctx, deps))
   router.get(`${base}/steps/:step/paper`, (ctx) => showPaper(ctx as Ctx, deps))
   router.get(`${base}/files/:file`, (ctx) => download(ctx as Ctx, deps))
@@ -44,7 +44,7 @@ async function openFile(ctx: Ctx, deps: Deps) {
 async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
   const {item, who, steps, docket, seen} = await openFile(ctx, deps)
   await seen()
-  const [t, address, ids] = [wordsFor(ctx), itemFileAddress(item.id), steps.map(({id}) => id)]
+  const [t, path, ids] = [wordsFor(ctx), itemFilePath(item.id), steps.map(({id}) => id)]
   const [rows, files] = await Promise.all([stepRowsOf(deps.db, docket.id), filesForMany(deps, stepSubject, ids, t)])
   const title = t('verdict.file.title')
   const meeting = `/meetings/${item.meetingId}`
@@ -68,8 +68,8 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
         words,
         by,
         facts: inWords(JSON.parse(said), t).map((fact) => ({...fact, href: null, note: null})),
-        files: (files.get(id) ?? []).map((file) => ({...file, href: `${address}/files/${file.id}`})),
-        paper: paper === null ? null : `${address}/steps/${id}/paper`,
+        files: (files.get(id) ?? []).map((file) => ({...file, href: `${path}/files/${file.id}`})),
+        paper: paper === null ? null : `${path}/steps/${id}/paper`,
       })),
   })
 }
@@ -79,7 +79,7 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const step = steps.find(({id}) => id === ctx.params.step)
   if (!step) throw notFound()
   await seen(step.kind)
-  await showIssued(ctx, deps, stepPaper, step.id, {back: itemFileAddress(item.id)})
+  await showIssued(ctx, deps, stepPaper, step.id, {back: itemFilePath(item.id)})
 }
 
 async function download(ctx: Ctx, deps: Deps): Promise<void> {

@@ -5,15 +5,15 @@ import {itemBefore, type Matter, mattersOf, peopleReached} from '#modules/commit
 import type {Day} from '#thai'
 import type {PanelsFor} from '#web'
 import {dossierOf} from '../docket/docket.store.ts'
-import {stepAddress, stepSubject} from '../docket/docket.ts'
+import {stepPath, stepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {isBarred} from '../docket/guard.ts'
-import {formAddress} from '../docket/people/people.ts'
+import {formPath} from '../docket/people/people.ts'
 import type {Section} from '../docket/section.ts'
 import {ever} from '../docket/standing.ts'
 import {awaitingKeeper, memberAdmission, unadmitted} from './admission.ts'
 import {unbarredDocketOf} from './item-file.store.ts'
-import {answerIn, answerTo, itemFileAddress} from './resolution.ts'
+import {answerIn, answerTo, itemFilePath} from './resolution.ts'
 
 /** Whether the offer waits although no secretary may see it. */
 export const isUnattended = async (of: {db: Reader; today: Day}, dossier: Dossier, matter: Matter) =>
@@ -50,9 +50,9 @@ export const beforeCommittee: Section = async ({deps: {db, clock}, caller, opene
       warning: warning && t(`verdict.${warning}`),
       admissions: waiting.map(({id, name}) => ({
         text: t('verdict.toAdmit', {name}),
-        href: opened.allowed.assign ? formAddress(memberAdmission, opened.docket.id, id) : null,
+        href: opened.allowed.assign ? formPath(memberAdmission, opened.docket.id, id) : null,
       })),
-      place: unattended && opened.allowed.keep ? `${stepAddress(opened.docket.id, step.id)}/placing` : null,
+      place: unattended && opened.allowed.keep ? `${stepPath(opened.docket.id, step.id)}/placing` : null,
     })
   }
   return rows.length === 0 ? null : {view: 'integrity/resolution/_standing', model: {rows}}
@@ -63,5 +63,5 @@ export const itemPanels: PanelsFor = async ({db, clock}, {ability, actor}, {id})
   const docket = item && (await unbarredDocketOf(db, ability, item.sourceId ?? ''))
   if (!docket) return []
   const [unsure] = await unadmitted(db, await dossierOf(db, docket), [actor.accountId ?? ''])
-  return [{view: 'integrity/resolution/_file', model: {href: unsure ? null : itemFileAddress(id)}}]
+  return [{view: 'integrity/resolution/_file', model: {href: unsure ? null : itemFilePath(id)}}]
 }

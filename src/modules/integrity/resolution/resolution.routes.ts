@@ -7,20 +7,20 @@ import type {Day} from '#thai'
 import {type Ctx, changing, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {docketCrumbs} from '../docket/docket.page.ts'
-import {docketAddress, stepAddress, stepSubject} from '../docket/docket.ts'
+import {docketPath, stepPath, stepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {holdDocket, openDocket} from '../docket/held.ts'
 import {coverRoutes} from './cover.routes.ts'
 import {itemFileRoutes} from './item-file.routes.ts'
 import {isUnattended} from './resolution.panel.ts'
 
-const change = changing(async (ctx, deps) => (await openDocket(ctx, deps)).docket, docketAddress, 'verdict.said.')
+const change = changing(async (ctx, deps) => (await openDocket(ctx, deps)).docket, docketPath, 'verdict.said.')
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {
   itemFileRoutes(router, deps)
   coverRoutes(router, deps)
   formRoute(router, {
-    path: `${stepAddress(':id', ':step')}/placing`,
+    path: `${stepPath(':id', ':step')}/placing`,
     show: (ctx, given) => showPlacing(ctx, deps, given),
     submit: (ctx) =>
       change(ctx, deps, 'placed', async (tx, id) => {
@@ -54,8 +54,8 @@ async function showPlacing(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: docketCrumbs(opened.docket, t),
     lead: t('verdict.unattended'),
     verb: t('verdict.place'),
-    action: `${stepAddress(opened.docket.id, offer.subjectId)}/placing`,
-    back: docketAddress(opened.docket.id),
+    action: `${stepPath(opened.docket.id, offer.subjectId)}/placing`,
+    back: docketPath(opened.docket.id),
   }
   const field = {name: 'meetingId', kind: 'radios', label: 'offer.field.meeting', options} as const
   show(ctx, deps, 'form', formPage(place, [field], given, t, {meetingId: meetings[0]?.id ?? ''}), given.status)

@@ -7,7 +7,7 @@ import {ever, last, type Whose} from '../docket/standing.ts'
 export const subcommitteeKind = 'ocsc-subcommittee'
 
 /** The file of an accused, for those who decide on an item. */
-export const itemFileAddress = (itemId: string): string => `/integrity/items/${itemId}`
+export const itemFilePath = (itemId: string): string => `/integrity/items/${itemId}`
 
 /** What the committee last answered to the matter that this step sent. */
 export const answerTo = (whose: Whose, sent: Step): Step<'committee-answered'> | undefined =>

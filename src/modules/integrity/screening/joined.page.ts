@@ -1,5 +1,5 @@
 // Similar dockets as a hint, and the dockets that were joined.
-import {docketAddress, newStepAddress} from '../docket/docket.ts'
+import {docketPath, newStepPath} from '../docket/docket.ts'
 import type {Section} from '../docket/section.ts'
 import {joinedWith, similarTo} from './joined.store.ts'
 import {mayJoin} from './joined.ts'
@@ -8,7 +8,7 @@ export const similarSection: Section = async ({deps, caller, opened, t}) => {
   if (!opened.allowed.keep || !mayJoin(opened)) return null
   const items = (await similarTo(deps.db, caller.ability, opened)).map((row) => ({
     label: `${row.reference} ${row.title}`,
-    href: docketAddress(row.id),
+    href: docketPath(row.id),
     tone: 'info',
     note: [
       t('triage.similar.receivedOn', {day: row.receivedOn}),
@@ -20,7 +20,7 @@ export const similarSection: Section = async ({deps, caller, opened, t}) => {
     id: 'similar',
     title: t('triage.similar.title'),
     items,
-    join: newStepAddress(opened.docket.id, 'joined'),
+    join: newStepPath(opened.docket.id, 'joined'),
   }
   return items.length > 0 ? {view: 'integrity/screening/_dockets', model} : null
 }
@@ -28,7 +28,7 @@ export const similarSection: Section = async ({deps, caller, opened, t}) => {
 export const joinedSection: Section = async ({deps, caller, opened: {docket}, t}) => {
   const items = (await joinedWith(deps.db, caller.ability, docket)).map((row) => ({
     label: `${row.reference} ${row.title}`,
-    href: docketAddress(row.id),
+    href: docketPath(row.id),
     tone: 'info',
     note: t('triage.similar.receivedOn', {day: row.receivedOn}),
   }))

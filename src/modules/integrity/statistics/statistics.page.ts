@@ -5,7 +5,7 @@ import type {WrittenCell} from '#lib/sheets'
 import {type Unrecorded, unrecordedOf} from '#services/settings'
 import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
 import {complaintRecords} from '../records-begin.store.ts'
-import {type Figures, type Month, type Shares, statisticsAddress} from './statistics.ts'
+import {type Figures, type Month, type Shares, statisticsPath} from './statistics.ts'
 
 export const reports = ['committee', 'ita'] as const
 
@@ -18,8 +18,8 @@ export type Read = Asked & {figures: Figures | null; until: Day; least: number; 
 export const unrecordedIn = (db: Reader, year: number, today: Day, t: Translate) =>
   unrecordedOf(db, complaintRecords, {from: fiscalYearStart(year), until: fiscalYearEnd(year), today}, t)
 
-export const addressOf = ({year, report, edition}: Asked, end = ''): string =>
-  `${statisticsAddress}${end}?year=${year}&report=${report}&edition=${edition}`
+export const pathOf = ({year, report, edition}: Asked, end = ''): string =>
+  `${statisticsPath}${end}?year=${year}&report=${report}&edition=${edition}`
 
 type Cell = number | string
 type Table = {name: string; title: string; head: string[]; rows: Cell[][]}
@@ -114,12 +114,12 @@ export function statisticsPage(read: Read, {years, editions}: Choices, lang: Lan
   const tabs = <K extends keyof Asked>(name: K, values: readonly Asked[K][], label: (value: Asked[K]) => string) =>
     values.map((value) => ({
       label: label(value),
-      href: addressOf({...read, [name]: value}),
+      href: pathOf({...read, [name]: value}),
       current: value === read[name],
     }))
   const link = (name: string, end: string, icon: string) => ({
     label: t(`tally.${name}`),
-    href: addressOf(read, end),
+    href: pathOf(read, end),
     icon,
   })
   return {
@@ -131,7 +131,7 @@ export function statisticsPage(read: Read, {years, editions}: Choices, lang: Lan
       {label: t('tally.choose.report'), tabs: tabs('report', reports, (report) => t(`tally.report.${report}`))},
       {label: t('tally.choose.edition'), tabs: tabs('edition', editions, (edition) => t(`tally.edition.${edition}`))},
     ].filter(({tabs}) => tabs.length > 1),
-    print: read.figures && addressOf(read, '/print'),
+    print: read.figures && pathOf(read, '/print'),
     menu: [
       ...(read.figures ? [link('workbook', '/export.xlsx', 'download')] : []),
       ...(editions.includes('own') ? [link('ministry', '/ministry.xlsx', 'download')] : []),

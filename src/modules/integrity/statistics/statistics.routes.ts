@@ -12,8 +12,8 @@ import {thai} from '../step/paper.ts'
 import {ministrySheet} from './ministry.ts'
 import {
   type Asked,
-  addressOf,
   allNotesOf,
+  pathOf,
   type Read,
   reports,
   sheetOf,
@@ -24,13 +24,13 @@ import {
   unrecordedIn,
 } from './statistics.page.ts'
 import {publicFigures, readYear} from './statistics.store.ts'
-import {countsOwn, figuresOf, mayCount, statisticsAddress} from './statistics.ts'
+import {countsOwn, figuresOf, mayCount, statisticsPath} from './statistics.ts'
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
-  router.get(statisticsAddress, (ctx) => showStatistics(ctx as Ctx, deps))
-  router.get(`${statisticsAddress}/print`, (ctx) => showPaper(ctx as Ctx, deps))
-  router.get(`${statisticsAddress}/export.xlsx`, (ctx) => sendFigures(ctx as Ctx, deps))
-  router.get(`${statisticsAddress}/ministry.xlsx`, (ctx) => sendCases(ctx as Ctx, deps))
+  router.get(statisticsPath, (ctx) => showStatistics(ctx as Ctx, deps))
+  router.get(`${statisticsPath}/print`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(`${statisticsPath}/export.xlsx`, (ctx) => sendFigures(ctx as Ctx, deps))
+  router.get(`${statisticsPath}/ministry.xlsx`, (ctx) => sendCases(ctx as Ctx, deps))
 }
 
 const [yearsOffered, yearsKept] = [5, 100]
@@ -61,7 +61,7 @@ async function readFigures(ctx: Ctx, {db, clock}: Deps, asked: Asked, t = wordsF
 async function showStatistics(ctx: Ctx, deps: Deps): Promise<void> {
   const [{asked, ...choices}, t] = [askedIn(ctx, deps), wordsFor(ctx)]
   const page = statisticsPage(await readFigures(ctx, deps, asked), choices, ctx.state.lang, t)
-  const {tabs, tabsLabel} = docketTabs(ctx.state.caller.ability, statisticsAddress, t)
+  const {tabs, tabsLabel} = docketTabs(ctx.state.caller.ability, statisticsPath, t)
   show(ctx, deps, 'integrity/statistics/show', {...page, tabsLabel, tabs: tabs.length > 1 ? tabs : []})
 }
 
@@ -77,7 +77,7 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'integrity/statistics/print', {
     title: titleOf(read, thai),
     crumbs: [],
-    back: addressOf(read),
+    back: pathOf(read),
     secrecy: read.edition === 'own' ? 'ลับ' : null,
     office: await readSetting(deps.db, 'office.name', deps.clock.today()),
     tables: shownTables(tablesOf(read, 'th', thai)),

@@ -9,7 +9,7 @@ import type {Step} from '../docket/dossier.ts'
 import {all, ever, isUndecided, stateOf, type Whose} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
-export const statisticsAddress = '/integrity/statistics'
+export const statisticsPath = '/integrity/statistics'
 
 /** Whether he gets the figures that are fit for people who may not read the dockets. */
 export const mayCount = (ability: Ability): boolean => canSome(ability, 'count', docketSubject)

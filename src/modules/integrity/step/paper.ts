@@ -5,7 +5,7 @@ import {type PaperBlock, shownDocument} from '#services/approvals'
 import type {PaperForm} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, stepById} from '../docket/docket.store.ts'
-import {docketAddress} from '../docket/docket.ts'
+import {docketPath} from '../docket/docket.ts'
 import type {Dossier, Said} from '../docket/dossier.ts'
 import {ever, type Whose} from '../docket/standing.ts'
 import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
@@ -70,7 +70,7 @@ function sheetOf(docket: DocketTable, paper: KeptPaper, step: Signed & Partial<S
   return {
     title,
     crumbs: [],
-    back: docketAddress(docket.id),
+    back: docketPath(docket.id),
     is: {order: form === 'order', letter: form === 'letter', memo: form === 'memo', record: form === 'record'},
     draft,
     reference: docket.reference,

@@ -1,11 +1,11 @@
 // The steps of a docket on its page, and those that can be taken now.
 
 import type {Translate} from '#core'
-import {decisionAddress} from '#services/approvals'
+import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Way} from '../docket/docket.page.ts'
-import {newStepAddress, stepAddress} from '../docket/docket.ts'
+import {newStepPath, stepPath} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {Opened} from '../docket/held.ts'
 import type {StepTable} from '../docket/tables.ts'
@@ -29,7 +29,7 @@ export const waysIn = (opened: Opened, today: Day, t: Translate): Way[] =>
         const accusedId = who?.id ?? null
         // what the governor is asked about somebody is answered before he is asked something else
         const waits = kind.signed && who !== null && opened.proposed.some((step) => step.accusedId === accusedId)
-        const href = newStepAddress(opened.docket.id, kind.kind, accusedId)
+        const href = newStepPath(opened.docket.id, kind.kind, accusedId)
         return {
           kind: kind.kind,
           accusedId,
@@ -43,9 +43,9 @@ export const waysIn = (opened: Opened, today: Day, t: Translate): Way[] =>
 function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Translate) {
   const {id, kind, state, accusedId, onDay, letter, words, withdrawnReason} = row
   const {docket, allowed} = opened
-  const address = stepAddress(docket.id, id)
+  const path = stepPath(docket.id, id)
   const mayTake = allowed[kindOf(kind)?.by ?? 'keep']
-  const again = `${newStepAddress(docket.id, kind, accusedId)}${accusedId === null ? '?' : '&'}from=${id}`
+  const again = `${newStepPath(docket.id, kind, accusedId)}${accusedId === null ? '?' : '&'}from=${id}`
   return {
     id,
     kind,
@@ -60,13 +60,13 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
     by: row.recordedByName,
     facts: inWords(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),
     files,
-    paper: row.paper === null ? null : `${address}/paper`,
-    decision: state === 'proposed' && allowed.keep && row.decisionId ? decisionAddress(row.decisionId) : null,
+    paper: row.paper === null ? null : `${path}/paper`,
+    decision: state === 'proposed' && allowed.keep && row.decisionId ? decisionPath(row.decisionId) : null,
     number:
       state === 'done' && allowed.keep && row.paper !== null && letter === null && kindOf(kind)?.letter
-        ? `${address}/number`
+        ? `${path}/number`
         : null,
-    withdraw: mayTake && mayWithdraw(opened, row) ? `${address}/withdrawal` : null,
+    withdraw: mayTake && mayWithdraw(opened, row) ? `${path}/withdrawal` : null,
     again: state === 'returned' && mayTake && !isRenewed(opened, row) ? again : null,
   }
 }

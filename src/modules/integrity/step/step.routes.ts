@@ -20,7 +20,7 @@ import {knownDocket} from '../docket/access.store.ts'
 import {changeDocket} from '../docket/changing.ts'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {stepById, steps} from '../docket/docket.store.ts'
-import {docketAddress, newStepAddress, stepAddress} from '../docket/docket.ts'
+import {docketPath, newStepPath, stepPath} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {openDocket} from '../docket/held.ts'
 import {kindOf} from '../kinds.ts'
@@ -29,12 +29,12 @@ import {numberStep, takeStep, timesTaken, whenOf, whoOf, withdrawStep} from './s
 import {stepName} from './step.page.ts'
 import {formOf} from './step-form.ts'
 
-const one = stepAddress(':id', ':step')
+const one = stepPath(':id', ':step')
 
 export function stepRoutes(router: Routes, deps: Deps): void {
   router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx as Ctx, deps))
   formRoute(router, {
-    path: newStepAddress(':id', ':kind'),
+    path: newStepPath(':id', ':kind'),
     show: (ctx, given) => showNewStep(ctx, deps, given),
     submit(ctx) {
       const kind = String(ctx.params.kind)
@@ -76,7 +76,7 @@ async function leadToDocket(ctx: Ctx, {db}: Deps): Promise<void> {
   const step = await stepById(db, String(ctx.params.step))
   if (!step || !(await knownDocket(db, ctx.state.caller.ability, step.docketId))) throw notFound()
   ctx.status = 303
-  ctx.redirect(`${docketAddress(step.docketId)}#step-${step.id}`)
+  ctx.redirect(`${docketPath(step.docketId)}#step-${step.id}`)
 }
 
 async function showNewStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
@@ -95,8 +95,8 @@ async function showNewStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: docketCrumbs(opened.docket, t),
     lead: t(`${kind.area}.${kind.kind}.lead`),
     verb: t(kind.signed ? 'docket.propose' : 'docket.record'),
-    action: newStepAddress(id, kind.kind, at.who?.id),
-    back: docketAddress(id),
+    action: newStepPath(id, kind.kind, at.who?.id),
+    back: docketPath(id),
     hidden: [{name: 'taken', value: String(timesTaken(kind, at))}],
   }
   show(ctx, deps, 'form', formPage(place, fields, given, t, earlier ? JSON.parse(earlier) : first), given.status)
@@ -110,8 +110,8 @@ async function showChange(ctx: Ctx, deps: Deps, name: string, field: FieldDefini
     above: docketCrumbs(opened.docket, t),
     lead: t(`docket.${name}.lead`, {step: stepName(opened, step.kind, step.accusedId, t), day: step.onDay}),
     verb: t(`docket.${name}.title`),
-    action: `${stepAddress(step.docketId, step.id)}/${name}`,
-    back: docketAddress(step.docketId),
+    action: `${stepPath(step.docketId, step.id)}/${name}`,
+    back: docketPath(step.docketId),
   }
   show(ctx, deps, 'form', formPage(place, [field], given, t), given.status)
 }

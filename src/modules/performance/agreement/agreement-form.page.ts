@@ -7,7 +7,7 @@ import {frameworkOf, possiblePeriods, scales} from '../framework/framework.ts'
 import type {Draft} from '../indicator/draft.actions.ts'
 import type {PageReader} from '../reader.ts'
 import type {NamedAgreement} from './agreement.store.ts'
-import {agreementAddress, agreementsAddress, periodsOf} from './agreement.ts'
+import {agreementPath, agreementsPath, periodsOf} from './agreement.ts'
 
 export const field = (
   name: string,
@@ -21,13 +21,13 @@ export const shortTitle = ({officialId, makerName, unitName, fiscalYear}: NamedA
   t('agreement.title', {name: officialId === null ? unitName : makerName, year: fiscalYear})
 
 export const crumbsTo = (row: NamedAgreement, t: Translate) => [
-  {label: t('agreement.many'), href: `${agreementsAddress}?year=${row.fiscalYear}`},
-  {label: shortTitle(row, t), href: agreementAddress(row.id)},
+  {label: t('agreement.many'), href: `${agreementsPath}?year=${row.fiscalYear}`},
+  {label: shortTitle(row, t), href: agreementPath(row.id)},
 ]
 
 /** The frame of a form about an agreement; its texts are the messages under `agreement.<form>`. */
 export function placeOf(row: NamedAgreement, form: string, action: string, {t}: PageReader) {
-  const back = agreementAddress(row.id)
+  const back = agreementPath(row.id)
   return {
     title: t(`agreement.${form}.title`),
     lead: t(`agreement.${form}.lead`),

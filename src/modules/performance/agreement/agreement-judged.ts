@@ -1,7 +1,7 @@
 import type {JudgedSubject} from '#core/rules'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {hasTargets, weightsTotal} from '../indicator/indicator.ts'
-import {agreementAddress, agreementSubject, agreementTitle} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
 import {agreementsToJudge, indicatorsToJudge} from './agreement-facts.store.ts'
 import {agreementFacts} from './agreement-facts.ts'
 
@@ -34,5 +34,5 @@ export const judgedAgreement: JudgedSubject = {
       return {id: row.id, unitId: row.unitId, label: agreementTitle(row), facts}
     })
   },
-  mend: (id) => `${agreementAddress(id)}#indicators`,
+  mend: (id) => `${agreementPath(id)}#indicators`,
 }

@@ -1,18 +1,18 @@
 import {can} from '#core'
-import {decisionAddress, stateBadge as paperBadge, type SignedSide} from '#services/approvals'
+import {decisionPath, stateBadge as paperBadge, type SignedSide} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {confirmButton, type Panel} from '#web'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import {changedSince, frameworkName, frameworkOf} from '../framework/framework.ts'
 import type {Draft} from '../indicator/draft.actions.ts'
 import {isDropped, lacksOf, weightsTotal} from '../indicator/indicator.ts'
-import {indicatorAddress} from '../indicator/result.ts'
+import {indicatorPath} from '../indicator/result.ts'
 import type {KnownPaper} from '../papers-open.store.ts'
 import type {PageReader} from '../reader.ts'
-import {progressIn, reportAddress, scoreOfPeriod} from '../report/report.ts'
+import {progressIn, reportPath, scoreOfPeriod} from '../report/report.ts'
 import type {AgreementChangeTable, AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import type {NamedAgreement} from './agreement.store.ts'
-import {agreementAddress, agreementsAddress, isInForce, partySaid, periodsOf, stateBadge} from './agreement.ts'
+import {agreementPath, agreementsPath, isInForce, partySaid, periodsOf, stateBadge} from './agreement.ts'
 import {shortTitle} from './agreement-form.page.ts'
 import {scoreShown} from './agreements.page.ts'
 import {differences, editionAfter, editionBefore, editionOf, saidTargets} from './change.ts'
@@ -37,21 +37,21 @@ export type AgreementRead = {
 export function agreementPage(read: AgreementRead, reader: PageReader) {
   const {row, draft, reports} = read
   const {ability, lang, t} = reader
-  const address = agreementAddress(row.id)
+  const path = agreementPath(row.id)
   const drafts = can(ability, 'draft', 'Agreement', row)
   const writes = draft !== null && drafts
   const sends = draft !== null && can(ability, 'propose', 'Agreement', row)
   return {
     title: shortTitle(row, t),
     crumbs: [
-      {label: t('agreement.many'), href: `${agreementsAddress}?year=${row.fiscalYear}`},
+      {label: t('agreement.many'), href: `${agreementsPath}?year=${row.fiscalYear}`},
       {label: shortTitle(row, t), href: null},
     ],
     lead: frameworkName(row.framework, lang),
     badge: stateBadge(row.state, t),
-    propose: sends ? `${address}/proposal` : null,
-    outside: isHalfSigned(read) && can(ability, 'propose', 'Agreement', row) ? `${address}/signature` : null,
-    add: writes ? `${address}/indicators/new` : null,
+    propose: sends ? `${path}/proposal` : null,
+    outside: isHalfSigned(read) && can(ability, 'propose', 'Agreement', row) ? `${path}/signature` : null,
+    add: writes ? `${path}/indicators/new` : null,
     menu: menuOf(read, drafts, reader),
     returned: returnedNotice(read, t),
     news: frameworkNews(read, drafts, reader),
@@ -60,7 +60,7 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
     indicators: rowsShown(read, writes, reader),
     total: formatWeight(weightsTotal(draft?.indicators ?? read.indicators)),
     whole: weightsTotal(draft?.indicators ?? read.indicators) === wholeWeight,
-    dropped: read.indicators.filter(isDropped).map(({id, name}) => ({name, href: indicatorAddress(id)})),
+    dropped: read.indicators.filter(isDropped).map(({id, name}) => ({name, href: indicatorPath(id)})),
     noIndicators: t(writes ? 'agreement.noIndicatorsTodo' : 'agreement.noIndicators'),
     reports: isInForce(row) ? reports.map((report) => reportShown(report, read, reader)) : [],
     editions: read.changes
@@ -75,7 +75,7 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
       })),
     facts: factsOf(read, reader),
     papers: read.papers.map((paper) => ({
-      href: paper.opens ? decisionAddress(paper.id) : null,
+      href: paper.opens ? decisionPath(paper.id) : null,
       title: paper.title,
       badge: paperBadge(paper.state, t),
       proposedOn: paper.proposedOn,
@@ -96,8 +96,8 @@ const isHalfSigned = (read: AgreementRead): boolean => (openChange(read) ?? read
 
 function menuOf(read: AgreementRead, drafts: boolean, {t}: PageReader) {
   const {row, draft} = read
-  const address = agreementAddress(row.id)
-  const item = (label: string, action: string, icon: string) => ({label: t(label), href: `${address}/${action}`, icon})
+  const path = agreementPath(row.id)
+  const item = (label: string, action: string, icon: string) => ({label: t(label), href: `${path}/${action}`, icon})
   const form = (name: string, icon: string, action = name) => item(`agreement.${name}.title`, action, icon)
   return [
     ...(drafts && draft ? [item('agreementImport.indicators', 'imports/indicators', 'upload')] : []),
@@ -117,7 +117,7 @@ function frameworkNews(read: AgreementRead, drafts: boolean, {today, t}: PageRea
   const agreedOn = [row.signedOn, ...read.changes.map(({signedOn}) => signedOn)]
   if (!news || openChange(read) || agreedOn.some((day) => day !== null && day >= news.from)) return null
   const periods = news.periods.map((months) => t('agreement.months', {months})).join(', ')
-  const begin = {text: t('agreement.change.title'), href: `${agreementAddress(row.id)}/change`}
+  const begin = {text: t('agreement.change.title'), href: `${agreementPath(row.id)}/change`}
   return {
     tone: 'attention',
     title: t('agreement.news.title', {day: news.from}),
@@ -133,7 +133,7 @@ function returnedNotice({draft, papers: [latest]}: AgreementRead, t: T) {
     tone: 'attention',
     title: t(`agreement.${latest.state}`),
     text: null,
-    items: latest.opens ? [{text: t('agreement.returnedWhy'), href: decisionAddress(latest.id)}] : [],
+    items: latest.opens ? [{text: t('agreement.returnedWhy'), href: decisionPath(latest.id)}] : [],
   }
 }
 
@@ -142,7 +142,7 @@ function lacksShown({agreement, indicators}: Draft, {t}: PageReader) {
   if (lacks.length === 0) return null
   const items = lacks.map(({id, message: {key, values}}) => ({
     text: t(key, values),
-    href: id === null ? null : `${agreementAddress(agreement.id)}/indicators/${id}`,
+    href: id === null ? null : `${agreementPath(agreement.id)}/indicators/${id}`,
   }))
   return {tone: 'info', title: t('agreement.lacks'), text: null, items}
 }
@@ -158,7 +158,7 @@ function changeShown(read: AgreementRead, writes: boolean, {t}: PageReader) {
   if (!change) return null
   const {row, indicators} = read
   const withdrawal = {
-    action: `${agreementAddress(row.id)}/change/withdrawal`,
+    action: `${agreementPath(row.id)}/change/withdrawal`,
     label: t('agreement.withdrawal.title'),
     what: t('agreement.withdrawal.lead'),
     version: change.version,
@@ -181,7 +181,7 @@ function rowsShown({row, draft, indicators, results, owners}: AgreementRead, wri
     .map((each) => ({
       id: each.id,
       name: `${each.number}. ${each.name}`,
-      href: writes ? `${agreementAddress(row.id)}/indicators/${each.id}` : indicatorAddress(each.id),
+      href: writes ? `${agreementPath(row.id)}/indicators/${each.id}` : indicatorPath(each.id),
       under: [each.measure, owners.get(each.ownerOfficialId ?? '')].filter(Boolean).join(' · '),
       weight: formatWeight(each.weight),
       targets: saidTargets(each, t),
@@ -200,7 +200,7 @@ function reportShown(report: AgreementReportTable, {row, indicators, results}: A
   const state = report.sentOn ? 'sent' : isOver ? 'owed' : 'open'
   return {
     name: t('agreement.months', {months: report.period}),
-    href: reportAddress(row.id, report.period),
+    href: reportPath(row.id, report.period),
     endsOn: report.endsOn,
     done: t('agreement.report.done', {done, count: progress.length}),
     score: report.scale === null || report.scale === row.scale ? score : onFormerScale(score, report.scale, t),

@@ -9,7 +9,7 @@ import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {agreementById, type NamedAgreement} from './agreement.store.ts'
-import {agreementAddress, agreementSubject, agreementTitle, partySaid} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle, partySaid} from './agreement.ts'
 import {openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf, saidTargets} from './change.ts'
 import {signingRoutes} from './parties.ts'
@@ -21,7 +21,7 @@ export const agreementPaper: PaperKind = {
   label: 'agreement.one',
   subject: agreementSubject,
   routes: signingRoutes,
-  href: agreementAddress,
+  href: agreementPath,
   draw: drawAgreement,
   ended: agreementEnded,
 }

@@ -3,7 +3,7 @@
 import {canSome, type RecordKind} from '#core'
 import {indicatorNames, visibleIndicatorIds} from '../indicator/indicator.store.ts'
 import {visibleResultIds} from '../indicator/result.store.ts'
-import {indicatorAddress, indicatorSubject, resultSubject} from '../indicator/result.ts'
+import {indicatorPath, indicatorSubject, resultSubject} from '../indicator/result.ts'
 import {agreements} from './agreement.store.ts'
 import {agreementSubject} from './agreement.ts'
 
@@ -12,7 +12,7 @@ export const agreementRecords: Record<string, RecordKind> = {
   [indicatorSubject]: {
     label: 'agreement.indicatorOne',
     readable: (db, ability) => (canSome(ability, 'read', agreementSubject) ? visibleIndicatorIds(db, ability) : null),
-    href: indicatorAddress,
+    href: indicatorPath,
     names: indicatorNames,
   },
   [resultSubject]: {

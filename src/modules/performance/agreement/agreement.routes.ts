@@ -17,7 +17,7 @@ import {latestScores, reportsOf} from '../report/report.store.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {agreementPage} from './agreement.page.ts'
 import {agreedYears, agreementsFound, countAgreements} from './agreement.store.ts'
-import {agreementAddress, agreementSubject, agreementsAddress, newAgreement} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementsPath, newAgreement} from './agreement.ts'
 import {agreementOf} from './agreement-of.routes.ts'
 import {agreementsPage, listedStates, newAgreementPage} from './agreements.page.ts'
 import {changesOf} from './change.store.ts'
@@ -25,14 +25,14 @@ import {changesOf} from './change.store.ts'
 const pageSize = 50
 
 export function agreementRoutes(router: Routes, deps: Deps): void {
-  router.get(agreementsAddress, (ctx) => showAgreements(ctx as Ctx, deps))
+  router.get(agreementsPath, (ctx) => showAgreements(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${agreementsAddress}/new`,
-    action: agreementsAddress,
+    path: `${agreementsPath}/new`,
+    action: agreementsPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(`${agreementsAddress}/:id`, (ctx) => showAgreement(ctx as Ctx, deps))
+  router.get(`${agreementsPath}/:id`, (ctx) => showAgreement(ctx as Ctx, deps))
 }
 
 const yearAsked = (ctx: Ctx, deps: Deps): number => {
@@ -82,7 +82,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'draft', 'Agreement')) throw forbidden()
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    agreementAddress(await draftAgreement(tx, deps, readForm(newAgreement, ctx.state.body))),
+    agreementPath(await draftAgreement(tx, deps, readForm(newAgreement, ctx.state.body))),
   )
   return {location, said: {key: 'agreement.said.drafted'}, created: true}
 }

@@ -3,7 +3,7 @@ import {type Ability, entity, lockRow, matches, type Reader, visible, type Write
 import {conflict} from '#lib'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
-import {agreementAddress, agreementSubject, agreementTitle} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
 
 export const agreements = entity('agreement', {
   subject: agreementSubject,
@@ -16,7 +16,7 @@ export const agreements = entity('agreement', {
     label: 'agreement.one',
     words: 'agreement',
     table: 'agreement',
-    href: agreementAddress,
+    href: agreementPath,
     routine: ['indicator-added', 'indicator-changed', 'result-recorded', 'report-written'].map(
       (verb) => `performance.agreement.${verb}`,
     ),

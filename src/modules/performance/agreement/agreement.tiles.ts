@@ -1,9 +1,9 @@
 import {canSome, type Module} from '#core'
 import type {Tile} from '#services/tasks'
-import {dashboardAddress} from '../dashboard/reading.ts'
-import {indicatorsAddress} from '../indicator/result.ts'
+import {dashboardPath} from '../dashboard/reading.ts'
+import {indicatorsPath} from '../indicator/result.ts'
 import {reportsMissing, resultsMissing} from '../report/report.store.ts'
-import {agreementAddress, agreementsAddress} from './agreement.ts'
+import {agreementPath, agreementsPath} from './agreement.ts'
 
 /** Reports that are overdue, and indicators the reader answers for that still lack a result. */
 export const agreementTiles: NonNullable<Module['tiles']> = async ({db, clock}, {actor, ability}) => {
@@ -18,11 +18,11 @@ export const agreementTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
   ])
   const tiles: Tile[] = []
   if (count > 0 && reports) {
-    const href = count === 1 && agreementId ? `${agreementAddress(agreementId)}#reports` : agreementsAddress
+    const href = count === 1 && agreementId ? `${agreementPath(agreementId)}#reports` : agreementsPath
     tiles.push({label: {key: 'agreement.tile.reports'}, count, href, tone: 'due'})
   } else if (count > 0)
-    tiles.push({label: {key: 'agreement.tile.late'}, count, href: `${dashboardAddress}#agencies`, tone: 'info'})
+    tiles.push({label: {key: 'agreement.tile.late'}, count, href: `${dashboardPath}#agencies`, tone: 'info'})
   if (results > 0)
-    tiles.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsAddress, tone: 'due'})
+    tiles.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath, tone: 'due'})
   return tiles
 }

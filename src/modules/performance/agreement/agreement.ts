@@ -7,8 +7,8 @@ import type {AgreementState, AgreementTable} from '../tables.ts'
 
 export const agreementSubject = 'Agreement'
 export const agreementMatter = 'performance-agreement'
-export const agreementsAddress = '/agreements'
-export const agreementAddress = (id: string): string => `${agreementsAddress}/${id}`
+export const agreementsPath = '/agreements'
+export const agreementPath = (id: string): string => `${agreementsPath}/${id}`
 
 /** Every framework with each of its levels, as one choice in a form, such as `agency.person`. */
 export const agreementKinds = frameworks.flatMap(({framework, levels}) =>

@@ -6,7 +6,7 @@ import {frameworkName, frameworks} from '../framework/framework.ts'
 import type {PageReader} from '../reader.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
-import {agreementAddress, agreementKinds, agreementsAddress, isPersonal, stateBadge} from './agreement.ts'
+import {agreementKinds, agreementPath, agreementsPath, isPersonal, stateBadge} from './agreement.ts'
 
 export const listedStates = [
   'draft',
@@ -17,9 +17,9 @@ export const listedStates = [
 ] as const satisfies AgreementState[]
 
 /** The address of the list with these filters. */
-const addressOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string => {
+const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string => {
   const asked = {year: String(fiscalYear), framework: framework ?? '', state: state ?? '', q: text, after}
-  return `${agreementsAddress}?${new URLSearchParams(Object.entries(asked).filter(([, value]) => value !== ''))}`
+  return `${agreementsPath}?${new URLSearchParams(Object.entries(asked).filter(([, value]) => value !== ''))}`
 }
 
 type Read = {
@@ -37,8 +37,8 @@ export function agreementsPage({rows, scores, years, filter, after, more, total}
   const {ability, lang, t} = reader
   const title = t('agreement.many')
   const {fiscalYear, framework, state, text} = filter
-  const next = more ? addressOf(filter, rows.at(-1)?.id) : null
-  const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsAddress}/new?year=${fiscalYear}` : null
+  const next = more ? pathOf(filter, rows.at(-1)?.id) : null
+  const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsPath}/new?year=${fiscalYear}` : null
   const isNarrowed = framework !== null || state !== null || text !== ''
   const keep = (names: Record<string, string>) =>
     Object.entries({year: String(fiscalYear), ...names}).flatMap(([name, value]) => (value ? [{name, value}] : []))
@@ -50,30 +50,30 @@ export function agreementsPage({rows, scores, years, filter, after, more, total}
     ...agreementTabs('agreements', {...reader, year: fiscalYear}),
     years: years.map((year) => ({
       label: String(year),
-      href: addressOf({...filter, fiscalYear: year}),
+      href: pathOf({...filter, fiscalYear: year}),
       current: year === fiscalYear,
     })),
     search: {
-      action: agreementsAddress,
+      action: agreementsPath,
       q: text,
       label: t('agreement.list.search'),
       placeholder: t('agreement.list.search'),
       keep: keep({framework: framework ?? '', state: state ?? ''}),
     },
     filters: {
-      action: agreementsAddress,
+      action: agreementsPath,
       count: [framework, state].filter(Boolean).length,
       keep: keep({q: text}),
       fields: filterFields(filter, reader),
     },
     chips: [
-      ...(framework ? [{label: frameworkName(framework, lang), href: addressOf({...filter, framework: null})}] : []),
-      ...(state ? [{label: t(`agreement.state.${state}`), href: addressOf({...filter, state: null})}] : []),
+      ...(framework ? [{label: frameworkName(framework, lang), href: pathOf({...filter, framework: null})}] : []),
+      ...(state ? [{label: t(`agreement.state.${state}`), href: pathOf({...filter, state: null})}] : []),
     ],
-    clear: addressOf({fiscalYear, framework: null, state: null, text: ''}),
+    clear: pathOf({fiscalYear, framework: null, state: null, text: ''}),
     items: rows.map((row) => ({
       id: row.id,
-      href: agreementAddress(row.id),
+      href: agreementPath(row.id),
       name: row.officialId === null ? row.unitName : row.makerName,
       under: row.officialId === null ? null : row.unitName,
       framework: frameworkName(row.framework, lang),
@@ -83,7 +83,7 @@ export function agreementsPage({rows, scores, years, filter, after, more, total}
     })),
     next,
     total,
-    pager: {more: after !== null || more, first: after === null ? null : addressOf(filter), next},
+    pager: {more: after !== null || more, first: after === null ? null : pathOf(filter), next},
     empty: {
       why: t(isNarrowed ? 'agreement.list.noneFound' : 'agreement.list.none', {year: fiscalYear}),
       todo: add && !isNarrowed ? t('agreement.list.noneTodo') : null,
@@ -147,9 +147,9 @@ export function newAgreementPage(units: readonly Option[], year: number, given: 
     title: t('agreement.new.title'),
     lead: t('agreement.new.lead'),
     verb: t('agreement.new.submit'),
-    above: [{label: t('agreement.many'), href: agreementsAddress}],
-    action: agreementsAddress,
-    back: agreementsAddress,
+    above: [{label: t('agreement.many'), href: agreementsPath}],
+    action: agreementsPath,
+    back: agreementsPath,
   }
   const [only] = units
   return formPage(place, fields, given, t, {

@@ -1,7 +1,7 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
 import {type Action, type Deps, type Tx, transact} from '#core'
-import {decisionAddress} from '#services/approvals'
+import {decisionPath} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {actionRoute, type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -9,7 +9,7 @@ import {type PageReader, readerOf} from '../reader.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import type {NamedAgreement} from './agreement.store.ts'
 import {
-  agreementAddress,
+  agreementPath,
   agreementProposal,
   agreementSubject,
   agreementTerms,
@@ -25,8 +25,8 @@ import {changeBeginning, changeWithdrawal} from './change.ts'
 import {proposeAgreement, recordOutsideSignature} from './signing.actions.ts'
 import {settleTerms} from './terms.actions.ts'
 
-const one = agreementAddress(':id')
-const change = changing(agreementOf, agreementAddress, 'agreement.said.')
+const one = agreementPath(':id')
+const change = changing(agreementOf, agreementPath, 'agreement.said.')
 
 type Page = (row: NamedAgreement, given: Given, reader: PageReader) => Parameters<typeof show>[3]
 
@@ -87,7 +87,7 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
     : {...readForm(agreementProposal, ctx.state.body), signedOn: null}
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await keepScans(tx, row, ctx)
-    return decisionAddress(await proposeAgreement(tx, deps, row.id, given))
+    return decisionPath(await proposeAgreement(tx, deps, row.id, given))
   })
   return {location, said: {key: 'agreement.said.proposed'}}
 }

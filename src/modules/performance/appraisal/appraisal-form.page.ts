@@ -3,7 +3,7 @@ import {type FieldDefinition, formPage, type Given} from '#web'
 import type {PageReader} from '../reader.ts'
 import {crumbsOf} from './appraisal.page.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {formAddress} from './appraisal.ts'
+import {formPath} from './appraisal.ts'
 import {sayScore} from './share-card.page.ts'
 import type {AppraisalGrievanceTable} from './tables.ts'
 
@@ -17,7 +17,7 @@ const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldD
 /** The frame of a form about an appraisal; its texts are the messages under `appraisal.<words>`. */
 function placeOf(form: AppraisalRow, words: string, action: string, reader: PageReader) {
   const {t} = reader
-  const back = formAddress(form.id)
+  const back = formPath(form.id)
   const name = fullName(form)
   return {
     title: t(`appraisal.${words}.title`),

@@ -1,7 +1,7 @@
 import {type Caller, canSome, type Deps} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
-import {appraisalsAddress} from '../round/round.ts'
-import {appraisalSubject, assessmentsAddress, reviewsAddress, shareSubject} from './appraisal.ts'
+import {appraisalsPath} from '../round/round.ts'
+import {appraisalSubject, assessmentsPath, reviewsPath, shareSubject} from './appraisal.ts'
 import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './tasks.store.ts'
 
 /** The next day of each step of an appraisal that is the reader's to take. */
@@ -14,12 +14,12 @@ export async function appraisalEntries({db}: Deps, {ability, actor}: Caller, {to
     return day ? [{key, kind: 'deadline', label: {key: `appraisal.tile.${name}`}, href, day}] : []
   }
   const steps = await Promise.all([
-    step('agree', assessmentsAddress, assesses && toAgree(db, ability, 'assess')),
-    step('score', assessmentsAddress, assesses && toScore(db, ability, to)),
-    step('review', reviewsAddress, canSome(ability, 'review', appraisalSubject) && formsWaiting(db, ability, 'review')),
-    step('write', appraisalsAddress, assessed && toAgree(db, ability, 'write')),
-    step('self', appraisalsAddress, assessed && toAssessOneself(db, ability, to)),
-    step('acknowledge', appraisalsAddress, assessed && formsWaiting(db, ability, 'acknowledge')),
+    step('agree', assessmentsPath, assesses && toAgree(db, ability, 'assess')),
+    step('score', assessmentsPath, assesses && toScore(db, ability, to)),
+    step('review', reviewsPath, canSome(ability, 'review', appraisalSubject) && formsWaiting(db, ability, 'review')),
+    step('write', appraisalsPath, assessed && toAgree(db, ability, 'write')),
+    step('self', appraisalsPath, assessed && toAssessOneself(db, ability, to)),
+    step('acknowledge', appraisalsPath, assessed && formsWaiting(db, ability, 'acknowledge')),
   ])
   return steps.flat()
 }

@@ -4,9 +4,9 @@ import {formatDay, fullName} from '#thai'
 import {confirmButton} from '#web'
 import {formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
-import {appraisalsAddress, roundAddress, roundName} from '../round/round.ts'
+import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {appraisalSubject, formAddress, grievanceSubject, resultSubject, stateTones} from './appraisal.ts'
+import {appraisalSubject, formPath, grievanceSubject, resultSubject, stateTones} from './appraisal.ts'
 import {type Names, sayScore, shareShown, superiorName} from './share-card.page.ts'
 import type {
   AppraisalDevelopmentTable,
@@ -36,15 +36,15 @@ export type FormContent = {
 export type FormRead = FormContent & {history: {events: TimelineEvent[]; all: string | null}}
 
 export const crumbsOf = (form: AppraisalRow, reader: PageReader) => [
-  {label: reader.t('appraisalRound.many'), href: appraisalsAddress},
-  {label: roundName({...form, number: form.roundNumber}, reader), href: roundAddress(form.roundId)},
+  {label: reader.t('appraisalRound.many'), href: appraisalsPath},
+  {label: roundName({...form, number: form.roundNumber}, reader), href: roundPath(form.roundId)},
 ]
 
 /** `/appraisals/:id`. The result is shown only to readers who may see it. */
 export function appraisalPage(read: FormRead, reader: PageReader) {
   const {form, shares, reviews, development, grievances, history} = read
   const {ability, lang, t} = reader
-  const address = formAddress(form.id)
+  const path = formPath(form.id)
   const may = (action: Action<'Appraisal'>) => can(ability, action, appraisalSubject, form)
   const sees = can(ability, 'read', resultSubject, form)
   const develops = may('develop')
@@ -56,12 +56,12 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
     status: formBadge(form, reader),
     lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
     way: wayOf(form, shares, reader),
-    print: `${address}/print`,
-    review: may('review') ? `${address}/review` : null,
-    reviewOnPaper: may('transcribe') && !may('review') ? `${address}/review/paper` : null,
-    acknowledge: may('acknowledge') ? acknowledgeButton(form, address, reader) : null,
-    toldOnPaper: may('witness') ? `${address}/paper` : null,
-    grieve: may('grieve') ? `${address}/grievances/new` : null,
+    print: `${path}/print`,
+    review: may('review') ? `${path}/review` : null,
+    reviewOnPaper: may('transcribe') && !may('review') ? `${path}/review/paper` : null,
+    acknowledge: may('acknowledge') ? acknowledgeButton(form, path, reader) : null,
+    toldOnPaper: may('witness') ? `${path}/paper` : null,
+    grieve: may('grieve') ? `${path}/grievances/new` : null,
     result: sees && form.score !== null ? resultOf(form, reader) : null,
     pending: sees || form.state === 'under-way' ? null : t('appraisal.notTold'),
     next: cards.flatMap(({ways}) => ways).find(({main}) => main) ?? null,
@@ -85,7 +85,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
       removal: develops
         ? confirmButton(
             {
-              action: `${address}/development/${id}/removal`,
+              action: `${path}/development/${id}/removal`,
               label: t('appraisal.development.drop'),
               what: need,
               danger: true,
@@ -94,7 +94,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
           )
         : null,
     })),
-    develop: develops ? `${address}/development/new` : null,
+    develop: develops ? `${path}/development/new` : null,
     grievances: grievances.map((each) => ({
       reason: each.reason,
       said: t('appraisal.grievance.filed', {on: each.filedOn, with: each.filedWith}),
@@ -102,7 +102,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
       decidedOn: each.decidedOn && day(each.decidedOn),
       decide:
         each.decidedOn === null && can(ability, 'keep', grievanceSubject, each)
-          ? `${address}/grievances/${each.id}`
+          ? `${path}/grievances/${each.id}`
           : null,
     })),
     facts: factsOf(read, reader),
@@ -137,10 +137,10 @@ const resultOf = (form: AppraisalRow, {t}: PageReader) => ({
   })),
 })
 
-const acknowledgeButton = ({version}: AppraisalRow, address: string, {t}: PageReader) =>
+const acknowledgeButton = ({version}: AppraisalRow, path: string, {t}: PageReader) =>
   confirmButton(
     {
-      action: `${address}/acknowledgement`,
+      action: `${path}/acknowledgement`,
       label: t('appraisal.acknowledge.title'),
       what: t('appraisal.acknowledge.what'),
       follows: [t('appraisal.acknowledge.follows')],

@@ -7,7 +7,7 @@ import {formatWeight} from '../decimal.ts'
 import {periodName} from '../round/round.paper.ts'
 import {schemeOf} from '../round/round.ts'
 import {type FormContent, reviewerOf} from './appraisal.page.ts'
-import {formAddress, resultSubject} from './appraisal.ts'
+import {formPath, resultSubject} from './appraisal.ts'
 import {sayScore, superiorName} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
@@ -31,7 +31,7 @@ export function appraisalPaper({form, shares, items, reviews, development, names
   return {
     title: `แบบสรุป${about} ${name} ${periodName(round)}`,
     crumbs: [],
-    back: formAddress(form.id),
+    back: formPath(form.id),
     head: `แบบสรุป${about}`,
     period: periodName(round),
     between: t('appraisal.paper.between', {from: form.startsOn, to: form.endsOn}),

@@ -39,18 +39,18 @@ import {
 } from './appraisal.store.ts'
 import {
   acknowledgement,
-  agreementAddress,
+  agreementPath,
   appraisalSubject,
-  assessmentsAddress,
+  assessmentsPath,
   developmentForm,
-  formAddress,
+  formPath,
   grievanceForm,
   grievanceSubject,
   outcomeForm,
   resultSubject,
   reviewForm,
   reviewOnPaperForm,
-  reviewsAddress,
+  reviewsPath,
   seenForms,
   shareSubject,
   toldOnPaperForm,
@@ -66,18 +66,18 @@ import {
 import {assessmentsPage, followingShown, reviewsPage} from './tasks.page.ts'
 import {formsToReview, nextToAssess, sharesToAssess} from './tasks.store.ts'
 
-const one = formAddress(':id')
-const change = changing(formOf, formAddress, 'appraisal.said.')
+const one = formPath(':id')
+const change = changing(formOf, formPath, 'appraisal.said.')
 
 export function appraisalRoutes(router: Routes, deps: Deps): void {
-  router.get(assessmentsAddress, (ctx) => showAssessments(ctx as Ctx, deps))
-  router.get(reviewsAddress, (ctx) => showReviews(ctx as Ctx, deps))
-  actionRoute(router, agreementAddress, async (ctx) => {
+  router.get(assessmentsPath, (ctx) => showAssessments(ctx as Ctx, deps))
+  router.get(reviewsPath, (ctx) => showReviews(ctx as Ctx, deps))
+  actionRoute(router, agreementPath, async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'review', appraisalSubject)) throw forbidden()
     const seen = seenForms(queryOf(ctx).forms ?? '')
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       for (const {id, version} of seen) await reviewAppraisal(tx, id, {agrees: true, reason: null, version})
-      return reviewsAddress
+      return reviewsPath
     })
     return {location, said: {key: 'appraisal.said.agreedToAll', values: {count: seen.length}}}
   })

@@ -1,8 +1,8 @@
 import {canSome, type Module} from '#core'
 import type {Tile} from '#services/tasks'
-import {appraisalsAddress, roundAddress, roundSubject} from '../round/round.ts'
+import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {resultsToTell} from './appraisal.store.ts'
-import {appraisalSubject, assessmentsAddress, reviewsAddress, shareSubject} from './appraisal.ts'
+import {appraisalSubject, assessmentsPath, reviewsPath, shareSubject} from './appraisal.ts'
 import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './tasks.store.ts'
 
 /** What waits for the reader as official, assessor, reviewer or HR. It is marked late from the day after it was due. */
@@ -19,19 +19,19 @@ export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
   const assesses = canSome(ability, 'assess', shareSubject)
   const assessed = canSome(ability, 'self-assess', shareSubject)
   const tiles = await Promise.all([
-    assesses && toAgree(db, ability, 'assess').then((waiting) => tile('agree', waiting, assessmentsAddress)),
-    assesses && toScore(db, ability, today).then((waiting) => tile('score', waiting, assessmentsAddress)),
+    assesses && toAgree(db, ability, 'assess').then((waiting) => tile('agree', waiting, assessmentsPath)),
+    assesses && toScore(db, ability, today).then((waiting) => tile('score', waiting, assessmentsPath)),
     canSome(ability, 'review', appraisalSubject) &&
-      formsWaiting(db, ability, 'review').then((waiting) => tile('review', waiting, reviewsAddress)),
-    assessed && toAgree(db, ability, 'write').then((waiting) => tile('write', waiting, appraisalsAddress)),
-    assessed && toAssessOneself(db, ability, today).then((waiting) => tile('self', waiting, appraisalsAddress)),
+      formsWaiting(db, ability, 'review').then((waiting) => tile('review', waiting, reviewsPath)),
+    assessed && toAgree(db, ability, 'write').then((waiting) => tile('write', waiting, appraisalsPath)),
+    assessed && toAssessOneself(db, ability, today).then((waiting) => tile('self', waiting, appraisalsPath)),
     assessed &&
-      formsWaiting(db, ability, 'acknowledge').then((waiting) => tile('acknowledge', waiting, appraisalsAddress)),
+      formsWaiting(db, ability, 'acknowledge').then((waiting) => tile('acknowledge', waiting, appraisalsPath)),
     canSome(ability, 'keep', roundSubject) &&
       resultsToTell(db, ability).then((rounds) => {
         const count = rounds.reduce((sum, round) => sum + Number(round.count), 0)
         const [first, ...others] = rounds
-        const href = first && others.length === 0 ? roundAddress(first.roundId) : appraisalsAddress
+        const href = first && others.length === 0 ? roundPath(first.roundId) : appraisalsPath
         return tile('tell', {count, dueOn: first?.acknowledgedBy ?? null}, href)
       }),
   ])

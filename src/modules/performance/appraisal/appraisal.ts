@@ -11,14 +11,14 @@ export const followJob = 'performance.follow-officials'
 
 export const makeFormsJob = 'performance.make-appraisals'
 
-export const formsAddress = '/appraisals'
-export const assessmentsAddress = `${formsAddress}/to-assess`
-export const reviewsAddress = `${formsAddress}/to-review`
+export const formsPath = '/appraisals'
+export const assessmentsPath = `${formsPath}/to-assess`
+export const reviewsPath = `${formsPath}/to-review`
 /** Where a superior agrees to many forms at once. */
-export const agreementAddress = `${reviewsAddress}/agreement`
-export const formAddress = (id: string): string => `${formsAddress}/${id}`
-export const shareAddress = ({appraisalId, id}: Pick<AppraisalShareTable, 'appraisalId' | 'id'>): string =>
-  `${formAddress(appraisalId)}/shares/${id}`
+export const agreementPath = `${reviewsPath}/agreement`
+export const formPath = (id: string): string => `${formsPath}/${id}`
+export const sharePath = ({appraisalId, id}: Pick<AppraisalShareTable, 'appraisalId' | 'id'>): string =>
+  `${formPath(appraisalId)}/shares/${id}`
 
 export const appraisalSubject = 'Appraisal'
 /** The same rows as `Appraisal`, for readers who may see the result. */

@@ -5,7 +5,7 @@ import {legsBetween} from '#modules/personnel'
 import {type JobRunner, planJob} from '#services/jobs'
 import {roundKept} from '../round/round.actions.ts'
 import {openRounds, rounds, unitsWithOwnRound} from '../round/round.store.ts'
-import {competenciesIn, roundAddress} from '../round/round.ts'
+import {competenciesIn, roundPath} from '../round/round.ts'
 import {makeFormsJob} from './appraisal.ts'
 import {
   appraisedElsewhere,
@@ -42,7 +42,7 @@ export const makeForms: JobRunner = (deps, run) =>
     if (round.state === 'announced') await rounds.update(tx, round, {state: 'open', openedAt: tx.now})
     rounds.tell(tx, round, 'forms-made', {after: {made, changed}})
     const said = {key: 'appraisalRound.said.forms', values: {made, changed}}
-    const result = {location: roundAddress(round.id), said}
+    const result = {location: roundPath(round.id), said}
     await run.conclude(tx, result)
     return result
   })

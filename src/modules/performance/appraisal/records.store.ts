@@ -2,7 +2,7 @@
 import {entity, type Reader, withEvents} from '#core'
 import {formatWeight} from '../decimal.ts'
 import {namesOf} from './appraisal.store.ts'
-import {appraisalSubject, formAddress, grievanceSubject, resultSubject} from './appraisal.ts'
+import {appraisalSubject, formPath, grievanceSubject, resultSubject} from './appraisal.ts'
 
 /** Records that are named after the official or the unit they are about. */
 export const namedAfter =
@@ -28,7 +28,7 @@ const superiors = ['assessorId', 'assessorOffice', 'reviewerId', 'reviewerOffice
 export const forms = entity('appraisal', {
   ...named,
   subject: appraisalSubject,
-  page: {label: 'appraisal.one', href: formAddress},
+  page: {label: 'appraisal.one', href: formPath},
   as: {acknowledgedOn: 'day'},
   // officials may not read their scores here before they are told
   untold: [...made, ...weights, ...superiors, 'state', 'resultsScore', 'behaviourScore', 'score', 'grade', 'scoredAt'],
@@ -38,7 +38,7 @@ export const forms = entity('appraisal', {
 export const results = entity('appraisal', {
   ...named,
   subject: resultSubject,
-  page: {label: 'appraisal.result', href: formAddress},
+  page: {label: 'appraisal.result', href: formPath},
   say: {...scores, score: formatWeight},
   untold: [...made, ...weights, ...superiors, 'state', 'scoredAt'],
 })

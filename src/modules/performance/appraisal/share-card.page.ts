@@ -4,7 +4,7 @@ import {confirmButton} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {appraisalSubject, shareAddress, shareSubject} from './appraisal.ts'
+import {appraisalSubject, sharePath, shareSubject} from './appraisal.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 /** The state of a share as the messages name it. `self-assessed`: the official has given their own view. */
@@ -30,7 +30,7 @@ export function shareShown(
   reader: PageReader,
 ) {
   const {ability, t} = reader
-  const address = shareAddress(share)
+  const path = sharePath(share)
   const own = items.filter(({shareId}) => shareId === share.id)
   const may = (action: Action<'AppraisalShare'>) => can(ability, action, shareSubject, share)
   const isScored = share.state === 'scored'
@@ -77,12 +77,12 @@ export function shareShown(
       },
     ]
       .filter(({shown}) => shown)
-      .map(({words, href, main}) => ({label: t(`appraisal.${words}.title`), href: `${address}/${href}`, main})),
+      .map(({words, href, main}) => ({label: t(`appraisal.${words}.title`), href: `${path}/${href}`, main})),
     reopen:
       (may('assess') || may('transcribe')) && isScored && (form.state === 'under-way' || form.state === 'scored')
         ? confirmButton(
             {
-              action: `${address}/reopening`,
+              action: `${path}/reopening`,
               label: t('appraisal.reopen.title'),
               what: t('appraisal.reopen.what'),
               version: share.version,

@@ -5,7 +5,7 @@ import {formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
 import {crumbsOf} from './appraisal.page.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {indicatorFields, mostIndicators, shareAddress, shareSubject} from './appraisal.ts'
+import {indicatorFields, mostIndicators, sharePath, shareSubject} from './appraisal.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 export type ShareRead = {
@@ -25,7 +25,7 @@ export function placeOf({form, share, back}: ShareRead, words: string, action: s
     lead: t(`appraisal.${words}.lead`, {name, from: share.startsOn, to: share.endsOn}),
     verb: t(`appraisal.${words}.submit`),
     above: [...crumbsOf(form, reader), {label: name, href: back}],
-    action: `${shareAddress(share)}/${action}`,
+    action: `${sharePath(share)}/${action}`,
     back,
     version: share.version,
   }

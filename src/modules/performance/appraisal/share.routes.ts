@@ -4,7 +4,7 @@ import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type 
 import {readForm} from '#web/fields'
 import {readerOf} from '../reader.ts'
 import {appraisalById, itemsOfShares, namesOf, visibleShare} from './appraisal.store.ts'
-import {appraisalSubject, formAddress, indicatorsForm, levelsForm, shareAddress, shareSubject} from './appraisal.ts'
+import {appraisalSubject, formPath, indicatorsForm, levelsForm, sharePath, shareSubject} from './appraisal.ts'
 import {levelsPage} from './levels.page.ts'
 import {reportedLevels} from './reported.store.ts'
 import {agreeIndicators, assessOneself, type Place, reopenShare, scoreShare} from './share.actions.ts'
@@ -13,7 +13,7 @@ import {sharePage} from './share-part.page.ts'
 import {followingShown} from './tasks.page.ts'
 import {nextToAssess} from './tasks.store.ts'
 
-const one = shareAddress({appraisalId: ':id', id: ':share'})
+const one = sharePath({appraisalId: ':id', id: ':share'})
 
 /** The assessor, or HR copying what the assessor signed on paper. */
 const scoring: Action<'AppraisalShare'>[] = ['assess', 'transcribe']
@@ -65,7 +65,7 @@ async function shareOf(ctx: Ctx, deps: Deps): Promise<ShareRead> {
   const share = known ? await visibleShare(deps.db, ability, id, shareId) : undefined
   const form = share && (await appraisalById(deps.db, id))
   if (!share || !form) throw notFound()
-  const back = can(ability, 'read', appraisalSubject, form) ? formAddress(id) : shareAddress(share)
+  const back = can(ability, 'read', appraisalSubject, form) ? formPath(id) : sharePath(share)
   return {form, share, items: await itemsOfShares(deps.db, [share.id]), back}
 }
 

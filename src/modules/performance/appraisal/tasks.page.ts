@@ -1,9 +1,9 @@
 import {fullName} from '#thai'
 import {confirmButton} from '#web'
 import type {PageReader} from '../reader.ts'
-import {appraisalsAddress, roundName} from '../round/round.ts'
+import {appraisalsPath, roundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {agreementAddress, assessmentsAddress, formAddress, reviewsAddress, shareAddress} from './appraisal.ts'
+import {agreementPath, assessmentsPath, formPath, reviewsPath, sharePath} from './appraisal.ts'
 import {sayScore, standingOf} from './share-card.page.ts'
 import {type Asked, pageSize, type ShareRow} from './tasks.store.ts'
 
@@ -29,7 +29,7 @@ function listPage(
   return {
     title,
     crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: title, href: null},
     ],
     lead: t(`appraisal.${words}Lead`),
@@ -54,7 +54,7 @@ export function assessmentsPage(found: readonly ShareRow[], {done, after}: Asked
     const toScore = row.state === 'under-way' && row.endsOn <= today
     return {
       id: row.id,
-      href: shareAddress(row),
+      href: sharePath(row),
       name: fullName(row),
       post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
       round: roundName({...row, number: row.roundNumber, startsOn: row.roundStartsOn}, reader),
@@ -68,12 +68,12 @@ export function assessmentsPage(found: readonly ShareRow[], {done, after}: Asked
       },
     }
   })
-  const base = done ? `${assessmentsAddress}?show=done` : assessmentsAddress
+  const base = done ? `${assessmentsPath}?show=done` : assessmentsPath
   const last = shown.at(-1)
   const next = found.length > pageSize && last ? `${base}${done ? '&' : '?'}after=${last.id}` : null
   const tabs = [
-    {label: t('appraisal.open'), href: assessmentsAddress, current: !done},
-    {label: t('appraisal.done'), href: `${assessmentsAddress}?show=done`, current: done},
+    {label: t('appraisal.open'), href: assessmentsPath, current: !done},
+    {label: t('appraisal.done'), href: `${assessmentsPath}?show=done`, current: done},
   ]
   const first = after === null ? null : base
   return listPage('toAssess', rows, {next, first, tabs, state: 'appraisalRound.stateHead', agree: null}, reader)
@@ -81,14 +81,14 @@ export function assessmentsPage(found: readonly ShareRow[], {done, after}: Asked
 
 /** The link to the next person the reader has to assess. */
 export const followingShown = (next: ShareRow | undefined) =>
-  next ? {name: fullName(next), href: shareAddress(next)} : null
+  next ? {name: fullName(next), href: sharePath(next)} : null
 
 /** `/appraisals/to-review`: forms that wait for the reader's opinion. */
 export function reviewsPage(found: readonly AppraisalRow[], after: string | null, reader: PageReader) {
   const shown = found.slice(0, pageSize)
   const rows = shown.map((row) => ({
     id: row.id,
-    href: formAddress(row.id),
+    href: formPath(row.id),
     name: fullName(row),
     post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
     round: roundName({...row, number: row.roundNumber}, reader),
@@ -97,8 +97,8 @@ export function reviewsPage(found: readonly AppraisalRow[], after: string | null
     badge: {tone: 'info', label: [sayScore(row.score), row.grade].filter(Boolean).join(' ')},
   }))
   const last = shown.at(-1)
-  const next = found.length > pageSize && last ? `${reviewsAddress}?after=${last.id}` : null
-  const first = after === null ? null : reviewsAddress
+  const next = found.length > pageSize && last ? `${reviewsPath}?after=${last.id}` : null
+  const first = after === null ? null : reviewsPath
   return listPage(
     'toReview',
     rows,
@@ -113,7 +113,7 @@ const agreeButton = (shown: readonly AppraisalRow[], {t}: PageReader) =>
     ? null
     : confirmButton(
         {
-          action: `${agreementAddress}?forms=${shown.map(({id, version}) => `${id}.${version}`).join(',')}`,
+          action: `${agreementPath}?forms=${shown.map(({id, version}) => `${id}.${version}`).join(',')}`,
           label: t('appraisal.agreeAll.title'),
           what: t('appraisal.agreeAll.what', {count: shown.length}),
           follows: [t('appraisal.agreeAll.follows')],

@@ -2,9 +2,9 @@ import {formatDay, fullName} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {placeOf, type ShareRead} from '../appraisal/share.page.ts'
 import type {PageReader} from '../reader.ts'
-import {appraisalsAddress} from '../round/round.ts'
+import {appraisalsPath} from '../round/round.ts'
 import type {assessorsNamed} from './unit-assessor.store.ts'
-import {assessorsAddress} from './unit-assessor.ts'
+import {assessorsPath} from './unit-assessor.ts'
 
 const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
   name,
@@ -15,15 +15,15 @@ const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldD
 
 type Named = Awaited<ReturnType<typeof assessorsNamed>>[number]
 
-const home = ({t}: PageReader) => ({label: t('appraisalRound.many'), href: appraisalsAddress})
+const home = ({t}: PageReader) => ({label: t('appraisalRound.many'), href: appraisalsPath})
 
-const above = (reader: PageReader) => [home(reader), {label: reader.t('unitAssessor.many'), href: assessorsAddress}]
+const above = (reader: PageReader) => [home(reader), {label: reader.t('unitAssessor.many'), href: assessorsPath}]
 
 /** `/appraisal/assessors`: the units for which HR has named an assessor. */
 export function assessorsPage(rows: readonly Named[], reader: PageReader) {
   const {t, today} = reader
   const title = t('unitAssessor.many')
-  const add = `${assessorsAddress}/new`
+  const add = `${assessorsPath}/new`
   return {
     title,
     crumbs: [home(reader), {label: title, href: null}],
@@ -36,7 +36,7 @@ export function assessorsPage(rows: readonly Named[], reader: PageReader) {
       fromDay: row.fromDay,
       toDay: row.toDay,
       reason: row.reason,
-      end: row.toDay === null || row.toDay >= today ? `${assessorsAddress}/${row.id}/end` : null,
+      end: row.toDay === null || row.toDay >= today ? `${assessorsPath}/${row.id}/end` : null,
     })),
     next: null,
     total: rows.length,
@@ -54,8 +54,8 @@ export function newAssessorPage(units: readonly {id: string; name: string}[], gi
     lead: t('unitAssessor.name.lead'),
     verb: t('unitAssessor.name.submit'),
     above: above(reader),
-    action: assessorsAddress,
-    back: assessorsAddress,
+    action: assessorsPath,
+    back: assessorsPath,
   }
   const options = units.map(({id, name}) => ({value: id, label: name}))
   const fields = [field('unitId', 'select', {options}), assessor, field('fromDay', 'date'), reason]
@@ -69,8 +69,8 @@ export function endAssessorPage(row: Named, given: Given, reader: PageReader) {
     lead: t('unitAssessor.end.lead', {name: fullName(row), unit: row.unitName}),
     verb: t('unitAssessor.end.submit'),
     above: above(reader),
-    action: `${assessorsAddress}/${row.id}/end`,
-    back: assessorsAddress,
+    action: `${assessorsPath}/${row.id}/end`,
+    back: assessorsPath,
   }
   return formPage(place, [field('toDay', 'date'), reason], given, t, {toDay: formatDay(today, lang, 'numeric')})
 }

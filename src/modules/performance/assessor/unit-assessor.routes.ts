@@ -4,19 +4,19 @@ import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show}
 import {readForm} from '#web/fields'
 import {formOf} from '../appraisal/appraisal.routes.ts'
 import {sharesOfForm} from '../appraisal/appraisal.store.ts'
-import {appraisalSubject, assessorForm, formAddress, shareAddress} from '../appraisal/appraisal.ts'
+import {appraisalSubject, assessorForm, formPath, sharePath} from '../appraisal/appraisal.ts'
 import {readerOf} from '../reader.ts'
 import {unitsToAppraise} from '../round/round.store.ts'
 import {assignAssessor, endAssessor, nameUnitAssessor} from './assessor.actions.ts'
 import {assessorsPage, assignmentPage, endAssessorPage, newAssessorPage} from './unit-assessor.page.ts'
 import {assessorsNamed} from './unit-assessor.store.ts'
-import {assessorEnd, assessorsAddress, unitAssessorForm, unitAssessorSubject} from './unit-assessor.ts'
+import {assessorEnd, assessorsPath, unitAssessorForm, unitAssessorSubject} from './unit-assessor.ts'
 
-const end = `${assessorsAddress}/:id/end`
+const end = `${assessorsPath}/:id/end`
 
 /** The pages on which HR names assessors where the register names none. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
-  router.get(assessorsAddress, async (ctx) => {
+  router.get(assessorsPath, async (ctx) => {
     const reader = keeperOf(ctx as Ctx, deps)
     show(
       ctx as Ctx,
@@ -26,8 +26,8 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     )
   })
   formRoute(router, {
-    path: `${assessorsAddress}/new`,
-    action: assessorsAddress,
+    path: `${assessorsPath}/new`,
+    action: assessorsPath,
     show: async (ctx, given) => {
       const reader = keeperOf(ctx, deps)
       const units = await unitsToAppraise(deps.db, reader.ability)
@@ -48,14 +48,14 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       submit(ctx, deps, 'ended', (tx) => endAssessor(tx, String(ctx.params.id), readForm(assessorEnd, ctx.state.body))),
   })
   formRoute(router, {
-    path: `${shareAddress({appraisalId: ':id', id: ':share'})}/assessor`,
+    path: `${sharePath({appraisalId: ':id', id: ':share'})}/assessor`,
     show: (ctx, given) => showAssignment(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await formOf(ctx, deps)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         const place = {appraisalId: id, shareId: String(ctx.params.share)}
         await assignAssessor(tx, place, readForm(assessorForm, ctx.state.body))
-        return formAddress(id)
+        return formPath(id)
       })
       return {location, said: {key: 'unitAssessor.said.assigned'}}
     },
@@ -72,7 +72,7 @@ async function submit(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx) => Promi
   keeperOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx)
-    return assessorsAddress
+    return assessorsPath
   })
   return {location, said: {key: `unitAssessor.said.${said}`}}
 }
@@ -82,6 +82,6 @@ async function showAssignment(ctx: Ctx, deps: Deps, given: Given): Promise<void>
   if (!can(ctx.state.caller.ability, 'keep', appraisalSubject, form)) throw forbidden()
   const share = (await sharesOfForm(deps.db, form.id)).find(({id}) => id === ctx.params.share)
   if (!share) throw notFound()
-  const page = assignmentPage({form, share, items: [], back: formAddress(form.id)}, given, readerOf(ctx, deps))
+  const page = assignmentPage({form, share, items: [], back: formPath(form.id)}, given, readerOf(ctx, deps))
   show(ctx, deps, 'form', page, given.status)
 }

@@ -1,9 +1,9 @@
 // Who assesses the people of a unit whose head holds no directing post, such as the leader of a group.
 import {z} from 'zod'
 import {requiredText, thaiDate} from '#web/fields'
-import {appraisalsAddress} from '../round/round.ts'
+import {appraisalsPath} from '../round/round.ts'
 
-export const assessorsAddress = `${appraisalsAddress}/assessors`
+export const assessorsPath = `${appraisalsPath}/assessors`
 export const unitAssessorSubject = 'UnitAssessor'
 
 export const unitAssessorForm = z.object({

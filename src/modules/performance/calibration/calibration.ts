@@ -3,16 +3,16 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {idPattern, keptCounts} from '#lib'
 import type {directoryFor} from '#modules/personnel'
-import {appraisalsAddress} from '../round/round.ts'
+import {appraisalsPath} from '../round/round.ts'
 import {type Step, steps} from './step.ts'
 
-export const progressAddress = `${appraisalsAddress}/progress`
-export const waitingAddress = `${appraisalsAddress}/waiting`
+export const progressPath = `${appraisalsPath}/progress`
+export const waitingPath = `${appraisalsPath}/waiting`
 /** Where HR records many printed signatures at once. */
-export const signedAddress = `${waitingAddress}/signed`
-export const spreadAddress = `${appraisalsAddress}/calibration`
-export const scoresAddress = `${appraisalsAddress}/scores`
-export const honoursAddress = `${appraisalsAddress}/honours`
+export const signedPath = `${waitingPath}/signed`
+export const spreadPath = `${appraisalsPath}/calibration`
+export const scoresPath = `${appraisalsPath}/scores`
+export const honoursPath = `${appraisalsPath}/honours`
 
 export const screeningSubject = 'AppraisalScreening'
 
@@ -49,33 +49,33 @@ export function readAsked(query: Readonly<Record<string, string>>): Asked {
   }
 }
 
-export function addressWith(list: string, fields: Readonly<Record<string, string | null>>): string {
+export function pathWith(list: string, fields: Readonly<Record<string, string | null>>): string {
   const given = Object.entries(fields).flatMap(([name, value]): [string, string][] => (value ? [[name, value]] : []))
   return given.length === 0 ? list : `${list}?${new URLSearchParams(given)}`
 }
 
 const ways = [
-  {key: 'progress', href: progressAddress, icon: 'clock', action: 'follow'},
-  {key: 'spread', href: spreadAddress, icon: 'chart', action: 'calibrate'},
-  {key: 'scores', href: scoresAddress, icon: 'people', action: 'calibrate'},
-  {key: 'honours', href: honoursAddress, icon: 'flag', action: null},
+  {key: 'progress', href: progressPath, icon: 'clock', action: 'follow'},
+  {key: 'spread', href: spreadPath, icon: 'chart', action: 'calibrate'},
+  {key: 'scores', href: scoresPath, icon: 'people', action: 'calibrate'},
+  {key: 'honours', href: honoursPath, icon: 'flag', action: null},
 ] as const
 
 /** The menu that leads from a round to the pages about its forms. */
 export const followMenu = (round: string, {ability, t}: {ability: Ability; t: Translate}) =>
   ways
     .filter(({action}) => action === null || canSome(ability, action, 'Appraisal'))
-    .map(({key, href, icon}) => ({label: t(`calibration.${key}.title`), href: addressWith(href, {round}), icon}))
+    .map(({key, href, icon}) => ({label: t(`calibration.${key}.title`), href: pathWith(href, {round}), icon}))
 
 /** `scores`: whether the reader may see the scores of the round. `honours`: whether names are published, or can be. */
 type Open = {scores: boolean; honours: boolean}
 
 export function tabsOf(current: string, round: string, ability: Ability, {scores, honours}: Open, t: Translate) {
   const tabs = [
-    {href: progressAddress, key: 'progress', open: canSome(ability, 'follow', 'Appraisal')},
-    {href: spreadAddress, key: 'spread', open: scores},
-    {href: scoresAddress, key: 'scores', open: scores},
-    {href: honoursAddress, key: 'honours', open: honours},
+    {href: progressPath, key: 'progress', open: canSome(ability, 'follow', 'Appraisal')},
+    {href: spreadPath, key: 'spread', open: scores},
+    {href: scoresPath, key: 'scores', open: scores},
+    {href: honoursPath, key: 'honours', open: honours},
   ]
   return {
     tabsLabel: t('calibration.tabs'),
@@ -83,7 +83,7 @@ export function tabsOf(current: string, round: string, ability: Ability, {scores
       .filter(({open}) => open)
       .map(({href, key}) => ({
         label: t(`calibration.${key}.tab`),
-        href: addressWith(href, {round}),
+        href: pathWith(href, {round}),
         current: href === current,
       })),
   }

@@ -3,7 +3,7 @@ import {type Caller, can, canSome, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {type Ctx, queryOf} from '#web'
 import {type PageReader, readerOf} from '../reader.ts'
-import {appraisalsAddress} from '../round/round.ts'
+import {appraisalsPath} from '../round/round.ts'
 import {type Asked, readAsked, screeningSubject} from './calibration.ts'
 import {type FollowedRound, roundsFollowed} from './rounds-followed.store.ts'
 
@@ -91,7 +91,7 @@ export function noRoundPage(page: 'progress' | 'waiting' | 'spread' | 'scores' |
   return {
     title,
     crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: title, href: null},
     ],
     items: [],
@@ -100,7 +100,7 @@ export function noRoundPage(page: 'progress' | 'waiting' | 'spread' | 'scores' |
     empty: {
       why: t('calibration.noRound'),
       todo: t('calibration.noRoundTodo'),
-      action: {label: t('appraisalRound.many'), href: appraisalsAddress},
+      action: {label: t('appraisalRound.many'), href: appraisalsPath},
     },
   }
 }

@@ -1,11 +1,11 @@
 import {can} from '#core'
-import {agreementAddress} from '../agreement/agreement.ts'
-import {agreementTabs, coverageAddress, type YearReader, yearLinks} from '../dashboard/reading.ts'
+import {agreementPath} from '../agreement/agreement.ts'
+import {agreementTabs, coveragePath, type YearReader, yearLinks} from '../dashboard/reading.ts'
 import {formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import type {CoverageAgreement, CoverageIndicator} from './coverage.store.ts'
 import {type Carrier, type Covered, coverageOf, uncarriedWeight} from './coverage.ts'
-import {carriersAddress} from './hand-on.ts'
+import {carriersPath} from './hand-on.ts'
 
 export type CoverageRead = {
   agreements: readonly CoverageAgreement[]
@@ -39,20 +39,20 @@ export function coveragePage(read: CoverageRead, reader: YearReader) {
     title,
     crumbs: [{label: title, href: null}],
     ...agreementTabs('coverage', reader),
-    years: yearLinks(coverageAddress, year, years),
+    years: yearLinks(coveragePath, year, years),
     lead: t(chosen ? 'cascade.lead' : 'dashboard.none', {year, count: covered.length}),
     others:
       provinces.length < 2
         ? []
         : provinces.map(({id, framework}) => ({
             label: frameworkName(framework, lang),
-            href: `${coverageAddress}?year=${year}&of=${id}`,
+            href: `${coveragePath}?year=${year}&of=${id}`,
             current: id === chosen?.id,
           })),
     of: chosen && {
       name: nameOf(chosen),
       framework: frameworkName(chosen.framework, lang),
-      href: agreementAddress(chosen.id),
+      href: agreementPath(chosen.id),
     },
     uncarried:
       uncarried.length === 0
@@ -66,7 +66,7 @@ export function coveragePage(read: CoverageRead, reader: YearReader) {
     items: covered.map((each) => coveredRow(each, takers, reader)),
     next: null,
     total: covered.length,
-    export: chosen ? {href: `${coverageAddress}/export.xlsx?year=${year}&of=${chosen.id}`, count: null} : null,
+    export: chosen ? {href: `${coveragePath}/export.xlsx?year=${year}&of=${chosen.id}`, count: null} : null,
     empty: {why: t('dashboard.none', {year}), todo: t('dashboard.noneTodo'), action: null},
   }
 }
@@ -85,7 +85,7 @@ function coveredRow({indicator, carriers, counts, reach}: Shown, takers: boolean
         ? {tone: 'attention', label: t('cascade.reach.nobody')}
         : {tone: 'good', label: t(`cascade.reach.${reach}`)},
     carriers: below.slice(0, mostCarriers).map((each) => carrierRow(each, indicator.name, reader)),
-    handOn: takers ? carriersAddress(indicator.id) : null,
+    handOn: takers ? carriersPath(indicator.id) : null,
     more: below.length > mostCarriers ? t('cascade.more', {count: below.length - mostCarriers}) : null,
   }
 }
@@ -99,7 +99,7 @@ export const flat = (carriers: Shown['carriers'], depth: number): Flat[] =>
 /** `above`: the name of the province's indicator, which is not repeated where a carrier has the same. */
 const carrierRow = ({agreement, indicator, depth}: Flat, above: string, {t, nameOf}: YearReader) => ({
   id: indicator.id,
-  href: agreementAddress(agreement.id),
+  href: agreementPath(agreement.id),
   by: nameOf(agreement),
   level: t(`cascade.level.${agreement.level}`),
   name: indicator.name === above ? null : indicator.name,

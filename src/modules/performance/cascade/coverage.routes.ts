@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, queryOf, type Routes, show} from '#web'
-import {coverageAddress, yearReader} from '../dashboard/reading.ts'
+import {coveragePath, yearReader} from '../dashboard/reading.ts'
 import {sendSheet} from '../dashboard/send-sheet.ts'
 import {yearsOfAgreements} from '../dashboard/year.store.ts'
 import {type CoverageRead, chosenIn, coveragePage} from './coverage.page.ts'
@@ -10,11 +10,11 @@ import {coverageSheet} from './coverage-sheet.ts'
 
 /** The page that shows who carries each indicator of the province. */
 export function coverageRoutes(router: Routes, deps: Deps): void {
-  router.get(coverageAddress, async (ctx) => {
+  router.get(coveragePath, async (ctx) => {
     const {read, reader} = await readCoverage(ctx as Ctx, deps)
     show(ctx as Ctx, deps, 'performance/cascade/coverage', coveragePage(read, reader))
   })
-  router.get(`${coverageAddress}/export.xlsx`, async (ctx) => {
+  router.get(`${coveragePath}/export.xlsx`, async (ctx) => {
     const {read, reader} = await readCoverage(ctx as Ctx, deps)
     const chosen = chosenIn(read)
     if (!chosen) throw notFound()

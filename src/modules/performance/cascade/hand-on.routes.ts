@@ -4,17 +4,17 @@ import {directoryFor} from '#modules/personnel'
 import {type Ctx, callerOf, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
-import {agreementsAddress} from '../agreement/agreement.ts'
-import {coverageAddress} from '../dashboard/reading.ts'
+import {agreementsPath} from '../agreement/agreement.ts'
+import {coveragePath} from '../dashboard/reading.ts'
 import {formatWeight} from '../decimal.ts'
 import {visibleIndicator} from '../indicator/indicator.store.ts'
 import {agreementsIn} from './coverage.store.ts'
 import {handOn} from './hand-on.actions.ts'
-import {carriersAddress, handOnForm, isBelow} from './hand-on.ts'
+import {carriersPath, handOnForm, isBelow} from './hand-on.ts'
 
 export function handOnRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: carriersAddress(':id'),
+    path: carriersPath(':id'),
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) => submit(ctx, deps),
   })
@@ -38,7 +38,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {indicator, above, below} = await readIndicator(ctx, deps)
   const t = wordsFor(ctx)
   const directory = await directoryFor(deps.db, ctx.state.caller.ability)
-  const back = `${coverageAddress}?year=${above.fiscalYear}`
+  const back = `${coveragePath}?year=${above.fiscalYear}`
   const options = below.map(({id, unitId, officialId, makerName}) => ({
     value: id,
     label: officialId === null ? (directory.get(unitId)?.label ?? makerName) : makerName,
@@ -52,8 +52,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       }),
       verb: t('cascade.handOn.submit'),
       above: [{label: t('cascade.title'), href: back}],
-      action: carriersAddress(indicator.id),
-      back: below.length > 0 ? back : `${agreementsAddress}?year=${above.fiscalYear}`,
+      action: carriersPath(indicator.id),
+      back: below.length > 0 ? back : `${agreementsPath}?year=${above.fiscalYear}`,
     },
     [
       {name: 'agreements', kind: 'checkboxes', label: 'cascade.handOn.agreements', options},
@@ -71,7 +71,7 @@ async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
   const given = readForm(handOnForm(below.map(({id}) => id)), ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await handOn(tx, indicator.id, given)
-    return `${coverageAddress}?year=${above.fiscalYear}`
+    return `${coveragePath}?year=${above.fiscalYear}`
   })
   return {location, said: {key: 'cascade.said.handedOn', values: {count: given.agreements.length}}}
 }

@@ -3,9 +3,9 @@ import {z} from 'zod'
 import {choices} from '#web/fields'
 import {type Level, levels} from '../framework/framework.ts'
 import {weightField} from '../indicator/indicator.ts'
-import {indicatorAddress} from '../indicator/result.ts'
+import {indicatorPath} from '../indicator/result.ts'
 
-export const carriersAddress = (indicatorId: string): string => `${indicatorAddress(indicatorId)}/carriers`
+export const carriersPath = (indicatorId: string): string => `${indicatorPath(indicatorId)}/carriers`
 
 /** `weight`: the weight of the indicator in each agreement that takes it. */
 export const handOnForm = (agreementIds: readonly string[]) =>

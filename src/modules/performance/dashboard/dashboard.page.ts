@@ -1,11 +1,11 @@
 import type {Translate} from '#core'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {coverageOf, uncarriedWeight} from '../cascade/coverage.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
 import {indicatorRow, standingText} from './indicator-row.ts'
-import {agreementTabs, coverageAddress, dashboardAddress, type YearReader, yearLinks} from './reading.ts'
+import {agreementTabs, coveragePath, dashboardPath, type YearReader, yearLinks} from './reading.ts'
 import {endangering, type ScoredAgreement} from './standing.ts'
 
 export type DashboardRead = {
@@ -32,7 +32,7 @@ export function dashboardPage({scored, chosen, years}: DashboardRead, reader: Ye
     title,
     crumbs: [{label: title, href: null}],
     ...agreementTabs('dashboard', reader),
-    years: yearLinks(dashboardAddress, year, years),
+    years: yearLinks(dashboardPath, year, years),
     lead: t(chosen ? 'dashboard.lead' : 'dashboard.none', {year}),
     others: othersOf(scored, chosen, reader),
     shown: chosen ? shownOf(chosen, scored, reader) : null,
@@ -40,8 +40,8 @@ export function dashboardPage({scored, chosen, years}: DashboardRead, reader: Ye
     items: chosen ? chosen.measured.map((each) => indicatorRow(each, chosen.agreement.scale, t)) : [],
     next: null,
     total: chosen?.measured.length ?? 0,
-    print: chosen ? `${dashboardAddress}/print?year=${year}&of=${chosen.agreement.id}` : null,
-    export: chosen ? {href: `${dashboardAddress}/export.xlsx?year=${year}`, count: null} : null,
+    print: chosen ? `${dashboardPath}/print?year=${year}&of=${chosen.agreement.id}` : null,
+    export: chosen ? {href: `${dashboardPath}/export.xlsx?year=${year}`, count: null} : null,
   }
 }
 
@@ -51,7 +51,7 @@ function othersOf(scored: readonly ScoredAgreement[], chosen: ScoredAgreement | 
   if (same.length < 2) return []
   return same.map(({agreement}) => ({
     label: frameworkName(agreement.framework, lang),
-    href: `${dashboardAddress}?year=${year}&of=${agreement.id}`,
+    href: `${dashboardPath}?year=${year}&of=${agreement.id}`,
     current: agreement.id === chosen?.agreement.id,
   }))
 }
@@ -65,8 +65,8 @@ export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
   return {
     name: nameOf(agreement),
     framework: frameworkName(agreement.framework, lang),
-    href: agreementAddress(agreement.id),
-    comparison: `${agreementAddress(agreement.id)}/years`,
+    href: agreementPath(agreement.id),
+    comparison: `${agreementPath(agreement.id)}/years`,
     ended: endedSaid(chosen, t),
     tiles: tilesOf(chosen, scored, reader),
     endangering: endangered.map((each) => ({
@@ -133,7 +133,7 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
             uncarried,
             covered.length > 0,
             t('dashboard.weight', {weight: formatWeight(uncarriedWeight(covered))}),
-            `${coverageAddress}?year=${year}&of=${agreement.id}`,
+            `${coveragePath}?year=${year}&of=${agreement.id}`,
           ),
         ]
       : []),
@@ -147,7 +147,7 @@ function agencyRow(each: ScoredAgreement, {t, nameOf}: YearReader) {
   const tone = {unsigned: 'neutral', awaited: 'attention', coming: 'neutral', reported: 'good'}[standing]
   return {
     id: agreement.id,
-    href: agreementAddress(agreement.id),
+    href: agreementPath(agreement.id),
     name: nameOf(agreement),
     score: score === null ? null : formatScore(score),
     badge: {tone, label: t(`dashboard.agency.${standing}`, {count: awaited, of: measured.length})},

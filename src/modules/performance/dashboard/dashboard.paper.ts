@@ -6,7 +6,7 @@ import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
 import {type DashboardRead, shownOf} from './dashboard.page.ts'
 import {indicatorRow} from './indicator-row.ts'
-import {dashboardAddress, type YearReader} from './reading.ts'
+import {dashboardPath, type YearReader} from './reading.ts'
 import type {ScoredAgreement} from './standing.ts'
 
 const thai = translator('th')
@@ -20,7 +20,7 @@ export function dashboardPaper({scored}: DashboardRead, chosen: ScoredAgreement,
   return {
     title: `ผลการปฏิบัติราชการตามคำรับรอง ${name} ปีงบประมาณ พ.ศ. ${year}`,
     crumbs: [],
-    back: `${dashboardAddress}?year=${year}&of=${agreement.id}`,
+    back: `${dashboardPath}?year=${year}&of=${agreement.id}`,
     name,
     framework: frameworkName(agreement.framework, 'th'),
     year,

@@ -5,23 +5,23 @@ import {type Ctx, queryOf, type Routes, show} from '#web'
 import {type DashboardRead, dashboardPage} from './dashboard.page.ts'
 import {dashboardPaper} from './dashboard.paper.ts'
 import {dashboardSheet} from './dashboard-sheet.ts'
-import {dashboardAddress, yearReader} from './reading.ts'
+import {dashboardPath, yearReader} from './reading.ts'
 import {sendSheet} from './send-sheet.ts'
 import {scoredAgreements} from './standing.ts'
 import {readAgreements, yearsOfAgreements} from './year.store.ts'
 
 export function dashboardRoutes(router: Routes, deps: Deps): void {
-  router.get(dashboardAddress, async (ctx) => {
+  router.get(dashboardPath, async (ctx) => {
     const {read, reader} = await readDashboard(ctx as Ctx, deps)
     show(ctx as Ctx, deps, 'performance/dashboard/show', dashboardPage(read, reader))
   })
-  router.get(`${dashboardAddress}/print`, async (ctx) => {
+  router.get(`${dashboardPath}/print`, async (ctx) => {
     const {read, reader} = await readDashboard(ctx as Ctx, deps)
     if (!read.chosen) throw notFound()
     const paper = dashboardPaper(read, read.chosen, reader)
     await showDocument(ctx as Ctx, deps, 'performance/dashboard/print', paper)
   })
-  router.get(`${dashboardAddress}/export.xlsx`, async (ctx) => {
+  router.get(`${dashboardPath}/export.xlsx`, async (ctx) => {
     const {read, reader} = await readDashboard(ctx as Ctx, deps)
     if (!read.chosen) throw notFound()
     await sendSheet(ctx as Ctx, deps, dashboardSheet(read.scored, read.chosen.agreement.unitId, reader))

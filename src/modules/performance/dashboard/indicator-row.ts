@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import {formatScore, formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
-import {indicatorAddress} from '../indicator/result.ts'
+import {indicatorPath} from '../indicator/result.ts'
 import type {Measured, Standing} from './standing.ts'
 import {trendLine} from './trend.ts'
 import type {YearIndicator} from './year.store.ts'
@@ -43,7 +43,7 @@ export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
   const last = results.at(-1)
   return {
     id: indicator.id,
-    href: indicatorAddress(indicator.id),
+    href: indicatorPath(indicator.id),
     place: indicator.number,
     name: indicator.name,
     weight: formatWeight(indicator.weight),

@@ -3,7 +3,7 @@ import {lateByAgency} from '#services/briefing'
 import {fiscalYearOf} from '#thai'
 import {agreementSubject} from '../agreement/agreement.ts'
 import {overdueByUnit} from '../report/report.store.ts'
-import {dashboardAddress as href} from './reading.ts'
+import {dashboardPath as href} from './reading.ts'
 import {scoredAgreements} from './standing.ts'
 import {readAgreements} from './year.store.ts'
 

@@ -5,8 +5,8 @@ import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
 import {type Ctx, queryOf, wordsFor} from '#web'
-import {agreementsAddress} from '../agreement/agreement.ts'
-import {indicatorsAddress} from '../indicator/result.ts'
+import {agreementsPath} from '../agreement/agreement.ts'
+import {indicatorsPath} from '../indicator/result.ts'
 import type {YearAgreement} from './year.store.ts'
 
 export type YearReader = {
@@ -44,14 +44,14 @@ export async function yearReader(ctx: Ctx, deps: Deps): Promise<YearReader> {
   }
 }
 
-export const dashboardAddress = `${agreementsAddress}/dashboard`
-export const coverageAddress = `${agreementsAddress}/coverage`
+export const dashboardPath = `${agreementsPath}/dashboard`
+export const coveragePath = `${agreementsPath}/coverage`
 
 const places = {
-  dashboard: dashboardAddress,
-  agreements: agreementsAddress,
-  coverage: coverageAddress,
-  own: indicatorsAddress,
+  dashboard: dashboardPath,
+  agreements: agreementsPath,
+  coverage: coveragePath,
+  own: indicatorsPath,
 } as const
 type Place = keyof typeof places
 
@@ -72,7 +72,7 @@ export function agreementTabs(current: Place, {actor, year, t}: Pick<YearReader,
 }
 
 /** Links to the years that have agreements and to the current one. */
-export const yearLinks = (address: string, current: number, known: readonly number[]) =>
+export const yearLinks = (path: string, current: number, known: readonly number[]) =>
   [...new Set([...known, current])]
     .sort((a, b) => b - a)
-    .map((year) => ({label: String(year), href: `${address}?year=${year}`, current: year === current}))
+    .map((year) => ({label: String(year), href: `${path}?year=${year}`, current: year === current}))

@@ -1,4 +1,4 @@
-import {agreementAddress, agreementsAddress} from '../agreement/agreement.ts'
+import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {valueSaid} from './indicator-row.ts'
@@ -14,8 +14,8 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
   return {
     title,
     crumbs: [
-      {label: t('dashboard.tabs.label'), href: agreementsAddress},
-      {label: `${name} ${of.agreement.fiscalYear}`, href: agreementAddress(of.agreement.id)},
+      {label: t('dashboard.tabs.label'), href: agreementsPath},
+      {label: `${name} ${of.agreement.fiscalYear}`, href: agreementPath(of.agreement.id)},
       {label: title, href: null},
     ],
     lead: t('dashboard.comparison.lead', {name, framework: frameworkName(of.agreement.framework, lang)}),
@@ -23,7 +23,7 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
       const share = shareOfFull(each)
       return {
         year: each.agreement.fiscalYear,
-        href: agreementAddress(each.agreement.id),
+        href: agreementPath(each.agreement.id),
         score: each.score === null ? null : formatScore(each.score),
         share: share === null ? 0 : share / 100,
         shareSaid: share === null ? t('dashboard.notScored') : `${formatDecimal(share, 2)}%`,

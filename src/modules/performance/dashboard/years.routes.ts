@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {type Ctx, type Routes, show} from '#web'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {yearReader} from './reading.ts'
 import {scoredAgreements} from './standing.ts'
 import {agreementSide, readAgreements} from './year.store.ts'
@@ -12,7 +12,7 @@ const mostYears = 5
 
 /** The page that compares an agreement with those of earlier years. */
 export function yearsRoutes(router: Routes, deps: Deps): void {
-  router.get(`${agreementAddress(':id')}/years`, (ctx) => showYears(ctx as Ctx, deps))
+  router.get(`${agreementPath(':id')}/years`, (ctx) => showYears(ctx as Ctx, deps))
 }
 
 async function showYears(ctx: Ctx, deps: Deps): Promise<void> {

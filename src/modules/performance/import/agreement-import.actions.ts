@@ -14,7 +14,7 @@ import {recordResult} from '../indicator/result.actions.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import type {AgreementImportTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {importOf, imports} from './agreement-import.store.ts'
-import {contentOf, countRows, type ImportContent, importsAddress, ofIndicators} from './agreement-import.ts'
+import {contentOf, countRows, type ImportContent, importsPath, ofIndicators} from './agreement-import.ts'
 import {indicatorColumns, mostRows, resultColumns} from './columns.ts'
 import {type ImportedIndicator, isSame, readIndicators} from './indicator-rows.ts'
 import {bare, type ReadRow} from './read-rows.ts'
@@ -40,7 +40,7 @@ export async function importPlace(db: Reader, ability: Ability, {id = '', what =
 export async function agreementIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {agreement, what, office, draft, columns} = await importPlace(db, ability, about)
   const {id: agreementId, unitId} = agreement
-  const href = importsAddress(agreementId, what)
+  const href = importsPath(agreementId, what)
   return {
     office,
     from: {label: draft ? 'agreementImport.indicators' : 'agreementImport.resultsShort', href},

@@ -1,11 +1,11 @@
 import {saidAt, tableField} from '#services/imports'
 import {confirmButton, formPage, type Given} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-form.page.ts'
 import type {PageReader} from '../reader.ts'
 import type {AgreementImportTable} from '../tables.ts'
-import {contentOf, countRows, importsAddress, ofIndicators} from './agreement-import.ts'
+import {contentOf, countRows, importsPath, ofIndicators} from './agreement-import.ts'
 import {type Column, mostRows} from './columns.ts'
 import type {ReadRow} from './read-rows.ts'
 
@@ -19,21 +19,21 @@ export function uploadPage(
   given: Given,
   {t}: PageReader,
 ) {
-  const address = importsAddress(agreement.id, what)
+  const path = importsPath(agreement.id, what)
   const page = formPage(
     {
       title: titleOf(what, t),
       lead: t('agreementImport.lead', {columns: columns.map(({heading}) => heading).join(', ')}),
       verb: t('agreementImport.read'),
       above: crumbsTo(agreement, t),
-      action: address,
-      back: agreementAddress(agreement.id),
+      action: path,
+      back: agreementPath(agreement.id),
     },
     [tableField('agreementImport.file', mostRows)],
     given,
     t,
   )
-  return {...page, template: `${address}/template.xlsx`}
+  return {...page, template: `${path}/template.xlsx`}
 }
 
 const tones = {refused: 'danger', new: 'good', changed: 'info', same: 'neutral', empty: 'neutral'} as const
@@ -43,7 +43,7 @@ const order = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}
 export function previewPage(agreement: NamedAgreement, row: AgreementImportTable, writes: boolean, {t}: PageReader) {
   const content = contentOf(row)
   const counts = countRows(content)
-  const here = `${importsAddress(agreement.id, row.what)}/${row.id}`
+  const here = `${importsPath(agreement.id, row.what)}/${row.id}`
   const open = writes && row.state === 'read'
   const rows = content.rows as ReadRow<unknown>[]
   const emptying = rows.filter(({emptied}) => emptied?.length).length
@@ -51,7 +51,7 @@ export function previewPage(agreement: NamedAgreement, row: AgreementImportTable
     title: t('agreementImport.preview', {file: row.fileName}),
     crumbs: [
       ...crumbsTo(agreement, t),
-      {label: titleOf(row.what, t), href: importsAddress(agreement.id, row.what)},
+      {label: titleOf(row.what, t), href: importsPath(agreement.id, row.what)},
       {label: t('agreementImport.previewShort'), href: null},
     ],
     lead: t(row.state === 'applied' ? 'agreementImport.applied' : 'agreementImport.counts', counts),

@@ -2,7 +2,7 @@ import {can, type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {readingPanel, receiveTable, sentOf, versionSeen} from '#services/imports'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, sendWorkbook, show} from '#web'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {isDropped} from '../indicator/indicator.ts'
@@ -11,10 +11,10 @@ import {readerOf} from '../reader.ts'
 import {applyImport, discardImport, importPlace} from './agreement-import.actions.ts'
 import {previewPage, uploadPage} from './agreement-import.page.ts'
 import {importOf} from './agreement-import.store.ts'
-import {importsAddress, ofIndicators} from './agreement-import.ts'
+import {importsPath, ofIndicators} from './agreement-import.ts'
 import {indicatorsTemplate, resultsTemplate} from './template.ts'
 
-const all = importsAddress(':id', ':what')
+const all = importsPath(':id', ':what')
 
 /**
  * Takes indicators of a draft, or results of a period, from a workbook: it is sent, checked by the reader, then
@@ -37,7 +37,7 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${all}/:import/removal`, async (ctx) => {
     const {agreement} = await importAt(ctx, deps)
     await transact(deps, callerOf(ctx), (tx) => discardImport(tx, agreement.id, String(ctx.params.import)))
-    return {location: agreementAddress(agreement.id), said: {key: 'agreementImport.said.discarded'}}
+    return {location: agreementPath(agreement.id), said: {key: 'agreementImport.said.discarded'}}
   })
 }
 
@@ -76,7 +76,7 @@ async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
   let count = 0
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     count = await applyImport(tx, agreement.id, String(ctx.params.import), versionSeen(ctx.state.body))
-    return agreementAddress(agreement.id)
+    return agreementPath(agreement.id)
   })
   return {location, said: {key: 'agreementImport.said.applied', values: {count}}}
 }

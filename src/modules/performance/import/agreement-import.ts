@@ -1,6 +1,6 @@
 // A workbook with the indicators of a draft or the results of a period. It is read, checked and then applied as a
 // whole.
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {AgreementImportTable} from '../tables.ts'
 import type {ImportedIndicator} from './indicator-rows.ts'
@@ -8,8 +8,8 @@ import type {ReadRow} from './read-rows.ts'
 import type {ImportedResult} from './result-rows.ts'
 
 /** `what`: `indicators`, or the months of a period. */
-export const importsAddress = (agreementId: string, what: string): string =>
-  `${agreementAddress(agreementId)}/imports/${what}`
+export const importsPath = (agreementId: string, what: string): string =>
+  `${agreementPath(agreementId)}/imports/${what}`
 
 export const ofIndicators = 'indicators'
 

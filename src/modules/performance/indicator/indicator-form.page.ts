@@ -53,10 +53,10 @@ export function indicatorFormPage(
   return {...page, removal: row ? removalOf(place.action, row, reader) : null}
 }
 
-const removalOf = (address: string, {version}: IndicatorTable, {t}: PageReader) =>
+const removalOf = (path: string, {version}: IndicatorTable, {t}: PageReader) =>
   confirmButton(
     {
-      action: `${address}/removal`,
+      action: `${path}/removal`,
       label: t('agreement.indicatorRemoval.title'),
       what: t('agreement.indicatorRemoval.lead'),
       danger: true,

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {invalid, notFound, type Problem} from '#lib'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
 import {readForm, zodProblems} from '#web/fields'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {agreementOf, drafted} from '../agreement/agreement-of.routes.ts'
 import {readerOf} from '../reader.ts'
 import type {Draft} from './draft.actions.ts'
@@ -20,8 +20,8 @@ import {ownersOf} from './indicator.store.ts'
 import {indicatorForm, indicatorRemoval, readable, weightField} from './indicator.ts'
 import {indicatorFormPage, weightsPage} from './indicator-form.page.ts'
 
-const one = agreementAddress(':id')
-const change = changing(agreementOf, agreementAddress, 'agreement.said.')
+const one = agreementPath(':id')
+const change = changing(agreementOf, agreementPath, 'agreement.said.')
 
 export function indicatorRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {

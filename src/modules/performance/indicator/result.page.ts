@@ -13,7 +13,7 @@ import {formatValue, formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {mayReport} from './result.actions.ts'
-import {indicatorAddress, indicatorsAddress, resultAddress} from './result.ts'
+import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
 
 type Of = {indicator: IndicatorTable; agreement: NamedAgreement}
 
@@ -21,7 +21,7 @@ type Of = {indicator: IndicatorTable; agreement: NamedAgreement}
 const above = ({agreement}: Of, {ability, t}: PageReader) =>
   can(ability, 'read', 'Agreement', agreement)
     ? crumbsTo(agreement, t)
-    : [{label: t('agreement.own.title'), href: indicatorsAddress}]
+    : [{label: t('agreement.own.title'), href: indicatorsPath}]
 
 export type IndicatorRead = Of & {
   owner: string | null
@@ -63,7 +63,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
         note: result?.note ?? null,
         by: result ? {name: result.recordedByName, at: result.recordedAt} : null,
         files: result ? (evidence.get(result.id) ?? []) : [],
-        record: writes && begun && report.sentOn === null ? resultAddress(indicator.id, report.period) : null,
+        record: writes && begun && report.sentOn === null ? resultPath(indicator.id, report.period) : null,
         verb: t(result ? 'agreement.result.correct' : 'agreement.result.title'),
       }
     }),
@@ -112,13 +112,13 @@ export function resultPage(
       accept: acceptedFiles(),
     }),
   ]
-  const back = indicatorAddress(indicator.id)
+  const back = indicatorPath(indicator.id)
   const place = {
     title: t('agreement.result.in', {months: period}),
     lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: saidTargets(indicator, t)})}`,
     verb: t('agreement.result.submit'),
     above: [...above(of, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: back}],
-    action: resultAddress(indicator.id, period),
+    action: resultPath(indicator.id, period),
     back,
     version: result?.version ?? 0,
   }
@@ -139,7 +139,7 @@ export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: Pag
     ...agreementTabs('own', {actor, year: fiscalYearOf(today), t}),
     items: rows.map((row) => ({
       id: row.id,
-      href: indicatorAddress(row.id),
+      href: indicatorPath(row.id),
       name: row.name,
       under: row.officialId === null ? row.unitName : row.makerName,
       year: row.fiscalYear,

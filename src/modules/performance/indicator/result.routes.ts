@@ -13,21 +13,21 @@ import {indicatorsOwned, ownersOf, visibleIndicator} from './indicator.store.ts'
 import {mayReport, recordResult} from './result.actions.ts'
 import {indicatorPage, ownIndicatorsPage, resultPage} from './result.page.ts'
 import {resultsOfIndicator} from './result.store.ts'
-import {indicatorAddress, indicatorsAddress, resultAddress, resultForm, resultSubject} from './result.ts'
+import {indicatorPath, indicatorsPath, resultForm, resultPath, resultSubject} from './result.ts'
 
-const change = changing(indicatorOf, indicatorAddress, 'agreement.said.')
+const change = changing(indicatorOf, indicatorPath, 'agreement.said.')
 
 export function resultRoutes(router: Routes, deps: Deps): void {
-  router.get(indicatorsAddress, async (ctx) => {
+  router.get(indicatorsPath, async (ctx) => {
     const reader = readerOf(ctx as Ctx, deps)
     const {officialId} = reader.actor
     if (officialId === null) throw notFound()
     const rows = await indicatorsOwned(deps.db, officialId)
     show(ctx as Ctx, deps, 'performance/indicator/index', ownIndicatorsPage(rows, reader))
   })
-  router.get(indicatorAddress(':id'), (ctx) => showIndicator(ctx as Ctx, deps))
+  router.get(indicatorPath(':id'), (ctx) => showIndicator(ctx as Ctx, deps))
   formRoute(router, {
-    path: resultAddress(':id', ':period'),
+    path: resultPath(':id', ':period'),
     show: (ctx, given) => showResult(ctx, deps, given),
     submit: async (ctx) => {
       const {direction} = await indicatorOf(ctx, deps)

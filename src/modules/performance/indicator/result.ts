@@ -7,10 +7,9 @@ import type {Direction} from '../tables.ts'
 
 export const resultSubject = 'IndicatorResult'
 export const indicatorSubject = 'Indicator'
-export const indicatorsAddress = '/indicators'
-export const indicatorAddress = (id: string): string => `${indicatorsAddress}/${id}`
-export const resultAddress = (id: string, period: string | number): string =>
-  `${indicatorAddress(id)}/results/${period}`
+export const indicatorsPath = '/indicators'
+export const indicatorPath = (id: string): string => `${indicatorsPath}/${id}`
+export const resultPath = (id: string, period: string | number): string => `${indicatorPath(id)}/results/${period}`
 
 const version = z.coerce.number().int().catch(0)
 const rest = {note: optionalText(8000), version}

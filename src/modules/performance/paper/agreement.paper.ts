@@ -5,7 +5,7 @@ import {translator} from '#core'
 import {directoryOn} from '#modules/personnel'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {formatValue, formatWeight, onePoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {levelPoints} from '../indicator/score.ts'
@@ -43,7 +43,7 @@ function agreementPaper(agreement: AgreementTable, indicators: readonly Indicato
   return {
     title: `คำรับรองการปฏิบัติราชการ ${unit} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
     crumbs: [],
-    back: agreementAddress(agreement.id),
+    back: agreementPath(agreement.id),
     unit,
     year: fiscalYear,
     edition: edition > 1 ? `ฉบับแก้ไขครั้งที่ ${edition - 1}` : null,

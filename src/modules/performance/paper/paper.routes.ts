@@ -4,14 +4,14 @@ import {directoryFor} from '#modules/personnel'
 import {showDocument, showIssued} from '#services/documents'
 import type {Ctx, Routes} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {agreementSheet} from './agreement.paper.ts'
 import {agreementOnPaper, periodOnPaper} from './paper.store.ts'
 import {reportPaper, reportSheet} from './report.paper.ts'
 
 /** An agreement and its reports as official papers to print. */
 export function agreementPaperRoutes(router: Routes, deps: Deps): void {
-  const one = agreementAddress(':id')
+  const one = agreementPath(':id')
   router.get(`${one}/print`, async (ctx) => {
     const {agreement} = await paperOf(ctx as Ctx, deps)
     await showIssued(ctx as Ctx, deps, agreementSheet, agreement.id)

@@ -1,7 +1,7 @@
 // รายงานการประเมินผลตนเอง: the report on a period, with the result and score of each indicator.
 import {directoryOn} from '#modules/personnel'
 import {type PaperForm, unkeptIn} from '#services/documents'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {valueSaid} from '../dashboard/indicator-row.ts'
 import {periodEnd} from '../dashboard/standing.ts'
 import {formatScore, formatWeight, onePoint, timesOver, wholeWeight} from '../decimal.ts'
@@ -58,7 +58,7 @@ export function reportPaper({agreement, indicators, period, results, report, uni
   return {
     title: `รายงานการประเมินผลตนเอง รอบ ${period} เดือน ${unit} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
     crumbs: [],
-    back: agreementAddress(agreement.id),
+    back: agreementPath(agreement.id),
     period: `รอบ ${period} เดือน สิ้นสุดวันที่ ${long(periodEnd(fiscalYear, period))}`,
     unit,
     year: fiscalYear,

@@ -1,24 +1,24 @@
 import {can} from '#core'
 import {confirmButton, formPage, type Given} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {crumbsTo, field, shortTitle} from '../agreement/agreement-form.page.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
 import {saidTargets} from '../agreement/change.ts'
 import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
-import {importsAddress} from '../import/agreement-import.ts'
+import {importsPath} from '../import/agreement-import.ts'
 import {valueShown} from '../indicator/result.page.ts'
-import {indicatorAddress, resultAddress} from '../indicator/result.ts'
+import {indicatorPath, resultPath} from '../indicator/result.ts'
 import type {PageReader} from '../reader.ts'
 import type {AgreementReportTable} from '../tables.ts'
-import {type Progress, reportAddress, scoreOfPeriod} from './report.ts'
+import {type Progress, reportPath, scoreOfPeriod} from './report.ts'
 
 type Read = {agreement: NamedAgreement; report: AgreementReportTable; progress: readonly Progress[]; given: Given}
 
 /** `/agreements/:id/reports/:period`: รายงานการประเมินตนเอง */
 export function reportPage({agreement, report, progress, given}: Read, reader: PageReader) {
   const {ability, today, t} = reader
-  const address = reportAddress(agreement.id, report.period)
+  const path = reportPath(agreement.id, report.period)
   const sent = report.sentOn !== null
   const writes = !sent && can(ability, 'report', 'Agreement', agreement)
   const {score, reported, complete} = scoreOfPeriod(progress)
@@ -33,16 +33,16 @@ export function reportPage({agreement, report, progress, given}: Read, reader: P
         ? [
             {
               label: t('agreementImport.resultsShort'),
-              href: importsAddress(agreement.id, String(report.period)),
+              href: importsPath(agreement.id, String(report.period)),
               icon: 'upload',
             },
           ]
         : []),
-      {label: t('print.print'), href: `${address}/print`, icon: 'printer'},
+      {label: t('print.print'), href: `${path}/print`, icon: 'printer'},
     ],
-    edit: writes ? `${address}/edit` : null,
-    send: writes && today >= report.endsOn ? sendButton(address, report, t) : null,
-    reopen: sent && can(ability, 'reopen', 'Agreement', agreement) ? `${address}/reopening` : null,
+    edit: writes ? `${path}/edit` : null,
+    send: writes && today >= report.endsOn ? sendButton(path, report, t) : null,
+    reopen: sent && can(ability, 'reopen', 'Agreement', agreement) ? `${path}/reopening` : null,
     problems:
       given.problems.length === 0 && given.refused === null
         ? null
@@ -56,10 +56,10 @@ export function reportPage({agreement, report, progress, given}: Read, reader: P
     partly: complete || score === null ? null : t('agreement.report.partly', {weight: formatWeight(reported)}),
     items: progress.map(({indicator, result}) => ({
       name: `${indicator.number}. ${indicator.name}`,
-      href: indicatorAddress(indicator.id),
+      href: indicatorPath(indicator.id),
       weight: formatWeight(indicator.weight),
       targets: saidTargets(indicator, t),
-      record: writes ? {href: resultAddress(indicator.id, report.period), label: verbOf(result, t)} : null,
+      record: writes ? {href: resultPath(indicator.id, report.period), label: verbOf(result, t)} : null,
       value: result ? valueShown(indicator, result.value, t) : null,
       score: scoreShown(result?.score),
       weighted: result ? formatScore(timesOver(indicator.weight, result.score, wholeWeight)) : null,
@@ -69,7 +69,7 @@ export function reportPage({agreement, report, progress, given}: Read, reader: P
       {title: t('agreement.field.obstacles'), text: report.obstacles},
       {title: t('agreement.field.plans'), text: report.plans},
     ],
-    back: agreementAddress(agreement.id),
+    back: agreementPath(agreement.id),
     by: report.sentOn ? t('agreement.report.by', {name: report.recordedByName, day: report.sentOn}) : null,
   }
 }
@@ -77,10 +77,10 @@ export function reportPage({agreement, report, progress, given}: Read, reader: P
 const verbOf = (result: Progress['result'], t: PageReader['t']) =>
   t(result ? 'agreement.result.correct' : 'agreement.result.title')
 
-const sendButton = (address: string, {version}: AgreementReportTable, t: PageReader['t']) =>
+const sendButton = (path: string, {version}: AgreementReportTable, t: PageReader['t']) =>
   confirmButton(
     {
-      action: `${address}/sending`,
+      action: `${path}/sending`,
       label: t('agreement.report.send'),
       what: t('agreement.report.sendWhat'),
       version,
@@ -91,7 +91,7 @@ const sendButton = (address: string, {version}: AgreementReportTable, t: PageRea
 type Of = {agreement: NamedAgreement; report: AgreementReportTable}
 
 const placeOf = ({agreement, report}: Of, form: 'writing' | 'reopening', action: string, {t}: PageReader) => {
-  const back = reportAddress(agreement.id, report.period)
+  const back = reportPath(agreement.id, report.period)
   return {
     title: t(`agreement.report.${form}.title`),
     lead: t(`agreement.report.${form}.lead`),

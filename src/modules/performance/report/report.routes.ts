@@ -9,13 +9,13 @@ import {readerOf} from '../reader.ts'
 import {reopenReport, sendReport, writeReport} from './report.actions.ts'
 import {reopeningPage, reportFormPage, reportPage} from './report.page.ts'
 import {reportsOf} from './report.store.ts'
-import {progressIn, reportAddress, reportForm, reportReopening, reportSending} from './report.ts'
+import {progressIn, reportForm, reportPath, reportReopening, reportSending} from './report.ts'
 
-const one = reportAddress(':id', ':period')
+const one = reportPath(':id', ':period')
 
 /** Changes the report in the address and returns to its page. */
 const change = (ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<unknown>) =>
-  changing(agreementOf, (id) => reportAddress(id, Number(ctx.params.period)), 'agreement.said.')(ctx, deps, said, act)
+  changing(agreementOf, (id) => reportPath(id, Number(ctx.params.period)), 'agreement.said.')(ctx, deps, said, act)
 
 const asShown: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
 

@@ -1,13 +1,12 @@
 // รายงานการประเมินตนเอง: what was achieved in a period, what got in the way, and what is planned next.
 import {z} from 'zod'
 import {optionalText, requiredText} from '#web/fields'
-import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementPath} from '../agreement/agreement.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import {weightedScore} from '../indicator/score.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
-export const reportAddress = (id: string, period: string | number): string =>
-  `${agreementAddress(id)}/reports/${period}`
+export const reportPath = (id: string, period: string | number): string => `${agreementPath(id)}/reports/${period}`
 
 const version = z.coerce.number().int().catch(0)
 

@@ -2,7 +2,7 @@
 import {contentOf, decisionsOf, letterheadOf, officeNames, paperKinds, postOf, shownDocument} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import {roundById} from './round.store.ts'
-import {roundAddress, roundMatter, roundSubject} from './round.ts'
+import {roundMatter, roundPath, roundSubject} from './round.ts'
 
 export const announcement: PaperForm = {
   name: 'appraisal-announcement',
@@ -25,7 +25,7 @@ export const announcement: PaperForm = {
       document: shownDocument(paper.document),
       announcedOn: round.announcedOn,
       signer: postOf(round.unitKind === 'province' ? 'governor' : 'unit-head', names),
-      back: roundAddress(id),
+      back: roundPath(id),
     }
     const name = await letterheadOf(deps, db, round.unitId)
     return {model, named: [{kind: 'Unit', id: round.unitId, name}]}

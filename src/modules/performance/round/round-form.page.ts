@@ -6,13 +6,13 @@ import type {PageReader} from '../reader.ts'
 import {positionTypes} from './competencies.ts'
 import {roundPaper} from './round.paper.ts'
 import {
-  appraisalsAddress,
+  appraisalsPath,
   bandField,
   bandsOf,
   competenciesIn,
-  roundAddress,
   roundName,
-  roundsAddress,
+  roundPath,
+  roundsPath,
   typeField,
 } from './round.ts'
 
@@ -32,9 +32,9 @@ export function newRoundsForm({units, years}: Choices, given: Given, {t}: PageRe
     title: t('appraisalRound.make.title'),
     lead: t('appraisalRound.make.lead'),
     verb: t('appraisalRound.make.submit'),
-    above: [{label: t('appraisalRound.many'), href: appraisalsAddress}],
-    action: roundsAddress,
-    back: appraisalsAddress,
+    above: [{label: t('appraisalRound.many'), href: appraisalsPath}],
+    action: roundsPath,
+    back: appraisalsPath,
   }
   const fields = [
     field('fiscalYear', 'select', {
@@ -49,13 +49,13 @@ export function newRoundsForm({units, years}: Choices, given: Given, {t}: PageRe
 /** The frame of a form about a round; its texts are the messages under `appraisalRound.<form>`. */
 function placeOf(round: AppraisalRoundTable, form: string, action: string, reader: PageReader) {
   const {t} = reader
-  const back = roundAddress(round.id)
+  const back = roundPath(round.id)
   return {
     title: t(`appraisalRound.${form}.title`),
     lead: t(`appraisalRound.${form}.lead`),
     verb: t(`appraisalRound.${form}.submit`),
     above: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: back},
     ],
     action: `${back}/${action}`,

@@ -2,22 +2,22 @@ import {can} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {daysBetween, formatDay} from '#thai'
 import {confirmButton} from '#web'
-import {formAddress} from '../appraisal/appraisal.ts'
+import {formPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {followMenu} from '../calibration/calibration.ts'
 import {formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
 import type {RoundRow} from './round.store.ts'
 import {
-  appraisalsAddress,
+  appraisalsPath,
   bandsOf,
   competenciesIn,
-  roundAddress,
   roundCode,
   roundName,
+  roundPath,
   roundSubject,
   roundTones,
-  salaryAnnexAddress,
+  salaryAnnexPath,
   schemeOf,
 } from './round.ts'
 
@@ -58,18 +58,18 @@ export type RoundRead = {
 export function roundPage(read: RoundRead, reader: PageReader) {
   const {round, forms, papers, history} = read
   const {ability, lang, t} = reader
-  const address = roundAddress(round.id)
+  const path = roundPath(round.id)
   const {state} = round
   const keeps = can(ability, 'keep', roundSubject, round)
   const name = roundName(round, reader)
   const link = (form: string, action: string, ...states: string[]) =>
-    keeps && states.includes(state) ? {label: t(`appraisalRound.${form}.title`), href: `${address}/${action}`} : null
+    keeps && states.includes(state) ? {label: t(`appraisalRound.${form}.title`), href: `${path}/${action}`} : null
   const bands = bandsOf(round)
   const {forAll, byType} = competenciesIn(round)
   return {
     title: name,
     crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: name, href: null},
     ],
     status: countedBadge(round, forms?.counts, reader),
@@ -78,15 +78,15 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     settle: link('settle', 'edit', 'draft'),
     propose: link('propose', 'proposal', 'draft'),
     publish: link('publish', 'announcement', 'approved'),
-    make: keeps ? makeButton(round, address, reader) : null,
+    make: keeps ? makeButton(round, path, reader) : null,
     makeIsNext: state === 'announced',
-    tell: keeps && forms ? tellButton(round, forms, address, reader) : null,
-    print: `${address}/print`,
-    remove: keeps && state === 'draft' ? removeButton(round, address, reader) : null,
+    tell: keeps && forms ? tellButton(round, forms, path, reader) : null,
+    print: `${path}/print`,
+    remove: keeps && state === 'draft' ? removeButton(round, path, reader) : null,
     follow: [
       ...(state === 'open' || state === 'told' ? followMenu(round.id, reader) : []),
       ...(keeps && round.toldOn !== null
-        ? [{label: t('calibration.salaryAnnex.title'), href: salaryAnnexAddress(round.id), icon: 'download'}]
+        ? [{label: t('calibration.salaryAnnex.title'), href: salaryAnnexPath(round.id), icon: 'download'}]
         : []),
     ],
     method: round.method,
@@ -109,7 +109,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
           tone: 'neutral',
         }))
       : [],
-    without: (forms?.without ?? []).map(({id, ...person}) => ({...person, href: formAddress(id)})),
+    without: (forms?.without ?? []).map(({id, ...person}) => ({...person, href: formPath(id)})),
     facts: factsOf(round, reader, (day) => formatDay(day, lang, 'long')),
     papers,
     history: history?.events ?? null,
@@ -129,12 +129,12 @@ function lateness({announcedOn, startsOn}: RoundRow, {today, t}: PageReader) {
   }
 }
 
-function makeButton({state, version}: RoundRow, address: string, {t}: PageReader) {
+function makeButton({state, version}: RoundRow, path: string, {t}: PageReader) {
   if (state !== 'announced' && state !== 'open') return null
   const words = `appraisalRound.forms.${state}`
   return confirmButton(
     {
-      action: `${address}/forms`,
+      action: `${path}/forms`,
       label: t(`${words}.title`),
       what: t(`${words}.what`),
       follows: [t('appraisalRound.forms.follows')],
@@ -144,10 +144,10 @@ function makeButton({state, version}: RoundRow, address: string, {t}: PageReader
   )
 }
 
-const removeButton = ({version}: RoundRow, address: string, {t}: PageReader) =>
+const removeButton = ({version}: RoundRow, path: string, {t}: PageReader) =>
   confirmButton(
     {
-      action: `${address}/removal`,
+      action: `${path}/removal`,
       label: t('appraisalRound.remove.title'),
       what: t('appraisalRound.remove.what'),
       follows: [t('appraisalRound.remove.follows')],
@@ -165,7 +165,7 @@ const notReady = ['under-way', 'scored', 'forwarded']
 function tellButton(
   {state, version}: RoundRow,
   {counts, screened}: NonNullable<RoundRead['forms']>,
-  address: string,
+  path: string,
   {t}: PageReader,
 ) {
   const reviewed = counts.get('reviewed') ?? 0
@@ -173,7 +173,7 @@ function tellButton(
   const waiting = notReady.reduce((sum, each) => sum + (counts.get(each) ?? 0), 0)
   return confirmButton(
     {
-      action: `${address}/results`,
+      action: `${path}/results`,
       label: t('appraisalRound.tell.title'),
       what: t('appraisalRound.tell.what', {count: reviewed}),
       follows: [

@@ -7,7 +7,7 @@ import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {roundEnded} from './round.actions.ts'
 import {type RoundRow, roundById} from './round.store.ts'
-import {bandsOf, competenciesIn, roundAddress, roundSubject, schemeOf} from './round.ts'
+import {bandsOf, competenciesIn, roundPath, roundSubject, schemeOf} from './round.ts'
 
 export const roundPaper: PaperKind = {
   label: 'appraisalRound.announcement',
@@ -24,7 +24,7 @@ export const roundPaper: PaperKind = {
     {id: 'governor', label: 'appraisalRound.route.governor', steps: [{office: 'governor', kind: 'decision'}]},
     {id: 'unit-head', label: 'appraisalRound.route.head', steps: [{office: 'unit-head', kind: 'decision'}]},
   ],
-  href: roundAddress,
+  href: roundPath,
   draw: drawRound,
   ended: roundEnded,
 }

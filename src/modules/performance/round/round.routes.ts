@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {decisionAddress, proposal, stateBadge} from '#services/approvals'
+import {decisionPath, proposal, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -31,26 +31,26 @@ import {roundPage} from './round.page.ts'
 import {type RoundRow, roundsOfYear, roundYears, unitsToAppraise, visibleRound} from './round.store.ts'
 import {
   announcementForm,
-  appraisalsAddress,
+  appraisalsPath,
   newRounds,
   publication,
-  roundAddress,
   roundName,
+  roundPath,
   roundStep,
   roundSubject,
-  roundsAddress,
+  roundsPath,
 } from './round.ts'
 import {announcementPage, newRoundsForm, proposalPage, publicationPage} from './round-form.page.ts'
 import {roundsPage} from './rounds.page.ts'
 
-const one = roundAddress(':id')
-const change = changing(roundOf, roundAddress, 'appraisalRound.said.')
+const one = roundPath(':id')
+const change = changing(roundOf, roundPath, 'appraisalRound.said.')
 
 export function roundRoutes(router: Routes, deps: Deps): void {
-  router.get(appraisalsAddress, (ctx) => showRounds(ctx as Ctx, deps))
+  router.get(appraisalsPath, (ctx) => showRounds(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${roundsAddress}/new`,
-    action: roundsAddress,
+    path: `${roundsPath}/new`,
+    action: roundsPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -79,7 +79,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     const {id} = await roundOf(ctx, deps)
     const {version} = readForm(roundStep, ctx.state.body)
     await transact(deps, callerOf(ctx), (tx) => removeRound(tx, id, version))
-    return {location: appraisalsAddress, said: {key: 'appraisalRound.said.removed'}}
+    return {location: appraisalsPath, said: {key: 'appraisalRound.said.removed'}}
   })
   actionRoute(router, `${one}/forms`, (ctx) => submitForms(ctx, deps))
   actionRoute(router, `${one}/results`, (ctx) => change(ctx, deps, 'told', tellResults))
@@ -126,7 +126,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   let count = 0
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     count = await makeRounds(tx, given)
-    return `${appraisalsAddress}?year=${given.fiscalYear}`
+    return `${appraisalsPath}?year=${given.fiscalYear}`
   })
   return {location, said: {key: 'appraisalRound.said.made', values: {count}}, created: true}
 }
@@ -136,7 +136,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const {id, destroyedOn} = round
   if (destroyedOn) {
-    const above = [{label: reader.t('appraisalRound.many'), href: appraisalsAddress}]
+    const above = [{label: reader.t('appraisalRound.many'), href: appraisalsPath}]
     return showDestroyed(ctx, deps, {subject: roundSubject, id, title: roundName(round, reader), above, destroyedOn})
   }
   const keeps = keepsRound(reader.ability, round)
@@ -152,7 +152,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
         }
       : null,
     papers: papers.map((paper) => ({
-      href: paper.opens ? decisionAddress(paper.id) : null,
+      href: paper.opens ? decisionPath(paper.id) : null,
       title: paper.title,
       state: stateBadge(paper.state, reader.t),
     })),
@@ -178,7 +178,7 @@ async function showOwn(ctx: Ctx, deps: Deps, given: Given, state: RoundState, pa
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await roundOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionAddress(await proposeRound(tx, deps, id, readForm(proposal, ctx.state.body))),
+    decisionPath(await proposeRound(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'appraisalRound.said.proposed'}}
 }

@@ -1,7 +1,7 @@
 import {type Ability, canSome, entity, type Reader, translator, visible} from '#core'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
-import {bandsOf, competenciesIn, roundAddress, roundName, roundSubject} from './round.ts'
+import {bandsOf, competenciesIn, roundName, roundPath, roundSubject} from './round.ts'
 
 export const rounds = entity('appraisalRound', {
   subject: roundSubject,
@@ -17,7 +17,7 @@ export const rounds = entity('appraisalRound', {
   page: {
     label: 'appraisalRound.one',
     table: 'appraisal_round',
-    href: roundAddress,
+    href: roundPath,
     // everybody may read an announced round, but only HR its history
     readable: (db, ability) => (canSome(ability, 'keep', roundSubject) ? visibleRoundIds(db, ability) : null),
   },

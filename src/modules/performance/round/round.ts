@@ -20,12 +20,12 @@ import {decimal} from '../decimal-field.ts'
 import {type Competencies, positionTypes} from './competencies.ts'
 import {type Band, type Scheme, schemeOn} from './scheme.ts'
 
-export const appraisalsAddress = '/appraisal'
-export const roundsAddress = `${appraisalsAddress}/rounds`
-export const roundAddress = (id: string): string => `${roundsAddress}/${id}`
+export const appraisalsPath = '/appraisal'
+export const roundsPath = `${appraisalsPath}/rounds`
+export const roundPath = (id: string): string => `${roundsPath}/${id}`
 
 /** The workbook that leads from the results to an order on pay rises. */
-export const salaryAnnexAddress = (id: string): string => `${roundAddress(id)}/salary-annex.xlsx`
+export const salaryAnnexPath = (id: string): string => `${roundPath(id)}/salary-annex.xlsx`
 
 export const roundSubject = 'AppraisalRound'
 export const roundMatter = 'appraisal-announcement'

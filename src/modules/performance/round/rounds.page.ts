@@ -1,12 +1,12 @@
 import {canSome} from '#core'
 import {formBadge} from '../appraisal/appraisal.page.ts'
 import type {AppraisalRow} from '../appraisal/appraisal.store.ts'
-import {assessmentsAddress, formAddress, reviewsAddress} from '../appraisal/appraisal.ts'
-import {assessorsAddress, unitAssessorSubject} from '../assessor/unit-assessor.ts'
+import {assessmentsPath, formPath, reviewsPath} from '../appraisal/appraisal.ts'
+import {assessorsPath, unitAssessorSubject} from '../assessor/unit-assessor.ts'
 import type {PageReader} from '../reader.ts'
 import {roundBadge} from './round.page.ts'
 import type {RoundRow} from './round.store.ts'
-import {appraisalsAddress, roundAddress, roundName, roundSubject, roundsAddress} from './round.ts'
+import {appraisalsPath, roundName, roundPath, roundSubject, roundsPath} from './round.ts'
 
 export type RoundsRead = {
   year: number
@@ -25,14 +25,14 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     {
       shown: canSome(ability, 'assess', 'AppraisalShare'),
       label: 'appraisal.toAssess',
-      href: assessmentsAddress,
+      href: assessmentsPath,
       icon: 'clipboard',
     },
-    {shown: canSome(ability, 'review', 'Appraisal'), label: 'appraisal.toReview', href: reviewsAddress, icon: 'eye'},
+    {shown: canSome(ability, 'review', 'Appraisal'), label: 'appraisal.toReview', href: reviewsPath, icon: 'eye'},
     {
       shown: canSome(ability, 'keep', unitAssessorSubject),
       label: 'unitAssessor.many',
-      href: assessorsAddress,
+      href: assessorsPath,
       icon: 'people',
     },
   ]
@@ -40,11 +40,11 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     title,
     crumbs: [{label: title, href: null}],
     lead: t(own === null ? 'appraisalRound.listLead' : 'appraisalRound.ownLead'),
-    add: keeps ? `${roundsAddress}/new` : null,
+    add: keeps ? `${roundsPath}/new` : null,
     menu: menu.filter(({shown}) => shown).map(({label, href, icon}) => ({label: t(label), href, icon})),
     own: (own ?? []).map((form) => ({
       id: form.id,
-      href: formAddress(form.id),
+      href: formPath(form.id),
       round: roundName({...form, number: form.roundNumber}, reader),
       startsOn: form.startsOn,
       endsOn: form.endsOn,
@@ -53,12 +53,12 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     tabsLabel: t('appraisalRound.field.fiscalYear'),
     tabs: years.map((each) => ({
       label: t('appraisalRound.year', {year: each}),
-      href: `${appraisalsAddress}?year=${each}`,
+      href: `${appraisalsPath}?year=${each}`,
       current: each === year,
     })),
     items: rounds.map((round) => ({
       id: round.id,
-      href: roundAddress(round.id),
+      href: roundPath(round.id),
       name: roundName(round, reader),
       unit: round.unitName,
       startsOn: round.startsOn,
@@ -70,7 +70,7 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     empty: {
       why: t('appraisalRound.none', {year}),
       todo: keeps ? t('appraisalRound.noneTodo') : null,
-      action: keeps ? {label: t('appraisalRound.make.title'), href: `${roundsAddress}/new`} : null,
+      action: keeps ? {label: t('appraisalRound.make.title'), href: `${roundsPath}/new`} : null,
     },
   }
 }

@@ -3,10 +3,10 @@ import type {Signer} from '#services/approvals'
 import {writtenNumber} from '#services/registers'
 import {fullName} from '#thai'
 import {formPage, type Given} from '#web'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import type {CertificateRow} from './certificate.store.ts'
-import {certificatePrint, certificatesAddress, type Said} from './certificate.ts'
+import {certificatePrint, certificatesPath, type Said} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
 
 const tones = {waiting: 'attention', issued: 'good', refused: 'neutral'} as const
@@ -28,7 +28,7 @@ export function certificateItem(row: CertificateRow, ability: Ability, t: Transl
     askedAt: row.askedAt,
     issuedOn: row.issuedOn,
     reason: row.reason,
-    href: row.state === 'issued' ? certificatePrint(row.id) : issues ? `${certificatesAddress}/${row.id}/issue` : null,
+    href: row.state === 'issued' ? certificatePrint(row.id) : issues ? `${certificatesPath}/${row.id}/issue` : null,
   }
 }
 
@@ -37,7 +37,7 @@ type List = {rows: CertificateRow[]; later: boolean; state: CertificateState}
 /** `GET /personnel/certificates`: the certificates that HR has to issue, and those already answered. */
 export function certificatesPage({rows, later, state}: List, ability: Ability, t: Translate) {
   const title = t('certificate.many')
-  const at = (of: CertificateState) => (of === 'waiting' ? certificatesAddress : `${certificatesAddress}?state=${of}`)
+  const at = (of: CertificateState) => (of === 'waiting' ? certificatesPath : `${certificatesPath}?state=${of}`)
   return {
     title,
     crumbs: [{label: title, href: null}],
@@ -48,24 +48,22 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
       current: each === state,
     })),
     items: rows.map((row) => certificateItem(row, ability, t)),
-    next: later ? `${certificatesAddress}?state=${state}&before=${rows.at(-1)?.id}` : null,
+    next: later ? `${certificatesPath}?state=${state}&before=${rows.at(-1)?.id}` : null,
     total: null,
     empty: {why: t(`certificate.none.${state}`), todo: null, action: null},
   }
 }
 
 export function askCertificateForm(row: OfficialRow, isOwn: boolean, given: Given, t: Translate) {
-  const address = officialAddress(row.id)
+  const path = officialPath(row.id)
   return formPage(
     {
       title: t(isOwn ? 'certificate.ask' : 'certificate.issue'),
-      above: [
-        isOwn ? {label: t('entry.owner.title'), href: `${address}/owner`} : {label: fullName(row), href: address},
-      ],
+      above: [isOwn ? {label: t('entry.owner.title'), href: `${path}/owner`} : {label: fullName(row), href: path}],
       lead: t(isOwn ? 'certificate.askLead' : 'certificate.askForLead', {name: fullName(row)}),
       verb: t(isOwn ? 'certificate.send' : 'certificate.next'),
-      action: `${address}/certificates`,
-      back: isOwn ? `${address}/owner` : address,
+      action: `${path}/certificates`,
+      back: isOwn ? `${path}/owner` : path,
     },
     [
       {
@@ -91,11 +89,11 @@ export const issueForm = ({row, text, signers, given}: Issuing, t: Translate) =>
   ...formPage(
     {
       title: t('certificate.issueFor', {name: fullName(row)}),
-      above: [{label: t('certificate.many'), href: certificatesAddress}],
+      above: [{label: t('certificate.many'), href: certificatesPath}],
       lead: t('certificate.issueLead'),
       verb: t('certificate.save'),
-      action: `${certificatesAddress}/${row.id}/issue`,
-      back: certificatesAddress,
+      action: `${certificatesPath}/${row.id}/issue`,
+      back: certificatesPath,
       version: row.version,
     },
     [

@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
 import {pageSize} from '../official/list/list.ts'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {
@@ -15,10 +15,10 @@ import {
 } from './certificate.actions.ts'
 import {askCertificateForm, certificatePaper, certificatesPage, issueForm} from './certificate.page.ts'
 import {type CertificateRow, certificatesIn, visibleCertificate} from './certificate.store.ts'
-import {certificatesAddress} from './certificate.ts'
+import {certificatesPath} from './certificate.ts'
 
 const ofOfficial = '/personnel/officials/:id/certificates'
-const one = `${certificatesAddress}/:id`
+const one = `${certificatesPath}/:id`
 
 /**
  * The pages of certificates (หนังสือรับรอง): an official asks for one, HR issues it, and it can be printed again
@@ -35,7 +35,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     },
     submit: (ctx) => submitAsked(ctx, deps),
   })
-  router.get(certificatesAddress, (ctx) => showCertificates(ctx as Ctx, deps))
+  router.get(certificatesPath, (ctx) => showCertificates(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/issue`,
     show: (ctx, given) => showIssue(ctx, deps, given),
@@ -45,7 +45,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     const row = await certificateOf(ctx as Ctx, deps)
     if (row.state !== 'issued') throw notFound()
     const mine = row.officialId === ctx.state.caller.actor.officialId
-    const back = mine ? `${officialAddress(row.officialId)}/owner` : `${certificatesAddress}?state=issued`
+    const back = mine ? `${officialPath(row.officialId)}/owner` : `${certificatesPath}?state=issued`
     await showDocument(ctx as Ctx, deps, 'personnel/certificate/print', certificatePaper(row, back))
   })
 }
@@ -66,7 +66,7 @@ async function submitAsked(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await officialOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const id = await askCertificate(tx, row.id, ctx.state.body)
-    return isOwn(ctx, row) ? `${officialAddress(row.id)}/owner` : `${certificatesAddress}/${id}/issue`
+    return isOwn(ctx, row) ? `${officialPath(row.id)}/owner` : `${certificatesPath}/${id}/issue`
   })
   return {location, created: true, ...(isOwn(ctx, row) ? {said: {key: 'certificate.said.asked'}} : {})}
 }
@@ -106,7 +106,7 @@ async function submitIssue(ctx: Ctx, deps: Deps): Promise<Done> {
   let said = ''
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     said = await settleCertificate(tx, deps, id, ctx.state.body)
-    return said === 'issue' ? `${certificatesAddress}/${id}/print` : certificatesAddress
+    return said === 'issue' ? `${certificatesPath}/${id}/print` : certificatesPath
   })
   return {location, said: {key: `certificate.said.${said}`}}
 }

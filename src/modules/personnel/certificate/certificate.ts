@@ -9,8 +9,8 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import type {Break} from '../official/tenure/index.ts'
 
-export const certificatesAddress = '/personnel/certificates'
-export const certificatePrint = (id: string): string => `${certificatesAddress}/${id}/print`
+export const certificatesPath = '/personnel/certificates'
+export const certificatePrint = (id: string): string => `${certificatesPath}/${id}/print`
 
 export const newCertificate = z.object({purpose: optionalText(200), withSalary: flag()})
 

@@ -3,7 +3,7 @@ import {type Ability, type Caller, can, type Reader, type Translate, translator}
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import type {Moment} from '../entry/entry.ts'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {mayAskCertificate} from './certificate.actions.ts'
 import {certificateItem} from './certificate.page.ts'
@@ -26,7 +26,7 @@ export function certificatesPanel(
   const label = t(row.id === actor.officialId ? 'certificate.ask' : 'certificate.issue')
   const model = {
     items: rows.slice(0, shown).map((each) => certificateItem(each, ability, t)),
-    ask: {label, href: `${officialAddress(row.id)}/certificates/new`},
+    ask: {label, href: `${officialPath(row.id)}/certificates/new`},
   }
   return [{view: 'personnel/certificate/_of-official', model}]
 }

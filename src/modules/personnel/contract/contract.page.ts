@@ -2,13 +2,13 @@ import {type Ability, canSome, type Translate} from '#core'
 import {type Day, daysBetween, fullName} from '#thai'
 import {writePlace} from '../day-place.ts'
 import type {Entry} from '../entry/entry.ts'
-import {officialAddress, officialsAddress} from '../official/official.ts'
+import {officialPath, officialsPath} from '../official/official.ts'
 import type {UnderWay} from '../order/list/list.store.ts'
-import {orderAddress, ordersAddress, startAddress} from '../order/order.ts'
-import {addressOf} from '../position/position-list.ts'
+import {orderPath, ordersPath, startPath} from '../order/order.ts'
+import {pathOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {type ContractRow, type countContracts, noEnd} from './contract.store.ts'
-import {type ContractFilter, contractsAddress, contractTabs, fieldsOf} from './contract.ts'
+import {type ContractFilter, contractsPath, contractTabs, fieldsOf} from './contract.ts'
 
 export type ContractsRead = {
   rows: ContractRow[]
@@ -30,34 +30,31 @@ export function contractsPage(read: ContractsRead, ability: Ability, t: Translat
     ? [
         {
           label: directory.get(filter.unit)?.label ?? filter.unit,
-          href: addressOf(contractsAddress, fieldsOf(filter, 'unit')),
+          href: pathOf(contractsPath, fieldsOf(filter, 'unit')),
         },
       ]
     : []
   return {
     title,
     crumbs: [
-      {label: t('personnel.official.list.title'), href: officialsAddress},
+      {label: t('personnel.official.list.title'), href: officialsPath},
       {label: title, href: null},
     ],
     sentence: t(`personnel.contract.sentence.${filter.tab}`, {count: counts[filter.tab]}),
-    add: canSome(ability, 'draft', 'Order') ? `${ordersAddress}/new` : null,
+    add: canSome(ability, 'draft', 'Order') ? `${ordersPath}/new` : null,
     tabs: contractTabs.map((tab) => ({
       label: t('personnel.contract.tab', {tab: t(`personnel.contract.${tab}`), count: counts[tab]}),
-      href: addressOf(contractsAddress, fieldsOf({...filter, tab})),
+      href: pathOf(contractsPath, fieldsOf({...filter, tab})),
       current: tab === filter.tab,
     })),
-    filters: {href: addressOf(`${contractsAddress}/filters`, fields), count: chips.length},
+    filters: {href: pathOf(`${contractsPath}/filters`, fields), count: chips.length},
     chips,
-    clear: addressOf(contractsAddress, fieldsOf({...filter, unit: ''})),
+    clear: pathOf(contractsPath, fieldsOf({...filter, unit: ''})),
     export: canSome(ability, 'export', 'Official')
-      ? {href: addressOf(`${contractsAddress}/export.xlsx`, fields), count: null}
+      ? {href: pathOf(`${contractsPath}/export.xlsx`, fields), count: null}
       : null,
     items: rows.map((row) => contractItem(row, {...read, drafts: canSome(ability, 'draft', 'Order')}, t)),
-    next:
-      later && last
-        ? addressOf(contractsAddress, [...fields, ['after', writePlace({...last, day: last.endsOn})]])
-        : null,
+    next: later && last ? pathOf(contractsPath, [...fields, ['after', writePlace({...last, day: last.endsOn})]]) : null,
     total: counts[filter.tab],
     empty:
       rows.length > 0
@@ -65,7 +62,7 @@ export function contractsPage(read: ContractsRead, ability: Ability, t: Translat
         : {
             why: t(`personnel.contract.empty.${filter.tab}`),
             todo: null,
-            action: chips.length > 0 ? {label: t('list.clear'), href: contractsAddress} : null,
+            action: chips.length > 0 ? {label: t('list.clear'), href: contractsPath} : null,
           },
   }
 }
@@ -85,7 +82,7 @@ export function contractItem(
   const renewal = renewals.get(row.id)
   return {
     id: row.id,
-    href: officialAddress(row.id),
+    href: officialPath(row.id),
     name: fullName(row),
     position: row.positionTitle,
     unit: directory.get(row.unitId)?.label ?? '',
@@ -93,8 +90,8 @@ export function contractItem(
     from: contract?.validFrom ?? null,
     to: row.endsOn === noEnd ? null : row.endsOn,
     left: leftOf(today, row.endsOn, t),
-    renew: !renewal && drafts ? startAddress('renew', row.id) : null,
-    renewal: renewal ? {label: t(`order.state.${renewal.state}`), href: orderAddress(renewal.orderId)} : null,
+    renew: !renewal && drafts ? startPath('renew', row.id) : null,
+    renewal: renewal ? {label: t(`order.state.${renewal.state}`), href: orderPath(renewal.orderId)} : null,
   }
 }
 

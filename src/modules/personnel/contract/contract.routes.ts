@@ -6,17 +6,17 @@ import {type DayPlace, readPlace} from '../day-place.ts'
 import {contractsOf} from '../entry/entry.store.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
-import {addressOf} from '../position/position-list.ts'
+import {pathOf} from '../position/position-list.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
 import {contractsPage} from './contract.page.ts'
 import {contractRows, countContracts} from './contract.store.ts'
-import {contractsAddress, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
+import {contractsPath, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
 import {contractSheet} from './contract-workbook.ts'
 
 /** The contracts that end soon, and whether their renewal is under way, as a page and a workbook. */
 export function contractRoutes(router: Routes, deps: Deps): void {
-  router.get(contractsAddress, async (ctx) => {
+  router.get(contractsPath, async (ctx) => {
     const after = readPlace(queryOf(ctx as Ctx).after ?? '')
     const read = await readContracts(ctx as Ctx, deps, after)
     show(
@@ -26,8 +26,8 @@ export function contractRoutes(router: Routes, deps: Deps): void {
       contractsPage(read, ctx.state.caller.ability, wordsFor(ctx as Ctx)),
     )
   })
-  router.get(`${contractsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${contractsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(`${contractsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${contractsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
 async function askedOf(ctx: Ctx, deps: Deps) {
@@ -64,8 +64,8 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const t = wordsFor(ctx)
   const place = {
     list: t('personnel.contract.many'),
-    action: contractsAddress,
-    back: addressOf(contractsAddress, fieldsOf(filter)),
+    action: contractsPath,
+    back: pathOf(contractsPath, fieldsOf(filter)),
     chosen: {unit: filter.unit},
     count: filter.unit ? 1 : 0,
     keep: [{name: 'tab', value: filter.tab}],

@@ -1,9 +1,9 @@
 // The contracts of government employees (พนักงานราชการ) by their last day. A renewal is prepared six months ahead.
 import {addMonths, type Day} from '#thai'
 import type {Query} from '../official/list/list.ts'
-import {officialsAddress} from '../official/official.ts'
+import {officialsPath} from '../official/official.ts'
 
-export const contractsAddress = `${officialsAddress}/contracts`
+export const contractsPath = `${officialsPath}/contracts`
 
 const monthsAhead = 6
 

@@ -1,6 +1,6 @@
 // The entries on the page of a file: one card for each kind that has any, and links to add more.
 import type {OfficialRow} from '../official/official-row.ts'
-import {type Entry, entriesAddress, entriesOn, type Moment} from './entry.ts'
+import {type Entry, entriesOn, entriesPath, type Moment} from './entry.ts'
 import {type EntryKind, entryKinds} from './entry-kind.ts'
 import {entrySaid, stateOf, type Words} from './entry-words.ts'
 
@@ -27,7 +27,7 @@ export function entryCards({row, entries, moment, past}: Cards, words: Words) {
       {
         kind: kind.name,
         title: words.t(`entry.kind.${kind.name}.title`),
-        href: past ? null : entriesAddress(row.id, kind),
+        href: past ? null : entriesPath(row.id, kind),
         rows: shown.map(({entry, state}) => ({
           id: entry.entryId,
           ...entrySaid(kind, entry, words),
@@ -44,7 +44,7 @@ export function entryCards({row, entries, moment, past}: Cards, words: Words) {
 /** The links to add entries, and those to confidential kinds, which are shown only on their own page. */
 export function entryMenu({row, past, mayKeep, mayRead}: Cards, {t}: Words) {
   if (past) return {adds: [], narrow: []}
-  const address = (kind: EntryKind) => entriesAddress(row.id, kind)
+  const address = (kind: EntryKind) => entriesPath(row.id, kind)
   return {
     adds: entryKinds
       .filter((kind) => !kind.narrow && mayKeep(kind) && (kind.of === undefined || kind.of === row.personnelType))

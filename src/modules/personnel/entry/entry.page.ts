@@ -4,17 +4,17 @@ import type {ShownFile} from '#services/files'
 import {type Day, formatBaht, formatDay, fullName, titles} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {type Asks, asFor} from '../asks.ts'
-import {officialAddress, officialsAddress} from '../official/official.ts'
+import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {type Entry, entriesAddress, entriesOn} from './entry.ts'
+import {type Entry, entriesOn, entriesPath} from './entry.ts'
 import {paperKinds} from './entry-files.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
 import type {EntryVerb} from './entry-ordered.ts'
 import {besideOf, daysOf, stateOf, type Words, whatOf} from './entry-words.ts'
 
 const above = (row: OfficialRow, t: Translate) => [
-  {label: t('official.many'), href: officialsAddress},
-  {label: fullName(row), href: officialAddress(row.id)},
+  {label: t('official.many'), href: officialsPath},
+  {label: fullName(row), href: officialPath(row.id)},
 ]
 
 const verbLabels = {correction: 'entry.correct', end: 'entry.end', removal: 'entry.remove'}
@@ -34,11 +34,11 @@ type KindRead = {
 export function entriesPage({row, kind, entries, files, keeps, ordered, today}: KindRead, words: Words) {
   const {t} = words
   const title = t(`entry.kind.${kind.name}.title`)
-  const address = entriesAddress(row.id, kind)
+  const path = entriesPath(row.id, kind)
   const holding = entriesOn(entries, kind, {asOf: today, knownOn: null}, true)
   const gone = entries.filter(({removed, supersededAt}) => removed === 1 || supersededAt !== null)
   const items = holding.map(({entry, state}) => {
-    const place = `${address}/${entry.entryId}`
+    const place = `${path}/${entry.entryId}`
     const isOrdered = ordered.ids.has(entry.entryId)
     const isOpenEnded = kind.to !== 'none' && entry.validTo === null
     const usual: EntryVerb[] = isOpenEnded ? ['correction', 'end', 'removal'] : ['correction', 'removal']
@@ -68,7 +68,7 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
     removed: removed.map((each) => earlierOf(kind, each, words)).reverse(),
     next: null,
     total: items.length,
-    add: keeps && (kind.of === undefined || kind.of === row.personnelType) ? `${address}/new` : null,
+    add: keeps && (kind.of === undefined || kind.of === row.personnelType) ? `${path}/new` : null,
     empty: {
       why: t('entry.none', {what: title}),
       todo: keeps ? t('entry.noneTodo') : null,
@@ -156,11 +156,11 @@ export const newEntryForm = ({row, kind, given, t, asks = null}: FormRead, value
   formPage(
     asFor(asks, {
       title: t(`entry.kind.${kind.name}.add`),
-      above: [...above(row, t), {label: t(`entry.kind.${kind.name}.title`), href: entriesAddress(row.id, kind)}],
+      above: [...above(row, t), {label: t(`entry.kind.${kind.name}.title`), href: entriesPath(row.id, kind)}],
       lead: t(`entry.kind.${kind.name}.lead`),
       verb: t('entry.save'),
-      action: entriesAddress(row.id, kind),
-      back: officialAddress(row.id),
+      action: entriesPath(row.id, kind),
+      back: officialPath(row.id),
     }),
     fieldsOf(kind, t),
     given,
@@ -175,7 +175,7 @@ export function entryVerbForm(
   verb: EntryVerb,
   words: Words,
 ) {
-  const address = entriesAddress(row.id, kind)
+  const path = entriesPath(row.id, kind)
   const what = [whatOf(kind, entry, words), daysOf(entry, words)].filter(Boolean).join(' · ')
   const fields = {
     correction: [...fieldsOf(kind, t), reason],
@@ -186,11 +186,11 @@ export function entryVerbForm(
   return formPage(
     asFor(asks, {
       title: t(`entry.verb.${verb}.title`, {what: t(`entry.kind.${kind.name}.one`)}),
-      above: [...above(row, t), {label: t(`entry.kind.${kind.name}.title`), href: address}],
+      above: [...above(row, t), {label: t(`entry.kind.${kind.name}.title`), href: path}],
       lead: t(verb === 'removal' && kind.erased ? 'entry.erasure.lead' : `entry.verb.${verb}.lead`, {what}),
       verb: t(`entry.verb.${verb}.submit`),
-      action: `${address}/${entry.entryId}/${verb}`,
-      back: address,
+      action: `${path}/${entry.entryId}/${verb}`,
+      back: path,
       version: entry.version,
       ...(verb === 'removal' ? {grave: true as const} : {}),
     }),

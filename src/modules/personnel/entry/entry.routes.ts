@@ -20,7 +20,7 @@ import {
 } from './entry.actions.ts'
 import {entriesPage, entryVerbForm, newEntryForm} from './entry.page.ts'
 import {entriesOf, entryHolding, orderedEntryIds} from './entry.store.ts'
-import {entriesAddress} from './entry.ts'
+import {entriesPath} from './entry.ts'
 import {type EntryKind, entryKind, subjectOf} from './entry-kind.ts'
 import {type EntryVerb, requireByHand, verbsBesideOrder} from './entry-ordered.ts'
 import {noteFamilyViewed} from './family.actions.ts'
@@ -122,7 +122,7 @@ async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Don
     answers = await answerByCorrection(tx, row.id, answerOf(ctx))
     if (answers && said !== 'removal')
       await copyEvidence(tx, deps.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
-    return entriesAddress(row.id, kind)
+    return entriesPath(row.id, kind)
   })
   return {location, said: {key: answers ? 'entry.owner.saidCorrected' : `entry.said.${said}`}}
 }

@@ -1,12 +1,12 @@
 // An entry in an official's file, with the days on which it is true and its corrections.
 import type {Day} from '#thai'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import type {EntryTable} from '../tables.ts'
 import type {EntryKind} from './entry-kind.ts'
 
 /** The entries of one kind in an official's file. */
-export const entriesAddress = (officialId: string, kind: {name: string}): string =>
-  `${officialAddress(officialId)}/entries/${kind.name}`
+export const entriesPath = (officialId: string, kind: {name: string}): string =>
+  `${officialPath(officialId)}/entries/${kind.name}`
 
 export type Details = Record<string, string | number | null>
 

@@ -5,7 +5,7 @@ import type {JobResult, JobRun} from '#services/jobs'
 import {officialsByIndex, officialsHeld} from '../official/official-batch.store.ts'
 import {nationalIdIndex, newRow, type OfficialRow} from '../official/official-row.ts'
 import {imports, rowsOf} from './import.store.ts'
-import {importAddress, type TouchedRow} from './import.ts'
+import {importPath, type TouchedRow} from './import.ts'
 import {type ImportDirectory, importDirectory} from './import-directory.ts'
 import {carryOut, type Effect, fillingOfficials, withChanges} from './import-effect.ts'
 import {orderNeeded, tooManyMoved} from './import-moves.ts'
@@ -58,7 +58,7 @@ async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Pro
   const applied = {state: 'applied', appliedAt: tx.now, appliedByName: tx.actor.name, touched: null} as const
   await imports.change(tx, row, applied, 'applied', {after: {created: row.created, changed: row.changed}})
   const result = {
-    location: importAddress(importId),
+    location: importPath(importId),
     said: {key: 'import.said.applied', values: {created: row.created, changed: row.changed}},
   }
   await run.conclude(tx, result)

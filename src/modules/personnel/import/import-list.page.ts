@@ -6,7 +6,7 @@ import {tableField} from '#services/imports'
 import {formModel, type Given} from '#web'
 import {columns, headingOf} from '../workbook/columns.ts'
 import {stateBadge} from './import.page.ts'
-import {importAddress, importsAddress} from './import.ts'
+import {importPath, importsPath} from './import.ts'
 import type {ImportTable} from './tables.ts'
 
 type Listed = {row: ImportTable; fileName: string}
@@ -23,7 +23,7 @@ export type ImportsSeen = {
 
 export function importsPage({imports, before, more, mayUpload, keptDays, given, t}: ImportsSeen) {
   const title = t('import.title')
-  const next = more ? `${importsAddress}?before=${imports.at(-1)?.row.id}` : null
+  const next = more ? `${importsPath}?before=${imports.at(-1)?.row.id}` : null
   return {
     title,
     crumbs: [
@@ -34,11 +34,11 @@ export function importsPage({imports, before, more, mayUpload, keptDays, given, 
     form: uploadForm(given, t),
     kept: t('import.upload.kept', {days: keptDays}),
     guide: guideOf(t),
-    example: `${importsAddress}/example.xlsx`,
+    example: `${importsPath}/example.xlsx`,
     items: imports.map((listed) => itemOf(listed, t)),
     next,
     total: null,
-    pager: {more: before !== null || more, first: before === null ? null : importsAddress, next},
+    pager: {more: before !== null || more, first: before === null ? null : importsPath, next},
     empty: {why: t('import.list.none'), todo: mayUpload ? t('import.list.noneTodo') : null, action: null},
   }
 }
@@ -56,7 +56,7 @@ const uploadForm = (given: Given, t: Translate) =>
 
 const itemOf = ({row, fileName}: Listed, t: Translate) => ({
   id: row.id,
-  href: importAddress(row.id),
+  href: importPath(row.id),
   name: fileName,
   by: row.accountName,
   at: row.uploadedAt,

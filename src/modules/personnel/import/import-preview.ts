@@ -8,7 +8,7 @@ import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import {deleteRows, imports, insertRows} from './import.store.ts'
-import {importAddress, keptSheets} from './import.ts'
+import {importPath, keptSheets} from './import.ts'
 import {clearing} from './import-cleared.ts'
 import {importDirectory} from './import-directory.ts'
 import {addTo, draftOf, draftOfRefused, emptyTally, type Tally, warningsByRow} from './import-draft.ts'
@@ -93,7 +93,7 @@ async function conclude(
   cleared: Remark[] = [],
 ) {
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
-  const result: JobResult = {location: importAddress(seen.id)}
+  const result: JobResult = {location: importPath(seen.id)}
   await transact(deps, run.caller, async (tx) => {
     const {created, changed, unchanged, refused} = tally
     const row = await imports.locked(tx, seen.id, null)

@@ -7,7 +7,7 @@ import type {JobResult, JobRun} from '#services/jobs'
 import {officialsHeld} from '../official/official-batch.store.ts'
 import {type OfficialRow, valuesOf} from '../official/official-row.ts'
 import {imports, rowsOf, touchedSince} from './import.store.ts'
-import {importAddress, type TouchedRow} from './import.ts'
+import {importPath, type TouchedRow} from './import.ts'
 import {fieldsOf, withChanges} from './import-effect.ts'
 import {openRow} from './import-row.ts'
 import {holdUnlessTouched, Touched} from './import-touched.ts'
@@ -46,7 +46,7 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
   }
   const reversed = {state: 'reversed', reversedAt: tx.now, reversedByName: tx.actor.name, touched: null} as const
   await imports.change(tx, row, reversed, 'reversed', {after: {created: row.created, changed: row.changed}})
-  const result = {location: importAddress(importId), said: {key: 'import.said.reversed'}}
+  const result = {location: importPath(importId), said: {key: 'import.said.reversed'}}
   await run.conclude(tx, result)
   return result
 }

@@ -6,7 +6,7 @@ import {rowAt} from '#lib/tables'
 import {formatBaht, formatDay, isDay, isNationalId, type Lang, maskNationalId} from '#thai'
 import {formModel} from '#web'
 import {columns, headingOf} from '../workbook/columns.ts'
-import {type ImportOutcome, type ImportState, importAddress, sheetsOf, type Value} from './import.ts'
+import {type ImportOutcome, type ImportState, importPath, sheetsOf, type Value} from './import.ts'
 import {cellsChanged, columnsIn, type RowContent, type UnitNames} from './import-row.ts'
 import {type RowFilter, type RowsRead, type View, views} from './import-rows.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
@@ -16,28 +16,28 @@ export function rowsPage(row: ImportTable, {filter, rows, more}: RowsRead, shown
   const t = translator(shown.lang)
   const {view, column, after} = filter
   const last = rows.at(-1)
-  const next = more && last ? addressOf(row.id, {view, column, after: last.sheetRow}) : null
+  const next = more && last ? pathOf(row.id, {view, column, after: last.sheetRow}) : null
   return {
     tabs: row.rowsRead === 0 ? null : tabsOf(row, view, t),
     search: searchOf(row.id, filter),
     filters: filtersOf(row, filter, t),
-    chips: column === '' ? [] : [{label: headingNamed(column), href: addressOf(row.id, {view})}],
-    clear: addressOf(row.id, {view}),
+    chips: column === '' ? [] : [{label: headingNamed(column), href: pathOf(row.id, {view})}],
+    clear: pathOf(row.id, {view}),
     items: rows.map((each) => rowModel(each, each.content, {state: row.state, sheets: sheetsOf(row), ...shown})),
     next,
     total: column === '' ? countOf(row, view) : null,
-    pager: {more: after > 0 || more, first: after > 0 ? addressOf(row.id, {view, column}) : null, next},
+    pager: {more: after > 0 || more, first: after > 0 ? pathOf(row.id, {view, column}) : null, next},
     empty: {why: t('import.row.none'), todo: t('import.row.noneTodo'), action: null},
   }
 }
 
 type Place = {view: View; column?: string; after?: number}
 
-function addressOf(id: string, {view, column = '', after = 0}: Place): string {
+function pathOf(id: string, {view, column = '', after = 0}: Place): string {
   const query = new URLSearchParams({view})
   if (column !== '') query.set('column', column)
   if (after > 0) query.set('after', String(after))
-  return `${importAddress(id)}?${query}`
+  return `${importPath(id)}?${query}`
 }
 
 function countOf(row: ImportTable, view: View): number {
@@ -55,12 +55,12 @@ const tabsOf = (row: ImportTable, current: View, t: Translate) => ({
     .filter((view) => view === current || isOffered(row, view))
     .map((view) => ({
       label: `${t(`import.outcome.${view}`)} ${countOf(row, view).toLocaleString('en')}`,
-      href: addressOf(row.id, {view}),
+      href: pathOf(row.id, {view}),
       current: view === current,
     })),
 })
 
-const searchOf = (id: string, {sought}: RowFilter) => ({action: importAddress(id), q: sought, keep: []})
+const searchOf = (id: string, {sought}: RowFilter) => ({action: importPath(id), q: sought, keep: []})
 
 /** Offers only the columns in which something changes or is refused. */
 function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
@@ -77,7 +77,7 @@ function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
   } as const
   const form = formModel({fields: [field], submission: null}, {column}, [], t)
   return {
-    action: importAddress(row.id),
+    action: importPath(row.id),
     count: column === '' ? 0 : 1,
     keep: [{name: 'view', value: view}],
     fields: form.list,

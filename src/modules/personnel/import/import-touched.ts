@@ -4,7 +4,7 @@ import {type Deps, isFull, isReferenced, transact} from '#core'
 import {Refusal} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
 import {imports} from './import.store.ts'
-import {importAddress, type TouchedRow} from './import.ts'
+import {importPath, type TouchedRow} from './import.ts'
 
 /** Thrown to roll back what was already written for the other rows. */
 export class Touched extends Error {
@@ -38,7 +38,7 @@ export async function holdUnlessTouched(
 
 async function hold(deps: Deps, run: JobRun, importId: string, verb: string, rows: TouchedRow[]): Promise<JobResult> {
   const result = {
-    location: importAddress(importId),
+    location: importPath(importId),
     said: {key: 'import.said.held', values: {count: rows.length}},
   }
   await transact(deps, run.caller, async (tx) => {

@@ -4,7 +4,7 @@ import {dropTable, type Intake, keptUntil} from '#services/imports'
 import {jobProgress, planJob} from '#services/jobs'
 import {keptUnits, officeOfSender} from '../workbook/office.ts'
 import {deleteRows, imports, insertImport} from './import.store.ts'
-import {type ImportVerb, importAddress, importJobs, importsAddress, mayIn} from './import.ts'
+import {type ImportVerb, importJobs, importPath, importsPath, mayIn} from './import.ts'
 import {orderNeeded, tooManyMoved} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
@@ -69,14 +69,14 @@ export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller
   const unitId = await homeUnit({db, actor})
   return {
     office: await officeOfSender(db, actor),
-    from: {label: 'import.title', href: importsAddress},
+    from: {label: 'import.title', href: importsPath},
     keptWith: (subjectId) => ({subject: 'Import', subjectId, unitId}),
     async later(tx, {id, name: fileName, again}) {
       if (again) return {location: await planImport(tx, {id, version: null}, 'preview')}
       const row = await newImport(tx, keys, {id, fileName, fileId: id})
       await insertImport(tx.db, {...row, jobId: await planFor(tx, 'preview', id)})
       imports.tell(tx, row, 'uploaded')
-      return {location: importAddress(id), said: {key: 'import.said.uploaded'}}
+      return {location: importPath(id), said: {key: 'import.said.uploaded'}}
     },
   }
 }
@@ -108,7 +108,7 @@ export async function planImport(tx: Tx, seen: Seen, verb: keyof typeof asked): 
   const jobId = await planFor(tx, verb, row.id)
   const changes = {jobId, touched: null, ...(verb === 'preview' && {state: 'reading' as const})}
   await imports.change(tx, row, changes, asked[verb])
-  return importAddress(row.id)
+  return importPath(row.id)
 }
 
 const rowsAtOnce = 5000
@@ -116,7 +116,7 @@ const rowsAtOnce = 5000
 /** Deletes an import with its file and rows. What it changed in the register stays. */
 export async function removeImport(tx: Tx, seen: Seen): Promise<string> {
   await disposeOf(tx, await heldFor(tx, seen, 'remove'), 'removed')
-  return importsAddress
+  return importsPath
 }
 
 export async function disposeOf(tx: Tx, row: ImportTable, verb: 'removed' | 'forgotten'): Promise<void> {

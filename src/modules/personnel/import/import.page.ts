@@ -5,8 +5,8 @@ import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
 import {daysBetween, formatInstant, type Lang} from '#thai'
 import {formModel} from '#web'
-import {ordersAddress} from '../order/order.ts'
-import {type ImportState, type ImportVerb, importAddress, importsAddress, mayIn} from './import.ts'
+import {ordersPath} from '../order/order.ts'
+import {type ImportState, type ImportVerb, importPath, importsPath, mayIn} from './import.ts'
 import type {TooMany} from './import-moves.ts'
 import {clearedIn, fileCallouts, say} from './import-remarks.page.ts'
 import type {ImportTable} from './tables.ts'
@@ -53,11 +53,11 @@ export function importPage(seen: ImportSeen) {
   const {row, fileName, job, t} = seen
   const underWay = isUnderWay(job)
   const waits = row.state === 'unreadable' && seen.unanswered > 0
-  const here = importAddress(row.id)
+  const here = importPath(row.id)
   return {
     title: fileName,
     crumbs: [
-      {label: t('import.title'), href: importsAddress},
+      {label: t('import.title'), href: importsPath},
       {label: fileName, href: null},
     ],
     id: row.id,
@@ -122,7 +122,7 @@ function touchedOf({row, touched, t}: ImportSeen) {
 
 function orderNeededOf({tooMany, t}: ImportSeen) {
   if (!tooMany) return null
-  const items = [{text: t('import.orderNeeded.link'), href: ordersAddress}]
+  const items = [{text: t('import.orderNeeded.link'), href: ordersPath}]
   return {
     tone: 'attention',
     title: t('import.orderNeeded.title'),
@@ -150,7 +150,7 @@ function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay:
   const {created, changed, refused, version} = row
   const may = (verb: ImportVerb) => !underWay && mayIn(verb, row.state) && can(ability, verb, 'Import', row)
   const form = () => formModel({fields: [], submission: newId(), version}, {}, [], t)
-  const at = (noun: string) => `${importAddress(row.id)}/${noun}`
+  const at = (noun: string) => `${importPath(row.id)}/${noun}`
   const days = Math.max(0, daysBetween((row.readAt ?? row.uploadedAt).slice(0, 10), row.expiresAt.slice(0, 10)))
   const effect = (verb: 'apply' | 'reverse') => [
     ...(created > 0 ? [t(`import.${verb}.created`, {count: created})] : []),

@@ -10,7 +10,7 @@ import {cellsOfRows} from '../workbook/cells-of-rows.ts'
 import {openFileName, planImport, removeImport} from './import.actions.ts'
 import {importPage, isUnderWay} from './import.page.ts'
 import {imports, importsOf} from './import.store.ts'
-import {importsAddress, mayIn, seenVersion} from './import.ts'
+import {importsPath, mayIn, seenVersion} from './import.ts'
 import {importDirectory} from './import-directory.ts'
 import {exampleWorkbook} from './import-example.ts'
 import {importsPage} from './import-list.page.ts'
@@ -25,23 +25,23 @@ const pageSize = 20
 /** The pages to send a workbook, look at its preview, apply it, undo it, and delete it. */
 export function importRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: importsAddress,
+    path: importsPath,
     show: (ctx, given) => listImports(ctx, deps, given),
     submit: (ctx) => receiveTable(ctx, deps, 'officials'),
   })
-  router.get(`${importsAddress}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
-  router.get(`${importsAddress}/:id`, (ctx) => showImport(ctx as Ctx, deps))
-  router.get(`${importsAddress}/:id/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, deps))
+  router.get(`${importsPath}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
+  router.get(`${importsPath}/:id`, (ctx) => showImport(ctx as Ctx, deps))
+  router.get(`${importsPath}/:id/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, deps))
   for (const [noun, verb] of [
     ['preview', 'preview'],
     ['application', 'apply'],
     ['reversal', 'reverse'],
   ] as const)
-    actionRoute(router, `${importsAddress}/:id/${noun}`, async (ctx) => ({
+    actionRoute(router, `${importsPath}/:id/${noun}`, async (ctx) => ({
       location: await transact(deps, callerOf(ctx), (tx) => planImport(tx, seenIn(ctx), verb)),
       said: {key: 'import.said.planned'},
     }))
-  actionRoute(router, `${importsAddress}/:id/removal`, async (ctx) => ({
+  actionRoute(router, `${importsPath}/:id/removal`, async (ctx) => ({
     location: await transact(deps, callerOf(ctx), (tx) => removeImport(tx, seenIn(ctx))),
     said: {key: 'import.said.removed'},
   }))

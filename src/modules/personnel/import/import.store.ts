@@ -1,7 +1,7 @@
 // The queries for imports and their rows.
 import {sql} from 'kysely'
 import {type Ability, entity, insertMany, type Reader, type Writer} from '#core'
-import {type ImportOutcome, importAddress, type TouchedRow} from './import.ts'
+import {type ImportOutcome, importPath, type TouchedRow} from './import.ts'
 import {type ColumnSet, moved} from './import-row.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
@@ -10,7 +10,7 @@ export const imports = entity('import', {
   event: 'personnel.import',
   own: ['version'],
   name: null,
-  page: {label: 'import.record', href: importAddress, confidential: true},
+  page: {label: 'import.record', href: importPath, confidential: true},
   // the import is deleted with its file after some days
   untold: 'all',
 })

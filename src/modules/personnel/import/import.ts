@@ -9,8 +9,8 @@ export const importJobs = {
   forget: 'personnel.forget-imports',
 } as const
 
-export const importsAddress = '/personnel/imports'
-export const importAddress = (id: string): string => `${importsAddress}/${id}`
+export const importsPath = '/personnel/imports'
+export const importPath = (id: string): string => `${importsPath}/${id}`
 
 /** What becomes of a row. */
 export const importOutcomes = ['created', 'changed', 'unchanged', 'refused'] as const

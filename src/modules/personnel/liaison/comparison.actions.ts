@@ -13,7 +13,7 @@ import type {TableField} from '../workbook/officials-form.ts'
 import {unitsFor} from '../workbook/unit-words.ts'
 import {dropDifferences, isBegun, officialsKept} from './comparison.store.ts'
 import {comparedFields, differencesOf, exportForm, readTheirs, type Theirs} from './comparison.ts'
-import {comparisonAddress, comparisons, comparisonsAddress} from './liaison.ts'
+import {comparisonPath, comparisons, comparisonsPath} from './liaison.ts'
 import type {Difference} from './tables.ts'
 
 export const sealedPerson = 'difference.person'
@@ -26,11 +26,11 @@ export async function exportIntake(deps: Deps, {actor, ability}: Caller, about: 
   const head = {unitId: office.unitId ?? '', system: about.system ?? '', covers: about.covers ?? ''}
   return {
     office,
-    from: {label: 'comparison.add', href: `${comparisonsAddress}/new`},
+    from: {label: 'comparison.add', href: `${comparisonsPath}/new`},
     form: exportForm(units, deps.clock.today()),
     async take(tx, taken, table) {
       await compare(tx, deps.keys, head, taken, table)
-      return {location: comparisonAddress(taken.id), said: {key: 'comparison.said.made'}}
+      return {location: comparisonPath(taken.id), said: {key: 'comparison.said.made'}}
     },
   }
 }

@@ -31,9 +31,9 @@ import {comparedFields, mostCompared} from './comparison.ts'
 import {decide, decision} from './difference.actions.ts'
 import {byWhom, differenceRow} from './difference.page.ts'
 import {
-  comparisonAddress,
+  comparisonPath,
   comparisons,
-  comparisonsAddress,
+  comparisonsPath,
   coverings,
   liaisonCrumb,
   sectionPlace,
@@ -43,9 +43,9 @@ import {
 const sending = z.object({system: choice(systems), covers: choice(coverings)})
 
 export function comparisonRoutes(router: Routes, deps: Deps): void {
-  router.get(comparisonsAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(comparisonsPath, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${comparisonsAddress}/new`,
+    path: `${comparisonsPath}/new`,
     show: async (ctx, given) => showSend(ctx, deps, given),
     submit: (ctx) => {
       const noFile = ctx.state.uploads.length > 0 ? [] : [{field: 'file', message: {key: 'table.problem.noFile'}}]
@@ -53,18 +53,18 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     },
   })
   formRoute(router, {
-    path: `${comparisonsAddress}/:id`,
+    path: `${comparisonsPath}/:id`,
     show: (ctx, given) => showOne(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await comparisonOf(ctx, deps)
       const [given, {about}] = [readTicks(decision, ctx.state.body), askedOf(ctx)]
       const count = await transact(deps, callerOf(ctx), (tx) => decide(tx, deps.keys, id, about, given))
-      return {location: viewAddress(id, 'open', about), said: {key: `comparison.said.${given.right}`, values: {count}}}
+      return {location: viewPath(id, 'open', about), said: {key: `comparison.said.${given.right}`, values: {count}}}
     },
   })
-  actionRoute(router, `${comparisonsAddress}/:id/removal`, async (ctx) => {
+  actionRoute(router, `${comparisonsPath}/:id/removal`, async (ctx) => {
     await transact(deps, callerOf(ctx), (tx) => removeComparison(tx, String(ctx.params.id)))
-    return {location: comparisonsAddress, said: {key: 'comparison.said.removed'}}
+    return {location: comparisonsPath, said: {key: 'comparison.said.removed'}}
   })
 }
 
@@ -84,14 +84,14 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
   const open = await openByComparison(deps.db, ability)
   const place = {
-    ...sectionPlace(ability, comparisonsAddress, t),
+    ...sectionPlace(ability, comparisonsPath, t),
     lead: t('comparison.listLead'),
-    add: `${comparisonsAddress}/new`,
+    add: `${comparisonsPath}/new`,
     addLabel: t('comparison.add'),
     empty: {why: t('comparison.none'), todo: t('comparison.addLead'), action: null},
   }
   const items = rows.map(({id, fileName, system, people, recordedAt, recordedByName}) => ({
-    ...{href: comparisonAddress(id), name: fileName, under: byWhom(recordedByName, bangkokDay(recordedAt), t)},
+    ...{href: comparisonPath(id), name: fileName, under: byWhom(recordedByName, bangkokDay(recordedAt), t)},
     ...{system, people, open: open.get(id) ?? 0},
   }))
   const list = listPage(
@@ -122,8 +122,8 @@ function showSend(ctx: Ctx, deps: Deps, given: Given): void {
     above: [liaisonCrumb(t)],
     lead: t('comparison.addLead'),
     verb: t('comparison.send'),
-    action: `${comparisonsAddress}/new`,
-    back: comparisonsAddress,
+    action: `${comparisonsPath}/new`,
+    back: comparisonsPath,
   }
   const fields = [
     radios('system', systems, String),
@@ -141,8 +141,8 @@ function askedOf(ctx: Ctx) {
   return {state: states.find((each) => each === view) ?? 'open', about: abouts.find((each) => each === about) ?? null}
 }
 
-const viewAddress = (id: string, state: string, about: string | null = null) =>
-  `${comparisonAddress(id)}?view=${state}${about ? `&about=${about}` : ''}`
+const viewPath = (id: string, state: string, about: string | null = null) =>
+  `${comparisonPath(id)}?view=${state}${about ? `&about=${about}` : ''}`
 
 const decisionFields = (system: string, form: Given, t: Translate): FieldDefinition[] => [
   radios('right', ['ours', 'theirs'], (each) => t(`comparison.right.${each}`, {system})),
@@ -154,7 +154,7 @@ const unreadCallout = (id: string, t: Translate) => ({
   tone: 'attention',
   title: t('comparison.someUnread'),
   text: null,
-  items: [{text: t('comparison.seeUnread'), href: viewAddress(id, 'unread')}],
+  items: [{text: t('comparison.seeUnread'), href: viewPath(id, 'unread')}],
 })
 
 async function showOne(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
@@ -171,7 +171,7 @@ async function showOne(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     counts.filter((each) => each.state === one && (field === null || each.about === field))
   const tab = (label: string, one: string, field: string | null, current: boolean) => ({
     label: t('liaison.counted', {label: t(label), count: among(one, field).reduce((sum, {count}) => sum + count, 0)}),
-    href: viewAddress(id, one, field),
+    href: viewPath(id, one, field),
     current,
   })
   const ofStates = states.map((each) => tab(`comparison.state.${each}`, each, null, each === state))
@@ -183,7 +183,7 @@ async function showOne(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const isSettled = state !== 'open' && state !== 'unread'
   const total = among(state, about).reduce((sum, {count, own}) => sum + count - own, 0)
   const removal = {
-    action: `${comparisonAddress(id)}/removal`,
+    action: `${comparisonPath(id)}/removal`,
     label: t('comparison.remove'),
     what: t('comparison.removeWhat'),
   }
@@ -196,7 +196,7 @@ async function showOne(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       fields: fields || t('layout.none'),
       covers: t(`comparison.covers.${covers}`),
     }),
-    address: viewAddress(id, state, about),
+    address: viewPath(id, state, about),
     tabs: [
       {label: t('comparison.field.state'), tabs: ofStates},
       ...(ofFields.length > 1 ? [{label: t('comparison.field.about'), tabs: ofFields}] : []),

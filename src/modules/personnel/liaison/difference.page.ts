@@ -3,7 +3,7 @@ import {type Reader, type Translate, translator} from '#core'
 import {type AtColumn, saidAt} from '#services/imports'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
 import type {TickRow} from '#web'
-import {levelName, officialAddress} from '../official/official.ts'
+import {levelName, officialPath} from '../official/official.ts'
 import {type Directory, directoryOn} from '../unit/unit-directory.ts'
 import type {Difference} from './tables.ts'
 
@@ -27,7 +27,7 @@ export function differenceRow(row: Difference, words: Words): TickRow {
   const who = {
     id,
     name: name || t('comparison.nameless'),
-    href: officialId && officialAddress(officialId),
+    href: officialId && officialPath(officialId),
     under: officialId === null && about === 'unread' ? null : (directory.get(row.unitId)?.label ?? null),
   }
   if (about === 'unread') {

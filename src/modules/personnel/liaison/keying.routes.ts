@@ -18,10 +18,10 @@ import {
   ticksShown,
   wordsFor,
 } from '#web'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {officialsByIds, orders} from '../order/order.store.ts'
-import {orderAddress, statusAfter, writtenOrder} from '../order/order.ts'
+import {orderPath, statusAfter, writtenOrder} from '../order/order.ts'
 import {newPost} from '../order/paper/paper.page.ts'
 import {renewalWords} from '../order/renewal/renewal.ts'
 import type {OrderLineTable} from '../order/tables.ts'
@@ -32,7 +32,7 @@ import {keyDifferences} from './difference.actions.ts'
 import {byWhom, differenceRow, type Words} from './difference.page.ts'
 import {keyingOf, keyLines, keyOrders} from './keying.actions.ts'
 import {ordersKeyed, ordersToKey} from './keying.store.ts'
-import {keyingAddress, keyingOfDifferences, keyingOfOrder, liaisonCrumb, sectionPlace} from './liaison.ts'
+import {keyingOfDifferences, keyingOfOrder, keyingPath, liaisonCrumb, sectionPlace} from './liaison.ts'
 
 const views = ['toKey', 'keyed'] as const
 const viewOf = (ctx: Ctx): (typeof views)[number] => (queryOf(ctx).view === 'keyed' ? 'keyed' : 'toKey')
@@ -56,7 +56,7 @@ export function keyingRoutes(router: Routes, deps: Deps): void {
       },
     })
   }
-  list(keyingAddress, ['draft', 'Order'], showOrders, keyOrders)
+  list(keyingPath, ['draft', 'Order'], showOrders, keyOrders)
   list(keyingOfOrder(':id'), ['draft', 'Order'], showLines, (tx, ticks, ctx) =>
     keyLines(tx, String(ctx.params.id), viewOf(ctx), ticks),
   )
@@ -65,15 +65,15 @@ export function keyingRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-function listPlace(ctx: Ctx, address: string, total: number, t: Translate) {
+function listPlace(ctx: Ctx, path: string, total: number, t: Translate) {
   const view = viewOf(ctx)
   const tabs = views.map((each) => ({
     label: t(`comparison.state.${each}`),
-    href: `${address}?view=${each}`,
+    href: `${path}?view=${each}`,
     current: each === view,
   }))
   return {
-    address: `${address}?view=${view}`,
+    address: `${path}?view=${view}`,
     tabs: [{label: t('comparison.field.state'), tabs}],
     none: t(`liaison.keying.none.${view}`),
     act: {verb: t(`liaison.keying.verb.${view}`), total},
@@ -96,7 +96,7 @@ async function showOrders(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       .offset(before)
       .execute())
   const place = {
-    ...inSection(ctx, keyingAddress, open?.length ?? 0, t),
+    ...inSection(ctx, keyingPath, open?.length ?? 0, t),
     lead: t('liaison.keying.ordersLead'),
     heads: ['order.one', 'liaison.keying.kind', 'liaison.keying.effectiveOn'],
   }
@@ -143,8 +143,8 @@ async function showLines(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ...listPlace(ctx, keyingOfOrder(order.id), all.length, t),
     title: t('liaison.keying.title', {number}),
     crumbs: [
-      {...liaisonCrumb(t), href: keyingAddress},
-      {label: subject, href: orderAddress(order.id)},
+      {...liaisonCrumb(t), href: keyingPath},
+      {label: subject, href: orderPath(order.id)},
       {label: t('comparison.state.toKey'), href: null},
     ],
     lead: t('liaison.keying.lead', {issuer, number, subject, effectiveOn, orderedOn: order.orderedOn ?? effectiveOn}),
@@ -162,7 +162,7 @@ async function showLines(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     return {
       id,
       name: row ? fullName(row) : '',
-      href: isSeen ? officialAddress(officialId) : null,
+      href: isSeen ? officialPath(officialId) : null,
       under: tick?.stale ? t('liaison.keying.stale', {by}) : null,
       cells: [
         t(`order.kind.${line?.action ?? 'cancel'}`),

@@ -18,7 +18,7 @@ import {
 } from '#web'
 import {byWhom} from './difference.page.ts'
 import {answerLetter, keepLetter} from './letter.actions.ts'
-import {letterAddress, letters, lettersAddress, liaisonCrumb, sectionPlace} from './liaison.ts'
+import {letterPath, letters, lettersPath, liaisonCrumb, sectionPlace} from './liaison.ts'
 import type {Letter} from './tables.ts'
 
 const field = fieldsIn('commissionLetter')
@@ -43,13 +43,13 @@ const fields = {
 type Step = keyof typeof fields
 
 export function letterRoutes(router: Routes, deps: Deps): void {
-  router.get(lettersAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(lettersPath, (ctx) => showList(ctx as Ctx, deps))
   const form = (step: Step, act: (tx: Tx, ctx: Ctx) => Promise<string>) =>
     formRoute(router, {
-      path: `${step === 'new' ? lettersAddress : letterAddress(':id')}/${step}`,
+      path: `${step === 'new' ? lettersPath : letterPath(':id')}/${step}`,
       show: (ctx, given) => showForm(ctx, deps, step, given),
       submit: async (ctx) => ({
-        location: await transact(deps, callerOf(ctx), async (tx) => letterAddress(await act(tx, ctx))),
+        location: await transact(deps, callerOf(ctx), async (tx) => letterPath(await act(tx, ctx))),
         said: {key: 'commissionLetter.said'},
         ...(step === 'new' && {created: true}),
       }),
@@ -57,7 +57,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   for (const step of ['new', 'change'] as const)
     form(step, (tx, {params, state}) => keepLetter(tx, params.id ?? null, state.body, uploadsOf(state.uploads)))
   form('answer', (tx, {params, state}) => answerLetter(tx, String(params.id), state.body, uploadsOf(state.uploads)))
-  router.get(letterAddress(':id'), (ctx) => showOne(ctx as Ctx, deps))
+  router.get(letterPath(':id'), (ctx) => showOne(ctx as Ctx, deps))
 }
 
 function stateOf({dueOn, answeredOn}: Letter, today: Day, t: Translate) {
@@ -79,16 +79,16 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const rows = await letters.all(deps.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
   const waits = ({dueOn, answeredOn}: Letter) => (answeredOn === null && dueOn) || '9'
   const place = {
-    ...sectionPlace(ability, lettersAddress, t),
+    ...sectionPlace(ability, lettersPath, t),
     lead: t('commissionLetter.listLead'),
-    add: canSome(ability, 'keep', 'CommissionLetter') ? `${lettersAddress}/new` : null,
+    add: canSome(ability, 'keep', 'CommissionLetter') ? `${lettersPath}/new` : null,
     addLabel: t('commissionLetter.step.new'),
     empty: {why: t('commissionLetter.none'), todo: null, action: null},
   }
   const day = (on: Day | null) => on && formatDay(on, ctx.state.lang, 'short')
   const items = rows
     .sort((one, other) => waits(one).localeCompare(waits(other)))
-    .map((row) => ({...row, href: letterAddress(row.id), name: row.title, under: row.number}))
+    .map((row) => ({...row, href: letterPath(row.id), name: row.title, under: row.number}))
   const list = listPage(
     place,
     'commissionLetter.field.title',
@@ -104,12 +104,12 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'list', list)
 }
 
-const above = (t: Translate) => [liaisonCrumb(t), {label: t('commissionLetter.many'), href: lettersAddress}]
+const above = (t: Translate) => [liaisonCrumb(t), {label: t('commissionLetter.many'), href: lettersPath}]
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const [row, t, {caller, lang}] = [await letterOf(ctx, deps), wordsFor(ctx), ctx.state]
   const {events, all} = await timelineFor(deps, caller, 'CommissionLetter', row.id, lang)
-  const to = (step: Step) => ({label: t(`commissionLetter.step.${step}`), href: `${letterAddress(row.id)}/${step}`})
+  const to = (step: Step) => ({label: t(`commissionLetter.step.${step}`), href: `${letterPath(row.id)}/${step}`})
   const fact = (name: 'number' | 'datedOn' | 'dueOn' | 'answeredOn' | 'answerer' | 'answer') => ({
     label: t(`commissionLetter.field.${name}`),
     value: name.endsWith('On') && row[name] ? formatDay(row[name], lang, 'long') : row[name],
@@ -134,7 +134,7 @@ async function showForm(ctx: Ctx, deps: Deps, step: Step, given: Given): Promise
   const [{ability, actor}, t] = [ctx.state.caller, wordsFor(ctx)]
   if (!canSome(ability, 'keep', 'CommissionLetter')) throw notFound()
   const row = step === 'new' ? null : await letterOf(ctx, deps)
-  const back = row ? letterAddress(row.id) : lettersAddress
+  const back = row ? letterPath(row.id) : lettersPath
   const place = {
     title: t(`commissionLetter.step.${step}`),
     above: above(t),

@@ -4,10 +4,10 @@ import type {Routes} from '#web'
 import {comparisonRoutes} from './comparison.routes.ts'
 import {keyingRoutes} from './keying.routes.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {liaisonAddress, sectionsFor} from './liaison.ts'
+import {liaisonPath, sectionsFor} from './liaison.ts'
 
 export function liaisonRoutes(router: Routes, deps: Deps): void {
-  router.get(liaisonAddress, (ctx) => {
+  router.get(liaisonPath, (ctx) => {
     const [first] = sectionsFor(ctx.state.caller.ability)
     if (!first) throw notFound()
     ctx.status = 303

@@ -3,14 +3,14 @@ import {type Ability, type Action, canSome, type DefineAbilities, entity, type S
 import {registrars} from '../abilities.ts'
 import type {} from './tables.ts'
 
-export const liaisonAddress = '/personnel/liaison'
-export const comparisonsAddress = `${liaisonAddress}/comparisons`
-export const comparisonAddress = (id: string): string => `${comparisonsAddress}/${id}`
-export const keyingAddress = `${liaisonAddress}/keying`
-export const keyingOfOrder = (id: string): string => `${keyingAddress}/orders/${id}`
-export const keyingOfDifferences = `${keyingAddress}/differences`
-export const lettersAddress = `${liaisonAddress}/letters`
-export const letterAddress = (id: string): string => `${lettersAddress}/${id}`
+export const liaisonPath = '/personnel/liaison'
+export const comparisonsPath = `${liaisonPath}/comparisons`
+export const comparisonPath = (id: string): string => `${comparisonsPath}/${id}`
+export const keyingPath = `${liaisonPath}/keying`
+export const keyingOfOrder = (id: string): string => `${keyingPath}/orders/${id}`
+export const keyingOfDifferences = `${keyingPath}/differences`
+export const lettersPath = `${liaisonPath}/letters`
+export const letterPath = (id: string): string => `${lettersPath}/${id}`
 
 export const systems = ['DPIS', 'SEIS'] as const
 /** Who should be in a file: the staff of the offices and kinds that it names, or all whom its sender keeps. */
@@ -29,21 +29,21 @@ export const comparisons = entity('comparison', {
   event: 'personnel.comparison',
   name: 'fileName',
   lists: ['compared'],
-  page: {label: 'comparison.one', words: 'comparison', href: comparisonAddress},
+  page: {label: 'comparison.one', words: 'comparison', href: comparisonPath},
 })
 
 export const letters = entity('commissionLetter', {
   subject: 'CommissionLetter',
   event: 'personnel.commissionLetter',
   name: 'title',
-  page: {label: 'commissionLetter.one', words: 'commissionLetter', href: letterAddress},
+  page: {label: 'commissionLetter.one', words: 'commissionLetter', href: letterPath},
 })
 
 const sections: {label: string; href: string; subject: Subject; action?: Action}[] = [
-  {label: 'comparison.many', href: comparisonsAddress, subject: 'Comparison'},
-  {label: 'liaison.keying.orders', href: keyingAddress, subject: 'Order', action: 'draft'},
+  {label: 'comparison.many', href: comparisonsPath, subject: 'Comparison'},
+  {label: 'liaison.keying.orders', href: keyingPath, subject: 'Order', action: 'draft'},
   {label: 'liaison.keying.differences', href: keyingOfDifferences, subject: 'Comparison'},
-  {label: 'commissionLetter.many', href: lettersAddress, subject: 'CommissionLetter'},
+  {label: 'commissionLetter.many', href: lettersPath, subject: 'CommissionLetter'},
 ]
 
 /** The courses of the ก.พ., with who went, are kept among all others of the year. */
@@ -52,7 +52,7 @@ const courses = {label: 'liaison.courses', href: '/duties/development'}
 export const sectionsFor = (ability: Ability) =>
   sections.filter(({action = 'read', subject}) => canSome(ability, action, subject))
 
-export const liaisonCrumb = (t: Translate) => ({label: t('liaison.title'), href: liaisonAddress})
+export const liaisonCrumb = (t: Translate) => ({label: t('liaison.title'), href: liaisonPath})
 
 /** What the first pages of the sections share. */
 export const sectionPlace = (ability: Ability, address: string, t: Translate) => ({

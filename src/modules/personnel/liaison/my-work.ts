@@ -2,7 +2,7 @@ import {type Caller, canSome, type Deps} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import {countDifferences} from './comparison.store.ts'
 import {countOrdersToKey} from './keying.store.ts'
-import {keyingAddress, keyingOfDifferences, letterAddress, letters} from './liaison.ts'
+import {keyingOfDifferences, keyingPath, letterPath, letters} from './liaison.ts'
 
 export async function keyingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
   const [orders, differences] = await Promise.all([
@@ -10,7 +10,7 @@ export async function keyingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]
     canSome(ability, 'keep', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
   ])
   const tiles: Tile[] = [
-    {label: {key: 'liaison.tile.orders'}, count: orders, href: keyingAddress, tone: 'due'},
+    {label: {key: 'liaison.tile.orders'}, count: orders, href: keyingPath, tone: 'due'},
     {
       label: {key: 'liaison.tile.differences'},
       count: differences.reduce((sum, {count}) => sum + count, 0),
@@ -27,7 +27,7 @@ export async function letterTasks({db}: Deps, {ability}: Caller): Promise<Task[]
   return rows.map(({id, number, title, dueOn}) => ({
     label: {key: 'commissionLetter.task'},
     about: {key: 'commissionLetter.taskAbout', values: {number, title}},
-    href: letterAddress(id),
+    href: letterPath(id),
     dueOn,
   }))
 }

@@ -1,11 +1,11 @@
 // An official is anybody who serves in the provincial administration, of any kind of staff.
 import {cleanText} from '#thai'
 
-export const officialsAddress = '/personnel/officials'
+export const officialsPath = '/personnel/officials'
 /** Leads to one's own file. */
-export const ownAddress = `${officialsAddress}/own`
+export const ownPath = `${officialsPath}/own`
 /** The address of an official's file. */
-export const officialAddress = (id: string): string => `${officialsAddress}/${id}`
+export const officialPath = (id: string): string => `${officialsPath}/${id}`
 
 /** The name of a level. ต้น and สูง exist in two types, so they need the type before them. */
 export function levelName(type: string | null, level: string | null): string | null {

@@ -4,7 +4,7 @@ import {type Ability, amongFew, canSome, type Reader, visible} from '#core'
 import {leadingOf, type Question, type Source} from '#services/search'
 import {readTitle, splitTitle} from '#thai'
 import {scopeOf} from './list/list.ts'
-import {officialAddress} from './official.ts'
+import {officialPath} from './official.ts'
 import {columns, isFoundNow, lotsOf, shelvesForAll} from './search/index.ts'
 
 /** The people of so few units are looked at directly. */
@@ -53,7 +53,7 @@ export const people: Source = {
   may: (ability) => canSome(ability, 'read', 'Official'),
   find: async (db, ability, question) =>
     (await officialsFound(db, ability, question)).map(({id, name, sortKey, positionTitle, unit}) => ({
-      href: officialAddress(id),
+      href: officialPath(id),
       title: name,
       under: [positionTitle, unit].filter(Boolean).join(' · '),
       day: null,

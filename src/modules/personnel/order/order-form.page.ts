@@ -1,12 +1,12 @@
 import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {type FieldDefinition, formPage, type Given} from '#web'
-import {orderAddress, ordersAddress} from './order.ts'
+import {orderPath, ordersPath} from './order.ts'
 import type {OrderTable} from './tables.ts'
 
 export const above = (t: Translate, order?: OrderTable) => [
-  {label: t('order.title'), href: ordersAddress},
-  ...(order ? [{label: order.subject, href: orderAddress(order.id)}] : []),
+  {label: t('order.title'), href: ordersPath},
+  ...(order ? [{label: order.subject, href: orderPath(order.id)}] : []),
 ]
 
 /** A field whose label is the word for its name. */
@@ -27,7 +27,7 @@ export function proposeForm(
   given: Given,
   t: Translate,
 ) {
-  const back = orderAddress(order.id)
+  const back = orderPath(order.id)
   const words = {title: t('order.propose.title'), lead: t('order.propose.lead'), verb: t('order.propose.submit')}
   const fields: FieldDefinition[] = [
     field('route', 'radios', {
@@ -49,7 +49,7 @@ export function issueForm(
   given: Given,
   t: Translate,
 ) {
-  const back = orderAddress(order.id)
+  const back = orderPath(order.id)
   const words = {title: t('order.issue.title'), lead: t('order.issue.lead'), verb: t('order.issue.submit')}
   const fields: FieldDefinition[] = [
     field('manner', 'radios', {
@@ -72,7 +72,7 @@ export function issueForm(
 }
 
 export function scanForm(order: OrderTable, given: Given, t: Translate) {
-  const back = orderAddress(order.id)
+  const back = orderPath(order.id)
   const words = {title: t('order.scanForm.title'), lead: t('order.scanForm.lead'), verb: t('order.scanForm.submit')}
   const fields: FieldDefinition[] = [
     field('file', 'file', {label: 'order.scan', accept: acceptedFiles(['pdf', 'jpg', 'png'])}),

@@ -1,7 +1,7 @@
 import {canSome, type RecordKind} from '#core'
 import {readableLineIds} from './judged/judged.store.ts'
 import {draftableOrderIds, orders} from './order.store.ts'
-import {lineAddress, orderAddress} from './order.ts'
+import {linePath, orderPath} from './order.ts'
 
 export const orderRecords: Record<string, RecordKind> = {
   ...orders.record,
@@ -9,13 +9,13 @@ export const orderRecords: Record<string, RecordKind> = {
   OrderLine: {
     label: 'order.oneLine',
     readable: (db, ability) => (canSome(ability, 'read', 'OrderLine') ? readableLineIds(db, ability) : null),
-    href: lineAddress,
+    href: linePath,
   },
   /** The workbooks sent for the annex of an order. Those who make orders may read them. */
   OrderAnnex: {
     label: 'annex.name',
     readable: (db, ability) => (canSome(ability, 'draft', 'Order') ? draftableOrderIds(db, ability) : null),
-    href: orderAddress,
+    href: orderPath,
     names: orders.names,
     confidential: true,
   },

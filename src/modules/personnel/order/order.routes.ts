@@ -1,6 +1,6 @@
 import {type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, invalidField, notFound} from '#lib'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {nextOrderNumber, registerYear, writtenNumber} from '#services/registers'
 import {formatDay} from '#thai'
@@ -19,16 +19,16 @@ import {
 import {readForm} from '#web/fields'
 import {attachToOrder, enforceRecorded, issueOrder, mayDraft, proposeOrder} from './order.actions.ts'
 import {approvingSignature, orders} from './order.store.ts'
-import {isDiscipline, issue, orderAddress, orderStep, ordersAddress} from './order.ts'
+import {isDiscipline, issue, orderPath, orderStep, ordersPath} from './order.ts'
 import {issueForm, proposeForm, scanForm} from './order-form.page.ts'
 import {orderShown} from './page/page.ts'
 import {orderForm, paysSeen} from './paper/paper.page.ts'
 import {orderPaper} from './paper/paper.proposal.ts'
 import type {OrderTable} from './tables.ts'
 
-const one = `${ordersAddress}/:id`
+const one = `${ordersPath}/:id`
 
-const change = changing(orderOf, orderAddress, 'order.said.')
+const change = changing(orderOf, orderPath, 'order.said.')
 
 export function orderRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
@@ -130,7 +130,7 @@ async function showIssue(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await orderOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionAddress(await proposeOrder(tx, deps, id, readForm(proposal, ctx.state.body))),
+    decisionPath(await proposeOrder(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'order.said.proposed'}}
 }

@@ -12,7 +12,7 @@ import {
 import type {Day} from '#thai'
 import {type DatedKind, datedTables} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {disciplineKinds, type OrderAction, orderAddress, undoes, writtenOrder} from './order.ts'
+import {disciplineKinds, type OrderAction, orderPath, undoes, writtenOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /** Whoever may read an order may also read its events and scans. */
@@ -30,7 +30,7 @@ export const orders = entity('personnelOrder', {
   page: {
     label: 'order.one',
     table: 'personnel_order',
-    href: orderAddress,
+    href: orderPath,
     isSecret: async ({db}, id): Promise<boolean> => (await orderById(db, id))?.secret === 1,
   },
   as: {

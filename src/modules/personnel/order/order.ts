@@ -13,13 +13,13 @@ export const orderMatter = 'personnel-order'
 /** The kind of the job that applies orders whose day has come. */
 export const applyOrdersJob = 'personnel.apply-orders'
 
-export const ordersAddress = '/personnel/orders'
-export const orderAddress = (id: string): string => `${ordersAddress}/${id}`
+export const ordersPath = '/personnel/orders'
+export const orderPath = (id: string): string => `${ordersPath}/${id}`
 /** The address of a line, which leads to its order. `/facts` is the form for what the law needs to know. */
-export const lineAddress = (id: string): string => `${ordersAddress}/lines/${id}`
+export const linePath = (id: string): string => `${ordersPath}/lines/${id}`
 /** Begins an order from another list, such as that of contracts: its kind is chosen, and its first official is named. */
-export const startAddress = (kind: OrderKind, officialId: string): string =>
-  `${ordersAddress}/new?${new URLSearchParams({kind, official: officialId})}`
+export const startPath = (kind: OrderKind, officialId: string): string =>
+  `${ordersPath}/new?${new URLSearchParams({kind, official: officialId})}`
 
 /** So many lines the page of an order shows at once. */
 export const linesShown = 50

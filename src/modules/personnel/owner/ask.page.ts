@@ -9,17 +9,17 @@ import {paperKinds} from '../entry/entry-files.ts'
 import {type EntryKind, entryKind, entryKinds} from '../entry/entry-kind.ts'
 import {daysOf, type Words, whatOf} from '../entry/entry-words.ts'
 import {correctionSections, storedValues} from '../official/change/index.ts'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {askableFields} from './correction-request.ts'
 
 export const aboutWords = (about: string, t: Translate): string =>
   about === 'file' ? t('entry.owner.aboutFile') : t(`entry.kind.${about}.title`)
 
-const base = (row: OfficialRow) => `${officialAddress(row.id)}/correction-requests`
+const base = (row: OfficialRow) => `${officialPath(row.id)}/correction-requests`
 
 const above = (row: OfficialRow, t: Translate) => [
-  {label: t('entry.owner.title'), href: `${officialAddress(row.id)}/owner`},
+  {label: t('entry.owner.title'), href: `${officialPath(row.id)}/owner`},
 ]
 
 /** `GET /personnel/officials/:id/correction-requests/new`: asks which part of the file is wrong. */
@@ -80,7 +80,7 @@ type Asking = {row: OfficialRow; about: string; entry: Entry | null; given: Give
 export function askForm({row, about, entry, given}: Asking, words: Words) {
   const {t} = words
   const kind = entryKind(about)
-  const address = `${base(row)}/${about}${entry ? `/${entry.entryId}` : ''}`
+  const path = `${base(row)}/${about}${entry ? `/${entry.entryId}` : ''}`
   const lead = about === 'file' ? 'askFileLead' : entry ? 'askEntryLead' : 'askMissingLead'
   return formPage(
     {
@@ -88,7 +88,7 @@ export function askForm({row, about, entry, given}: Asking, words: Words) {
       above: [...above(row, t), {label: t('entry.owner.ask'), href: `${base(row)}/new`}],
       lead: t(`entry.owner.${lead}`),
       verb: t('entry.owner.askSubmit'),
-      action: address,
+      action: path,
       back: `${base(row)}/new`,
     },
     [...(kind ? entryFields(kind, t) : fileFields(t)), request, evidence],

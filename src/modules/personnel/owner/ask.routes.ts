@@ -4,7 +4,7 @@ import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} 
 import {withEducation} from '../entry/education.ts'
 import {entriesOf, entryHolding} from '../entry/entry.store.ts'
 import {entryKind, entryKinds} from '../entry/entry-kind.ts'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {askForm, askPage, stoodOf} from './ask.page.ts'
@@ -26,7 +26,7 @@ export function askRoutes(router: Routes, deps: Deps): void {
         const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
         const location = await transact(deps, callerOf(ctx), async (tx) => {
           await askCorrection(tx, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
-          return `${officialAddress(row.id)}/owner`
+          return `${officialPath(row.id)}/owner`
         })
         return {location, said: {key: 'entry.owner.saidAsked'}, created: true}
       },

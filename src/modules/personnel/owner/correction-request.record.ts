@@ -1,6 +1,6 @@
 import {canSome, type RecordKind} from '#core'
 import {visibleAskedIds} from '../asked.store.ts'
-import {requestsAddress} from './correction-request.ts'
+import {requestsPath} from './correction-request.ts'
 
 /** Whoever may read a request may read its evidence and events. */
 export const requestRecord: RecordKind = {
@@ -8,6 +8,6 @@ export const requestRecord: RecordKind = {
   table: 'correction_request',
   readable: (db, ability) =>
     canSome(ability, 'read', 'CorrectionRequest') ? visibleAskedIds(db, ability, 'correctionRequest') : null,
-  href: () => requestsAddress,
+  href: () => requestsPath,
   confidential: true,
 }

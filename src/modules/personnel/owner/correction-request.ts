@@ -3,9 +3,9 @@
 import {arabicDigits, cleanLines, samePhone} from '#thai'
 import type {FormValues} from '#web'
 import {answering} from '../asks.ts'
-import {entriesAddress} from '../entry/entry.ts'
+import {entriesPath} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 
 /**
  * The parts of a file: the kinds of entries, and `file` for the rest. Confidential kinds have no fields here, so they
@@ -49,7 +49,7 @@ export const readAsked = (asked: string | null): Asked => (asked === null ? {} :
 export const wantedOf = (asked: string | null): Record<string, string> =>
   Object.fromEntries(Object.entries(readAsked(asked)).map(([field, {wanted}]) => [field, wanted]))
 
-export const requestsAddress = '/personnel/correction-requests'
+export const requestsPath = '/personnel/correction-requests'
 
 type Place = {id: string; officialId: string; about: string; entryId: string | null}
 
@@ -57,8 +57,8 @@ type Place = {id: string; officialId: string; about: string; entryId: string | n
 export function correctionPlace({id, officialId, about, entryId}: Place, verb = 'correction'): string {
   const form =
     about === 'file'
-      ? `${officialAddress(officialId)}/correction`
-      : `${entriesAddress(officialId, {name: about})}/${entryId === null ? 'new' : `${entryId}/${verb}`}`
+      ? `${officialPath(officialId)}/correction`
+      : `${entriesPath(officialId, {name: about})}/${entryId === null ? 'new' : `${entryId}/${verb}`}`
   return answering(form, id)
 }
 

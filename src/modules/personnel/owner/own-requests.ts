@@ -3,7 +3,7 @@
 import {type Caller, type Deps, translator} from '#core'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import {aboutWords} from './ask.page.ts'
 import {stateBadge} from './owner.page.ts'
 import {requestsShown} from './owner.store.ts'
@@ -24,6 +24,6 @@ export async function ownRequests(
     state: stateBadge(row.state, t),
     answer: row.answer,
   }))
-  const href = `${officialAddress(officialId)}/owner`
+  const href = `${officialPath(officialId)}/owner`
   return items.length === 0 ? [] : [{view: 'personnel/owner/_own', model: {items, href}}]
 }

@@ -2,10 +2,10 @@ import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {fullName} from '#thai'
 import {confirmButton, formPage, type Given, type Panel} from '#web'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {aboutWords, labelOf, valueWords} from './ask.page.ts'
-import {correctionPlace, readAsked, requestsAddress} from './correction-request.ts'
+import {correctionPlace, readAsked, requestsPath} from './correction-request.ts'
 import type {RequestRow} from './owner.store.ts'
 import type {CertificationTable} from './tables.ts'
 
@@ -27,7 +27,7 @@ type Around = {
 export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: Translate) => ({
   id: row.id,
   name: fullName(row),
-  official: officialAddress(row.officialId),
+  official: officialPath(row.officialId),
   about: aboutWords(row.about, t),
   request: row.request,
   asked: Object.entries(readAsked(row.asked)).map(([field, {was, wanted}]) => ({
@@ -50,7 +50,7 @@ function waysOf(row: RequestRow, gone: boolean, t: Translate) {
   return {
     correction: gone ? null : correctionPlace(row),
     removal: isEntry && !gone ? {label: t('entry.remove'), href: correctionPlace(row, 'removal')} : null,
-    answer: `${requestsAddress}/${row.id}/answer`,
+    answer: `${requestsPath}/${row.id}/answer`,
   }
 }
 
@@ -66,12 +66,12 @@ type Owner = {
 
 /** `GET /personnel/officials/:id/owner`: only for the official himself. */
 export function ownerPage({row, certified, changes, looks, requests, panels}: Owner, t: Translate) {
-  const address = officialAddress(row.id)
+  const path = officialPath(row.id)
   const title = t('entry.owner.title')
   return {
     title,
     crumbs: [
-      {label: fullName(row), href: address},
+      {label: fullName(row), href: path},
       {label: title, href: null},
     ],
     certified: certified
@@ -79,14 +79,14 @@ export function ownerPage({row, certified, changes, looks, requests, panels}: Ow
       : t('entry.owner.notCertified'),
     certify: confirmButton(
       {
-        action: `${address}/certification`,
+        action: `${path}/certification`,
         label: t('entry.owner.certify'),
         what: t('entry.owner.certifyWhat'),
         follows: [t('entry.owner.certifyFollows')],
       },
       t,
     ),
-    ask: `${address}/correction-requests/new`,
+    ask: `${path}/correction-requests/new`,
     looks,
     requests,
     panels,
@@ -108,11 +108,11 @@ export const answerForm = (row: RequestRow, given: Given, t: Translate) =>
   formPage(
     {
       title: t('entry.owner.answerTitle', {name: fullName(row)}),
-      above: [{label: t('entry.owner.inbox'), href: requestsAddress}],
+      above: [{label: t('entry.owner.inbox'), href: requestsPath}],
       lead: `${aboutWords(row.about, t)}${t('layout.colon')}${row.request}`,
       verb: t('entry.owner.answerSubmit'),
-      action: `${requestsAddress}/${row.id}/answer`,
-      back: requestsAddress,
+      action: `${requestsPath}/${row.id}/answer`,
+      back: requestsPath,
       version: row.version,
     },
     [

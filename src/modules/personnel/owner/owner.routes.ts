@@ -6,10 +6,10 @@ import {actionRoute, type Ctx, callerOf, formRoute, type Given, type Routes, sho
 import {answersRead, countUnread} from '../asked.store.ts'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
 import {entriesHeld} from '../entry/entry.store.ts'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {askRoutes, ownFile} from './ask.routes.ts'
-import {requestsAddress} from './correction-request.ts'
+import {requestsPath} from './correction-request.ts'
 import {answerCorrection, certifyFile} from './owner.actions.ts'
 import {answerForm, ownerPage, requestItem, requestsPage} from './owner.page.ts'
 import {changesSince, lastCertification, looksAt, type RequestRow, requestShown, requestsShown} from './owner.store.ts'
@@ -24,20 +24,20 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
     const {id} = await ownFile(ctx, deps)
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       await certifyFile(tx, id)
-      return `${officialAddress(id)}/owner`
+      return `${officialPath(id)}/owner`
     })
     return {location, said: {key: 'entry.owner.saidCertified'}}
   })
   askRoutes(router, deps)
-  router.get(requestsAddress, (ctx) => showInbox(ctx as Ctx, deps))
+  router.get(requestsPath, (ctx) => showInbox(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${requestsAddress}/:id/answer`,
+    path: `${requestsPath}/:id/answer`,
     show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await requestOf(ctx, deps)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await answerCorrection(tx, id, ctx.state.body)
-        return requestsAddress
+        return requestsPath
       })
       return {location, said: {key: 'entry.owner.saidAnswered'}}
     },

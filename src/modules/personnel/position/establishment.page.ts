@@ -3,9 +3,9 @@ import {type Day, formatDay, type Lang} from '#thai'
 import type {Filtered} from '#web'
 import {personnelTypes} from '../official/official.ts'
 import type {Directory} from '../unit/unit-directory.ts'
-import {type EstablishmentRow, establishmentAddress, establishmentOf, positionTabs} from './establishment.ts'
-import {positionAddress, positionsAddress} from './position.ts'
-import {addressOf} from './position-list.ts'
+import {type EstablishmentRow, establishmentOf, establishmentPath, positionTabs} from './establishment.ts'
+import {positionPath, positionsPath} from './position.ts'
+import {pathOf} from './position-list.ts'
 
 export type EstablishmentFilter = {unit: string; kind: string}
 type Fields = [string, string][]
@@ -21,7 +21,7 @@ export const tabsOfPositions = (current: (typeof positionTabs)[number], fields: 
     const order: Fields = tab === 'title' ? [['order', tab]] : []
     return {
       label: t(isTable ? 'establishment.tab' : `position.order.${tab}`),
-      href: addressOf(isTable ? establishmentAddress : positionsAddress, [...kept, ...order]),
+      href: pathOf(isTable ? establishmentPath : positionsPath, [...kept, ...order]),
       current: tab === current,
     }
   })
@@ -38,11 +38,11 @@ export function establishmentTable({rows, directory, today}: Omit<Read, 'keeps' 
     items: units.map(({unitId, open, lines, ...unit}) => ({
       ...unit,
       unit: directory.get(unitId)?.label ?? '',
-      href: addressOf(positionsAddress, [['unit', unitId]]),
+      href: pathOf(positionsPath, [['unit', unitId]]),
       lines: lines.map((line) => ({...line, rank: [line.type, line.levels].filter(Boolean).join(' ')})),
       open: open.map((post) => ({
         ...post,
-        href: positionAddress(post.id),
+        href: positionPath(post.id),
         state: t(`position.state.${post.frozen ? 'frozen' : 'vacant'}`),
         said:
           post.since === null
@@ -63,7 +63,7 @@ export function establishmentPage(read: Read, words: Words) {
   const table = establishmentTable(read, words)
   const chip = (name: string, label: string) => ({
     label,
-    href: addressOf(establishmentAddress, establishmentFields(filter, name)),
+    href: pathOf(establishmentPath, establishmentFields(filter, name)),
   })
   const chips = [
     ...(filter.unit ? [chip('unit', directory.get(filter.unit)?.label ?? filter.unit)] : []),
@@ -72,7 +72,7 @@ export function establishmentPage(read: Read, words: Words) {
   return {
     title: t('establishment.title'),
     crumbs: [
-      {label: t('position.many'), href: positionsAddress},
+      {label: t('position.many'), href: positionsPath},
       {label: t('establishment.title'), href: null},
     ],
     ...table,
@@ -80,15 +80,15 @@ export function establishmentPage(read: Read, words: Words) {
     next: null,
     count: table.total.posts,
     tabs: tabsOfPositions('establishment', fields, t),
-    filters: {href: addressOf(`${establishmentAddress}/filters`, fields), count: chips.length},
+    filters: {href: pathOf(`${establishmentPath}/filters`, fields), count: chips.length},
     chips,
-    clear: establishmentAddress,
-    print: addressOf(`${establishmentAddress}/print`, fields),
-    export: {href: addressOf(`${establishmentAddress}/export.xlsx`, fields), count: null},
+    clear: establishmentPath,
+    print: pathOf(`${establishmentPath}/print`, fields),
+    export: {href: pathOf(`${establishmentPath}/export.xlsx`, fields), count: null},
     empty: {
       why: t(fields.length > 0 ? 'position.list.noneFound' : 'position.list.none'),
       todo: keeps && fields.length === 0 ? t('position.list.noneTodo') : null,
-      action: fields.length > 0 ? {label: t('list.clear'), href: establishmentAddress} : null,
+      action: fields.length > 0 ? {label: t('list.clear'), href: establishmentPath} : null,
     },
   }
 }
@@ -112,7 +112,7 @@ export function establishmentPaper(read: Read, words: Words) {
     items,
     withOpen: items.filter(({open}) => open.length > 0),
     sentence: t('establishment.sentence', table.total),
-    back: addressOf(establishmentAddress, establishmentFields(filter)),
+    back: pathOf(establishmentPath, establishmentFields(filter)),
   }
 }
 

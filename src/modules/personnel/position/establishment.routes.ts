@@ -15,22 +15,22 @@ import {
   establishmentTable,
 } from './establishment.page.ts'
 import {establishmentRows} from './establishment.store.ts'
-import {establishmentAddress} from './establishment.ts'
+import {establishmentPath} from './establishment.ts'
 import {establishmentSheet} from './establishment-workbook.ts'
-import {addressOf} from './position-list.ts'
+import {pathOf} from './position-list.ts'
 
 /** The establishment table as a page, a print page and a workbook. */
 export function establishmentRoutes(router: Routes, deps: Deps): void {
-  router.get(establishmentAddress, async (ctx) => {
+  router.get(establishmentPath, async (ctx) => {
     const read = await readTable(ctx as Ctx, deps)
     show(ctx as Ctx, deps, 'personnel/position/establishment', establishmentPage(read, wordsOf(ctx as Ctx)))
   })
-  router.get(`${establishmentAddress}/print`, async (ctx) => {
+  router.get(`${establishmentPath}/print`, async (ctx) => {
     const paper = establishmentPaper(await readTable(ctx as Ctx, deps), {lang: 'th', t: translator('th')})
     await showDocument(ctx as Ctx, deps, 'personnel/position/establishment-print', paper)
   })
-  router.get(`${establishmentAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${establishmentAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(`${establishmentPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${establishmentPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
 const wordsOf = (ctx: Ctx) => ({lang: ctx.state.lang, t: wordsFor(ctx)})
@@ -61,8 +61,8 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const fields = establishmentFields(filter)
   const place = {
     list: t('establishment.title'),
-    action: establishmentAddress,
-    back: addressOf(establishmentAddress, fields),
+    action: establishmentPath,
+    back: pathOf(establishmentPath, fields),
     chosen: Object.fromEntries(fields),
     count: fields.length,
     keep: [],

@@ -4,7 +4,7 @@ import {personnelTypes} from '../official/official.ts'
 import {levelsName} from './position.ts'
 import {levelRank, type PositionLevel, type PositionType, positionTypes} from './position-level.ts'
 
-export const establishmentAddress = '/personnel/establishment'
+export const establishmentPath = '/personnel/establishment'
 export const positionTabs = ['number', 'title', 'establishment'] as const
 
 /** A group of equal posts. Occupied posts have only a count; a vacant post is a row of its own with `openId`. */

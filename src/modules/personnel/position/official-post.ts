@@ -8,7 +8,7 @@ import {leftService} from '../official/official-status.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {governorActs, governorGround, governorPower} from './governor-power.ts'
 import {positions} from './position.store.ts'
-import {positionAddress} from './position.ts'
+import {positionPath} from './position.ts'
 
 /** Nothing for readers who may not see his service, nor for officials who have left. */
 export async function officialPost(
@@ -38,7 +38,7 @@ export async function officialPost(
   }))
   const elsewhere = post && post.unitId !== row.unitId ? {post: unitOf(post.unitId), work: unitOf(row.unitId)} : null
   const model = {
-    post: post ? {href: positionAddress(post.id), label: `${post.number} ${post.title}`} : null,
+    post: post ? {href: positionPath(post.id), label: `${post.number} ${post.title}`} : null,
     unlinked:
       post || row.positionNumber === null ? null : t('position.ofOfficial.unlinked', {number: row.positionNumber}),
     elsewhere: elsewhere && t('position.ofOfficial.elsewhere', elsewhere),

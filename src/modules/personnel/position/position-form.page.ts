@@ -3,7 +3,7 @@ import {type Day, formatDay, type Lang} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {personnelTypes} from '../official/official.ts'
 import type {Directory} from '../unit/unit-directory.ts'
-import {administrations, positionAddress, positionsAddress} from './position.ts'
+import {administrations, positionPath, positionsPath} from './position.ts'
 import {positionLevels, positionTypes} from './position-level.ts'
 import type {PositionTable} from './tables.ts'
 
@@ -70,7 +70,7 @@ const reason: FieldDefinition = {
   help: 'position.help.reason',
   max: 255,
 }
-const above = (t: Translate) => ({label: t('position.many'), href: positionsAddress})
+const above = (t: Translate) => ({label: t('position.many'), href: positionsPath})
 
 export function newPositionPage(context: FormContext) {
   const {given, t} = context
@@ -80,8 +80,8 @@ export function newPositionPage(context: FormContext) {
       above: [above(t)],
       lead: t('position.newLead'),
       verb: t('position.verb.newSubmit'),
-      action: positionsAddress,
-      back: positionsAddress,
+      action: positionsPath,
+      back: positionsPath,
     },
     [...fieldsOf(context, null), {...since, optional: true, help: 'position.help.sinceNew'}],
     given,
@@ -92,11 +92,11 @@ export function newPositionPage(context: FormContext) {
 
 const place = (row: PositionTable, verb: string, t: Translate) => ({
   title: t(`position.verb.${verb}`),
-  above: [above(t), {label: `${row.number} ${row.title}`, href: positionAddress(row.id)}],
+  above: [above(t), {label: `${row.number} ${row.title}`, href: positionPath(row.id)}],
   lead: `${row.number} ${row.title}`,
   verb: t(`position.verb.${verb}Submit`),
-  action: `${positionAddress(row.id)}/${verb}`,
-  back: positionAddress(row.id),
+  action: `${positionPath(row.id)}/${verb}`,
+  back: positionPath(row.id),
   version: row.version,
 })
 

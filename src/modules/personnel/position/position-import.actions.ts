@@ -15,8 +15,8 @@ import {
   checkPositionRows,
   type ImportContext,
   type PostField,
-  positionImportAddress,
-  positionImportsAddress,
+  positionImportPath,
+  positionImportsPath,
   postKey,
   type ReadPost,
 } from './position-import.ts'
@@ -30,7 +30,7 @@ export async function positionsIntake({db, clock}: Deps, {actor, ability}: Calle
   const directory = await directoryFor(db, ability)
   return {
     office: await officeOfSender(db, actor),
-    from: {label: 'positionImport.title', href: positionImportsAddress},
+    from: {label: 'positionImport.title', href: positionImportsPath},
     form: positionsForm(units, clock.today()),
     async take(tx, taken, table) {
       const numbers = table.rows.map(({values}) => values.number ?? '')
@@ -40,7 +40,7 @@ export async function positionsIntake({db, clock}: Deps, {actor, ability}: Calle
         unitName: (id) => directory.get(id)?.label ?? '',
       }
       await keepPreview(tx, taken, checkPositionRows(table, context, tx.today))
-      return {location: positionImportAddress(taken.id), said: {key: 'positionImport.said.read'}}
+      return {location: positionImportPath(taken.id), said: {key: 'positionImport.said.read'}}
     },
   }
 }
@@ -74,7 +74,7 @@ export async function planPositions(tx: Tx, id: string, version: number | null):
     slot: `${applyPositionsJob} ${id}`,
   })
   await positionImports.change(tx, row, {jobId}, 'application-requested')
-  return positionImportAddress(id)
+  return positionImportPath(id)
 }
 
 async function previewedImport(tx: Tx, id: string): Promise<PositionImportTable> {
@@ -107,7 +107,7 @@ export const applyPositions: JobRunner = async (deps, run) => {
       const applied = {state: 'applied', appliedAt: tx.now} as const
       await positionImports.change(tx, row, applied, 'applied', {after: {accepted: row.accepted}})
       const result = {
-        location: positionImportAddress(row.id),
+        location: positionImportPath(row.id),
         said: {key: 'positionImport.said.applied', values: {count: row.accepted}},
       }
       await run.conclude(tx, result)

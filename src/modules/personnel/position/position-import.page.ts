@@ -5,18 +5,18 @@ import type {readingPanel} from '#services/imports'
 import type {JobProgress} from '#services/jobs'
 import {confirmButton, type Given} from '#web'
 import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../workbook/listed.page.ts'
-import {levelsName, positionsAddress} from './position.ts'
+import {levelsName, positionsPath} from './position.ts'
 import {
   type CheckedPosts,
   columns,
-  positionImportAddress,
-  positionImportsAddress,
+  positionImportPath,
+  positionImportsPath,
   type ReadPost,
   type RefusedPost,
 } from './position-import.ts'
 import type {PositionImportTable} from './tables.ts'
 
-const above = (t: Translate) => ({label: t('position.many'), href: positionsAddress})
+const above = (t: Translate) => ({label: t('position.many'), href: positionsPath})
 
 /** The form to send a workbook, with a guide to its columns. */
 export function sendPositionsPage(given: Given, t: Translate) {
@@ -24,8 +24,8 @@ export function sendPositionsPage(given: Given, t: Translate) {
     title: t('positionImport.title'),
     above: [above(t)],
     lead: t('positionImport.lead'),
-    action: positionImportsAddress,
-    back: positionsAddress,
+    action: positionImportsPath,
+    back: positionsPath,
   }
   return sendListPage(place, columns, (field) => t(`positionImport.column.${field}`), given, t)
 }
@@ -42,13 +42,13 @@ type Seen = {
 /** A preview. Rows with problems come first, because somebody has to correct them. */
 export function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
   const content = JSON.parse(row.content) as CheckedPosts
-  const address = positionImportAddress(row.id)
+  const path = positionImportPath(row.id)
   const say = ({key, values}: Message) => t(key, values)
   const views: Record<'refused' | 'accepted', (ReadPost | RefusedPost)[]> = {
     refused: content.refused,
     accepted: content.accepted,
   }
-  const {view, shown, ...paged} = rowsShown(views, address, query, (each, count) =>
+  const {view, shown, ...paged} = rowsShown(views, path, query, (each, count) =>
     t(`positionImport.view.${each}`, {count}),
   )
   const mayApply = row.state === 'previewed' && !underWay && row.accepted > 0
@@ -56,11 +56,11 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
     title: row.fileName,
     crumbs: [
       above(t),
-      {label: t('positionImport.title'), href: positionImportsAddress},
+      {label: t('positionImport.title'), href: positionImportsPath},
       {label: row.fileName, href: null},
     ],
     id: row.id,
-    href: address,
+    href: path,
     state: {tone: row.state === 'applied' ? 'good' : 'info', label: t(`positionImport.state.${row.state}`)},
     sentence: t(`positionImport.sentence.${row.state}`, {accepted: row.accepted, refused: row.refused}),
     underWay,
@@ -71,7 +71,7 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
     apply: mayApply
       ? confirmButton(
           {
-            action: `${address}/application`,
+            action: `${path}/application`,
             label: t('positionImport.apply', {count: row.accepted}),
             what: t('positionImport.applyWhat', {count: row.accepted}),
             version: row.version,
@@ -84,8 +84,8 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
           t,
         )
       : null,
-    sendAgain: row.state === 'previewed' && row.refused > 0 ? positionImportsAddress : null,
-    toList: row.state === 'applied' ? positionsAddress : null,
+    sendAgain: row.state === 'previewed' && row.refused > 0 ? positionImportsPath : null,
+    toList: row.state === 'applied' ? positionsPath : null,
     ...paged,
     wrong: view === 'refused',
     items: shown.map((each) =>

@@ -18,23 +18,23 @@ import {
 import {planPositions} from './position-import.actions.ts'
 import {positionImportPage, sendPositionsPage} from './position-import.page.ts'
 import {positionImports} from './position-import.store.ts'
-import {positionImportsAddress} from './position-import.ts'
+import {positionImportsPath} from './position-import.ts'
 import {positionsExample} from './position-import-example.ts'
 
 /** The pages to send a workbook of posts, look at its preview, and add the posts. */
 export function positionImportRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: positionImportsAddress,
+    path: positionImportsPath,
     show: async (ctx, given) => showSend(ctx, deps, given),
     submit: (ctx) => receiveTable(ctx, deps, 'positions'),
   })
-  router.get(`${positionImportsAddress}/example.xlsx`, async (ctx) => {
+  router.get(`${positionImportsPath}/example.xlsx`, async (ctx) => {
     requireKeep(ctx as Ctx)
     const t = wordsFor(ctx as Ctx)
     sendWorkbook(ctx as Ctx, t('positionImport.exampleName'), await positionsExample(t))
   })
-  router.get(`${positionImportsAddress}/:id`, (ctx) => showImport(ctx as Ctx, deps))
-  actionRoute(router, `${positionImportsAddress}/:id/application`, async (ctx) => ({
+  router.get(`${positionImportsPath}/:id`, (ctx) => showImport(ctx as Ctx, deps))
+  actionRoute(router, `${positionImportsPath}/:id/application`, async (ctx) => ({
     location: await transact(deps, callerOf(ctx), (tx) =>
       planPositions(tx, String(ctx.params.id), versionSeen(ctx.state.body)),
     ),

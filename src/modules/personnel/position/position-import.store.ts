@@ -1,5 +1,5 @@
 import {entity, type Reader} from '#core'
-import {positionImportAddress, postKey} from './position-import.ts'
+import {positionImportPath, postKey} from './position-import.ts'
 import {postsNumbered} from './position-link.store.ts'
 
 /** Whoever sent a workbook of posts may read its events. */
@@ -8,7 +8,7 @@ export const positionImports = entity('positionImport', {
   event: 'personnel.position-import',
   own: ['version'],
   name: 'fileName',
-  page: {label: 'positionImport.record', href: positionImportAddress},
+  page: {label: 'positionImport.record', href: positionImportPath},
   as: {fileName: 'file'},
   // the event's type, time and actor; each post that is added has an event of its own
   untold: ['accountId', 'accountName', 'state', 'jobId', 'content', 'uploadedAt', 'appliedAt'],

@@ -5,11 +5,11 @@ import {cleanCell, rowsNamed, type Table, type TableRow} from '#lib/tables'
 import {type Day, numberKey} from '#thai'
 import {zodProblems} from '#web/fields'
 import {type Columns, type RowProblem, rowProblems} from '../workbook/listed.ts'
-import {newPosition, type PositionInput, positionsAddress} from './position.ts'
+import {newPosition, type PositionInput, positionsPath} from './position.ts'
 import {positionTypes, readPositionLevel, typeOfLevel} from './position-level.ts'
 
-export const positionImportsAddress = `${positionsAddress}/imports`
-export const positionImportAddress = (id: string): string => `${positionImportsAddress}/${id}`
+export const positionImportsPath = `${positionsPath}/imports`
+export const positionImportPath = (id: string): string => `${positionImportsPath}/${id}`
 export const applyPositionsJob = 'personnel.apply-positions'
 
 export const importColumns = {

@@ -1,12 +1,12 @@
 import type {Translate} from '#core'
 import {formatDay, fullName, type Lang} from '#thai'
 import {filtersPage} from '#web'
-import {officialAddress} from '../official/official.ts'
+import {officialPath} from '../official/official.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {tabsOfPositions} from './establishment.page.ts'
-import {levelsName, type Occupancy, positionAddress, positionsAddress} from './position.ts'
-import {positionImportsAddress} from './position-import.ts'
-import {addressOf, choiceNames, choices, cursorOf, fieldsOf, type PositionFilter, pageSize} from './position-list.ts'
+import {levelsName, type Occupancy, positionPath, positionsPath} from './position.ts'
+import {positionImportsPath} from './position-import.ts'
+import {choiceNames, choices, cursorOf, fieldsOf, type PositionFilter, pageSize, pathOf} from './position-list.ts'
 import type {ShownPosition} from './read-positions.ts'
 
 const tones = {occupied: 'good', vacant: 'attention', frozen: 'neutral'} as const
@@ -38,11 +38,11 @@ export function positionsPage({shown, filter, directory, total, onFirst, keeps}:
   const page = shown.slice(0, pageSize)
   const last = page.at(-1)?.row
   const fields = fieldsOf(filter)
-  const address = addressOf(positionsAddress, fields)
+  const path = pathOf(positionsPath, fields)
   const key = filter.order === 'title' ? 'sortKey' : 'numberKey'
   const next =
     shown.length > pageSize && last
-      ? addressOf(positionsAddress, [...fields, ['after', cursorOf({key: last[key], id: last.id})]])
+      ? pathOf(positionsPath, [...fields, ['after', cursorOf({key: last[key], id: last.id})]])
       : null
   const narrowed = fieldsOf({...filter, order: 'number'}).length > 0
   return {
@@ -50,27 +50,27 @@ export function positionsPage({shown, filter, directory, total, onFirst, keeps}:
     crumbs: [{label: t('position.many'), href: null}],
     sentence: t('position.list.sentence', {count: total}),
     search: {
-      action: positionsAddress,
+      action: positionsPath,
       q: filter.text,
       label: t('position.list.search'),
       placeholder: t('position.list.search'),
       keep: fieldsOf(filter, 'q').map(([name, value]) => ({name, value})),
     },
-    filters: {href: addressOf(`${positionsAddress}/filters`, fields), count: chipsOf(filter, directory, t).length},
+    filters: {href: pathOf(`${positionsPath}/filters`, fields), count: chipsOf(filter, directory, t).length},
     chips: chipsOf(filter, directory, t),
-    clear: positionsAddress,
+    clear: positionsPath,
     tabs: tabsOfPositions(filter.order, fields, t),
     items: page.map((each) => itemOf(each, directory, lang, t)),
     next,
     total,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : address, next},
-    export: total > 0 ? {href: addressOf(`${positionsAddress}/export.xlsx`, fields), count: total} : null,
-    add: keeps ? `${positionsAddress}/new` : null,
-    upload: keeps ? positionImportsAddress : null,
+    pager: {more: next !== null || !onFirst, first: onFirst ? null : path, next},
+    export: total > 0 ? {href: pathOf(`${positionsPath}/export.xlsx`, fields), count: total} : null,
+    add: keeps ? `${positionsPath}/new` : null,
+    upload: keeps ? positionImportsPath : null,
     empty: {
       why: t(narrowed ? 'position.list.noneFound' : 'position.list.none'),
       todo: narrowed || keeps ? t(narrowed ? 'position.list.searchOtherwise' : 'position.list.noneTodo') : null,
-      action: narrowed ? {label: t('list.clear'), href: positionsAddress} : null,
+      action: narrowed ? {label: t('list.clear'), href: positionsPath} : null,
     },
   }
 }
@@ -80,7 +80,7 @@ function itemOf(each: ShownPosition, directory: Directory, lang: Lang, t: Transl
   const state = occupancyOf(each)
   return {
     id: row.id,
-    href: positionAddress(row.id),
+    href: positionPath(row.id),
     number: row.number,
     title: row.title,
     kind: row.kind,
@@ -91,7 +91,7 @@ function itemOf(each: ShownPosition, directory: Directory, lang: Lang, t: Transl
     badge: stateBadge(state, t),
     holders: holders.map(({official, unitId}) => ({
       name: official ? fullName(official) : t('position.holderUnseen'),
-      href: official ? officialAddress(official.id) : null,
+      href: official ? officialPath(official.id) : null,
       elsewhere: unitId === row.unitId ? null : elsewhereOf(directory.get(unitId)?.label, t),
     })),
     vacantSince: since,
@@ -103,7 +103,7 @@ export const elsewhereOf = (unit: string | undefined, t: Translate): string =>
   t('position.worksElsewhere', {unit: unit ?? t('position.otherUnit')})
 
 function chipsOf(filter: PositionFilter, directory: Directory, t: Translate) {
-  const chip = (name: string, label: string) => ({label, href: addressOf(positionsAddress, fieldsOf(filter, name))})
+  const chip = (name: string, label: string) => ({label, href: pathOf(positionsPath, fieldsOf(filter, name))})
   return [
     ...(filter.unit ? [chip('unit', directory.get(filter.unit)?.label ?? filter.unit)] : []),
     ...(filter.ministry ? [chip('ministry', filter.ministry)] : []),
@@ -126,8 +126,8 @@ export function positionFiltersPage(
   const keep = fieldsOf(filter).filter(([name]) => name === 'q' || name === 'order')
   const place = {
     list: t('position.many'),
-    action: positionsAddress,
-    back: addressOf(positionsAddress, fieldsOf(filter)),
+    action: positionsPath,
+    back: pathOf(positionsPath, fieldsOf(filter)),
     chosen: Object.fromEntries(fieldsOf(filter)),
     count: chipsOf(filter, directory, t).length,
     keep: keep.map(([name, value]) => ({name, value})),

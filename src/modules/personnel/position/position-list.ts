@@ -42,7 +42,7 @@ export function fieldsOf({text, unit, ministry, only, order}: PositionFilter, wi
   return all.filter(([name, value]) => value !== '' && name !== without)
 }
 
-export function addressOf(path: string, fields: [string, string][]): string {
+export function pathOf(path: string, fields: [string, string][]): string {
   return fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`
 }
 

@@ -1,12 +1,12 @@
 import {type Ability, can, type Translate} from '#core'
 import type {timelineFor} from '#services/history'
 import {type Day, formatDay, fullName, type Lang} from '#thai'
-import {officialAddress} from '../official/official.ts'
-import {unitsAddress} from '../unit/unit.ts'
+import {officialPath} from '../official/official.ts'
+import {unitsPath} from '../unit/unit.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {governorActs, governorPower, governorPowerOver} from './governor-power.ts'
 import {type Holding, vacantSince} from './occupancy.ts'
-import {levelsName, positionAddress, positionsAddress} from './position.ts'
+import {levelsName, positionPath, positionsPath} from './position.ts'
 import {elsewhereOf, occupancyOf, stateBadge} from './position-list.page.ts'
 import type {Holder} from './read-positions.ts'
 import type {PositionColumns, PositionStateTable, PositionTable} from './tables.ts'
@@ -29,14 +29,14 @@ type Reader = {ability: Ability; lang: Lang; today: Day; t: Translate}
 export function positionPage(read: PositionRead, {ability, lang, today, t}: Reader) {
   const {row, holders, holdings, directory, states, history} = read
   const title = `${row.number} ${row.title}`
-  const address = positionAddress(row.id)
+  const path = positionPath(row.id)
   const keeps = row.abolishedOn === null && can(ability, 'keep', 'Position', row)
   const since = vacantSince(holdings, today)
-  const way = (verb: string, icon: string) => ({label: t(`position.verb.${verb}`), href: `${address}/${verb}`, icon})
+  const way = (verb: string, icon: string) => ({label: t(`position.verb.${verb}`), href: `${path}/${verb}`, icon})
   return {
     title,
     crumbs: [
-      {label: t('position.many'), href: positionsAddress},
+      {label: t('position.many'), href: positionsPath},
       {label: title, href: null},
     ],
     id: row.id,
@@ -45,11 +45,11 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Read
         ? stateBadge(occupancyOf({row, holders}), t)
         : {tone: 'neutral', label: t('position.abolished')},
     lead: [row.kind, row.positionType, levelsName(row), directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
-    change: keeps ? `${address}/change` : null,
+    change: keeps ? `${path}/change` : null,
     menu: keeps ? [way(row.frozen === 1 ? 'release' : 'freeze', 'lock'), way('abolition', 'trash')] : [],
     holders: holders.map(({official, unitId}) => ({
       name: official ? fullName(official) : t('position.holderUnseen'),
-      href: official ? officialAddress(official.id) : null,
+      href: official ? officialPath(official.id) : null,
       elsewhere: unitId === row.unitId ? null : elsewhereOf(directory.get(unitId)?.label, t),
     })),
     nobody:
@@ -65,7 +65,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Read
       const official = read.officials.get(officialId)
       return {
         name: official ? fullName(official) : t('position.holderUnseen'),
-        href: official ? officialAddress(official.id) : null,
+        href: official ? officialPath(official.id) : null,
         from: from === null ? t('position.longSince') : formatDay(from, lang, 'short'),
         to: to === null ? t('position.untilNow') : formatDay(to, lang, 'short'),
       }
@@ -107,7 +107,7 @@ const factsOf = (row: PositionTable, directory: Directory, t: Translate) =>
     .map((field) => ({
       label: t(`position.field.${field}`),
       value: shownValue(row, field, directory, t),
-      href: field === 'unitId' ? `${unitsAddress}/${row.unitId}` : null,
+      href: field === 'unitId' ? `${unitsPath}/${row.unitId}` : null,
       note: null,
     }))
 

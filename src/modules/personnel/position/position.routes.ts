@@ -23,10 +23,10 @@ import {holdersOf, holdingsOfPositions, officialsNamed, positions, statesOf} fro
 import {
   newPosition,
   positionAbolition,
-  positionAddress,
   positionChange,
   positionFreeze,
-  positionsAddress,
+  positionPath,
+  positionsPath,
 } from './position.ts'
 import {changePositionPage, dayPage, type FormContext, newPositionPage} from './position-form.page.ts'
 import {positionFiltersPage, positionsPage} from './position-list.page.ts'
@@ -36,16 +36,16 @@ import {positionsSheet} from './position-workbook.ts'
 import {positionsAsked, readPositions} from './read-positions.ts'
 import type {PositionTable} from './tables.ts'
 
-const one = `${positionsAddress}/:id`
+const one = `${positionsPath}/:id`
 
 /** The pages of numbered posts. */
 export function positionRoutes(router: Routes, deps: Deps): void {
-  router.get(positionsAddress, (ctx) => showPositions(ctx as Ctx, deps))
-  router.get(`${positionsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${positionsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(positionsPath, (ctx) => showPositions(ctx as Ctx, deps))
+  router.get(`${positionsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${positionsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${positionsAddress}/new`,
-    action: positionsAddress,
+    path: `${positionsPath}/new`,
+    action: positionsPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -137,7 +137,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
   const input = readForm(newPosition, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => positionAddress(await createPosition(tx, input)))
+  const location = await transact(deps, callerOf(ctx), async (tx) => positionPath(await createPosition(tx, input)))
   return {location, said: {key: 'position.said.created'}, created: true}
 }
 
@@ -162,7 +162,7 @@ function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, {verb, sch
       const input = readForm(schema, ctx.state.body)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await act(tx, id, input)
-        return positionAddress(id)
+        return positionPath(id)
       })
       return {location, said: {key: `position.said.${verb}`}}
     },

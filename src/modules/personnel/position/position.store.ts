@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import {type Holding, holdingsOf, type PostingSaid, type StatusSaid} from './occupancy.ts'
-import {columnsOf, positionAddress} from './position.ts'
+import {columnsOf, positionPath} from './position.ts'
 import {positionsNamed} from './position-link.store.ts'
 import {type Named, numberWritings} from './position-link.ts'
 import type {PositionStateTable, PositionTable} from './tables.ts'
@@ -18,7 +18,7 @@ export const positions = entity('position', {
     const rows = await db.selectFrom('position').select(['id', 'number', 'title']).where('id', 'in', ids).execute()
     return new Map(rows.map(({id, number, title}) => [id, `${number} ${title}`]))
   },
-  page: {label: 'position.record', table: 'position', href: positionAddress},
+  page: {label: 'position.record', table: 'position', href: positionPath},
   as: {kind: 'personnelType', number: 'positionNumber', title: 'positionTitle', unitId: 'unitId'},
   untold: ['numberKey', 'sortKey', 'searchText', 'changedAt'],
 })

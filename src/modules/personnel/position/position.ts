@@ -17,8 +17,8 @@ import {civilServant, personnelTypes} from '../official/official.ts'
 import {levelBelongsTo, levelRank, positionLevels, positionTypes} from './position-level.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
-export const positionsAddress = '/personnel/positions'
-export const positionAddress = (id: string): string => `${positionsAddress}/${id}`
+export const positionsPath = '/personnel/positions'
+export const positionPath = (id: string): string => `${positionsPath}/${id}`
 
 /**
  * Whether a post belongs to the provincial administration (ส่วนภูมิภาค), or to the central one with its seat in the

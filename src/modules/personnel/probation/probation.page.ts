@@ -2,10 +2,10 @@ import {type Ability, can, canSome, type Translate} from '#core'
 import {isUnsure} from '#core/rules'
 import {type Day, daysBetween, formatMonth, fullName, type Lang} from '#thai'
 import {type DayPlace, writePlace} from '../day-place.ts'
-import {officialAddress, officialsAddress, postName} from '../official/official.ts'
+import {officialPath, officialsPath, postName} from '../official/official.ts'
 import type {UnderWay} from '../order/list/list.store.ts'
-import {orderAddress, startAddress} from '../order/order.ts'
-import {addressOf} from '../position/position-list.ts'
+import {orderPath, startPath} from '../order/order.ts'
+import {pathOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import type {ProbationRow} from './probation.store.ts'
 import {
@@ -15,7 +15,7 @@ import {
   type ProbationFilter,
   type ProbationLaw,
   type ProbationTab,
-  probationsAddress,
+  probationsPath,
   probationTabs,
   standingOf,
 } from './probation.ts'
@@ -61,29 +61,29 @@ export function probationsPage(all: readonly Probation[], shown: Probation[], la
   const last = shown.at(-1)
   const count = (tab: ProbationTab) => within(all, tab).length
   const unit = filter.unit && (directory.get(filter.unit)?.label ?? filter.unit)
-  const chips = unit ? [{label: unit, href: addressOf(probationsAddress, fieldsOf(filter, 'unit'))}] : []
+  const chips = unit ? [{label: unit, href: pathOf(probationsPath, fieldsOf(filter, 'unit'))}] : []
   return {
     title,
     crumbs: [
-      {label: t('personnel.official.list.title'), href: officialsAddress},
+      {label: t('personnel.official.list.title'), href: officialsPath},
       {label: title, href: null},
     ],
     sentence: t('personnel.probation.sentence', {count: all.length, overdue: count('overdue')}),
     tabs: probationTabs.map((tab) => ({
       label: t('personnel.contract.tab', {tab: t(`personnel.probation.${tab}`), count: count(tab)}),
-      href: addressOf(probationsAddress, fieldsOf({...filter, tab})),
+      href: pathOf(probationsPath, fieldsOf({...filter, tab})),
       current: tab === filter.tab,
     })),
-    filters: {href: addressOf(`${probationsAddress}/filters`, fields), count: chips.length},
+    filters: {href: pathOf(`${probationsPath}/filters`, fields), count: chips.length},
     chips,
-    clear: addressOf(probationsAddress, fieldsOf({...filter, unit: ''})),
+    clear: pathOf(probationsPath, fieldsOf({...filter, unit: ''})),
     export: canSome(ability, 'export', 'Official')
-      ? {href: addressOf(`${probationsAddress}/export.xlsx`, fields), count: null}
+      ? {href: pathOf(`${probationsPath}/export.xlsx`, fields), count: null}
       : null,
     items: shown.map((row, at) => ({...itemOf(row, reading), part: partOf(row, shown[at - 1], reading)})),
     units: unitsOf(all, reading),
     law: lawWords(reading),
-    next: later && last ? addressOf(probationsAddress, [...fields, ['after', writePlace(last)]]) : null,
+    next: later && last ? pathOf(probationsPath, [...fields, ['after', writePlace(last)]]) : null,
     total: count(filter.tab),
     empty:
       shown.length > 0
@@ -91,7 +91,7 @@ export function probationsPage(all: readonly Probation[], shown: Probation[], la
         : {
             why: t(`personnel.probation.empty.${filter.tab}`),
             todo: null,
-            action: chips.length > 0 ? {label: t('list.clear'), href: probationsAddress} : null,
+            action: chips.length > 0 ? {label: t('list.clear'), href: probationsPath} : null,
           },
   }
 }
@@ -113,7 +113,7 @@ export function itemOf(row: Probation, {directory, today, ability, orders, t}: R
   const records = standing !== 'evaluated' && can(ability, 'correct', 'Official', row)
   return {
     id: row.id,
-    href: officialAddress(row.id),
+    href: officialPath(row.id),
     name: fullName(row),
     position: postName(row),
     unit: directory.get(row.unitId)?.label ?? '',
@@ -122,12 +122,12 @@ export function itemOf(row: Probation, {directory, today, ability, orders, t}: R
     first: evaluations.first,
     last: evaluations.last,
     badge: {tone: tones[standing], label: standingWords(row, today, t)},
-    order: order ? {label: t(`order.state.${order.state}`), href: orderAddress(order.orderId)} : null,
-    record: records ? `${officialAddress(row.id)}/correction#f-probationEvaluations` : null,
+    order: order ? {label: t(`order.state.${order.state}`), href: orderPath(order.orderId)} : null,
+    record: records ? `${officialPath(row.id)}/correction#f-probationEvaluations` : null,
     results: drafts
       ? (['probation-passed', 'probation-failed'] as const).map((kind) => ({
           label: t(`personnel.probation.order.${kind}`),
-          href: startAddress(kind, row.id),
+          href: startPath(kind, row.id),
         }))
       : [],
   }
@@ -149,7 +149,7 @@ function unitsOf(all: readonly Probation[], {filter, directory}: Reading) {
   const units = [...Map.groupBy(all, ({unitId}) => unitId)].map(([id, rows]) => ({
     id,
     name: directory.get(id)?.label ?? '',
-    href: addressOf(probationsAddress, fieldsOf({...filter, unit: id})),
+    href: pathOf(probationsPath, fieldsOf({...filter, unit: id})),
     people: rows.length,
     overdue: within(rows, 'overdue').length,
     evaluated: within(rows, 'evaluated').length,

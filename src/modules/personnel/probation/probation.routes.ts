@@ -5,19 +5,19 @@ import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} 
 import {readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
-import {addressOf} from '../position/position-list.ts'
+import {pathOf} from '../position/position-list.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
 import {before, inOrder, type Probation, probationsPage, type Reading, within} from './probation.page.ts'
 import {onProbation} from './probation.store.ts'
-import {fieldsOf, probationLaw, probationsAddress, readProbationFilter} from './probation.ts'
+import {fieldsOf, probationLaw, probationsPath, readProbationFilter} from './probation.ts'
 import {probationSheet} from './probation-workbook.ts'
 
 /** The civil servants on probation and their next evaluations, as a page and a workbook. */
 export function probationRoutes(router: Routes, deps: Deps): void {
-  router.get(probationsAddress, (ctx) => showProbations(ctx as Ctx, deps))
-  router.get(`${probationsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${probationsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(probationsPath, (ctx) => showProbations(ctx as Ctx, deps))
+  router.get(`${probationsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${probationsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
 async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
@@ -55,8 +55,8 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const t = wordsFor(ctx)
   const place = {
     list: t('personnel.probation.many'),
-    action: probationsAddress,
-    back: addressOf(probationsAddress, fieldsOf(filter)),
+    action: probationsPath,
+    back: pathOf(probationsPath, fieldsOf(filter)),
     chosen: {unit: filter.unit},
     count: filter.unit ? 1 : 0,
     keep: [{name: 'tab', value: filter.tab}],

@@ -6,9 +6,9 @@ import type {LawNumbers} from '#core/rules'
 import {readSetting} from '#services/settings'
 import {addMonths, type Day} from '#thai'
 import type {Query} from '../official/list/list.ts'
-import {officialsAddress} from '../official/official.ts'
+import {officialsPath} from '../official/official.ts'
 
-export const probationsAddress = `${officialsAddress}/probations`
+export const probationsPath = `${officialsPath}/probations`
 
 /** `all`: everybody on probation. `evaluated`: only the order with the result is missing. */
 export const probationTabs = ['all', 'overdue', 'coming', 'evaluated'] as const

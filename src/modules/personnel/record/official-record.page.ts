@@ -7,9 +7,9 @@ import {entryKinds} from '../entry/entry-kind.ts'
 import {besideOf, daysOf, whatOf} from '../entry/entry-words.ts'
 import type {OfficialFile} from '../official/file/index.ts'
 import {datedThen, officialThen} from '../official/moment/moment.file.ts'
-import {officialAddress, postName} from '../official/official.ts'
+import {officialPath, postName} from '../official/official.ts'
 import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
-import {addressOf} from '../position/position-list.ts'
+import {pathOf} from '../position/position-list.ts'
 
 /** Official papers are in Thai for every reader. */
 const words = {t: translator('th'), lang: 'th' as const}
@@ -31,14 +31,14 @@ export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
   const at = moment ?? {asOf: today, knownOn: null}
   const row = officialThen(file, at, today)
   const name = fullName(row)
-  const address = officialAddress(row.id)
+  const path = officialPath(row.id)
   const listed = (kind: string) => rowsOf(file.entries, kind, at)
   const degrees = listed('education')
   const gone = lastingBreak(breaksInFile(file.row.enteredOn, datedThen(file.rows, at).status))
   return {
     title: t('official.paper.title', {name}),
     crumbs: [],
-    back: addressOf(address, moment ? [['asOf', moment.asOf]] : []),
+    back: pathOf(path, moment ? [['asOf', moment.asOf]] : []),
     heading: t('official.paper.heading'),
     name,
     asOf: moment?.knownOn

@@ -1,10 +1,10 @@
 // The filter of the list of people leaving service, as given in the address.
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import type {Query} from '../official/list/list.ts'
-import {officialsAddress, personnelTypes} from '../official/official.ts'
+import {officialsPath, personnelTypes} from '../official/official.ts'
 import {positionLevels, positionTypes} from '../position/position-level.ts'
 
-export const retirementsAddress = `${officialsAddress}/retirements`
+export const retirementsPath = `${officialsPath}/retirements`
 
 const yearsAhead = 10
 

@@ -1,12 +1,12 @@
 // The notice (ประกาศ) of those who retire at the end of a fiscal year, with a list attached.
 import {addDays, fiscalYearEnd, formatDay, fullName} from '#thai'
 import {civilServant, postName} from '../official/official.ts'
-import {addressOf} from '../position/position-list.ts'
+import {pathOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
-import {retirementsAddress} from './retirement-filter.ts'
+import {retirementsPath} from './retirement-filter.ts'
 import type {Retirement} from './retirements.store.ts'
 
-export const noticeAddress = `${retirementsAddress}/notice`
+export const noticePath = `${retirementsPath}/notice`
 
 type Notice = {year: number; rows: readonly Retirement[]; directory: Directory; signature: string[]}
 
@@ -21,7 +21,7 @@ export function retirementNotice({year, rows, directory, signature}: Notice) {
   return {
     title: `ประกาศ${province} ${subject}`,
     crumbs: [],
-    back: addressOf(retirementsAddress, [
+    back: pathOf(retirementsPath, [
       ['from', String(year)],
       ['to', String(year)],
     ]),

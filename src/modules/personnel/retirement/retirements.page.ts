@@ -2,14 +2,14 @@ import type {Translate} from '#core'
 import {type Day, daysBetween, fullName} from '#thai'
 import type {Filtered} from '#web'
 import {writePlace} from '../day-place.ts'
-import {levelName, officialAddress, officialsAddress, personnelTypes, postName} from '../official/official.ts'
-import {orderAddress, writtenOrder} from '../order/order.ts'
+import {levelName, officialPath, officialsPath, personnelTypes, postName} from '../official/official.ts'
+import {orderPath, writtenOrder} from '../order/order.ts'
 import {levelsOf, positionLevels, positionTypes} from '../position/position-level.ts'
-import {addressOf} from '../position/position-list.ts'
+import {pathOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
-import {breakdowns, fieldsOf, type RetirementFilter, retirementsAddress} from './retirement-filter.ts'
-import {noticeAddress} from './retirement-notice.page.ts'
+import {breakdowns, fieldsOf, type RetirementFilter, retirementsPath} from './retirement-filter.ts'
+import {noticePath} from './retirement-notice.page.ts'
 import {type YearsTable, yearsTable} from './retirement-years.ts'
 import type {ordersToLeave, Retirement, retirementCounts} from './retirements.store.ts'
 
@@ -64,12 +64,12 @@ export function yearsShown(read: Shown, t: Translate) {
 }
 
 const yearHref = ({filter, years}: Shown, year: number): string =>
-  addressOf(retirementsAddress, fieldsOf({...filter, from: year, to: year}, years))
+  pathOf(retirementsPath, fieldsOf({...filter, from: year, to: year}, years))
 
 export function rowShown(row: Retirement, {directory, today}: {directory: Directory; today: Day}, t: Translate) {
   return {
     id: row.id,
-    href: officialAddress(row.id),
+    href: officialPath(row.id),
     name: fullName(row),
     positionNumber: row.positionNumber,
     position: row.positionTitle,
@@ -86,7 +86,7 @@ type Ordered = {orders: Awaited<ReturnType<typeof ordersToLeave>>; count: number
 
 function orderShown({id}: Retirement, ordered: Ordered | null, t: Translate) {
   const order = ordered?.orders.get(id)
-  return order ? {href: orderAddress(order.id), label: writtenOrder(order) ?? t(`order.state.${order.state}`)} : null
+  return order ? {href: orderPath(order.id), label: writtenOrder(order) ?? t(`order.state.${order.state}`)} : null
 }
 
 export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, t: Translate) {
@@ -97,7 +97,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
   const narrowed = fieldsOf(filter, years, ['by'])
   const chip = (names: string[], label: string) => ({
     label,
-    href: addressOf(retirementsAddress, fieldsOf(without(filter, years, names), years)),
+    href: pathOf(retirementsPath, fieldsOf(without(filter, years, names), years)),
   })
   const isAll = filter.from === years[0] && filter.to === years.at(-1)
   const chips = [
@@ -108,27 +108,27 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
   return {
     title,
     crumbs: [
-      {label: t('personnel.official.list.title'), href: officialsAddress},
+      {label: t('personnel.official.list.title'), href: officialsPath},
       {label: title, href: null},
     ],
     sentence: t('personnel.retirement.sentence', {count, range: rangeWords(filter, t)}),
     chart: yearsShown(read, t),
     tabs: breakdowns.map((by) => ({
       label: t(`personnel.retirement.by.${by}`),
-      href: addressOf(retirementsAddress, fieldsOf({...filter, by}, years)),
+      href: pathOf(retirementsPath, fieldsOf({...filter, by}, years)),
       current: by === filter.by,
     })),
-    filters: {href: addressOf(`${retirementsAddress}/filters`, fields), count: chips.length},
+    filters: {href: pathOf(`${retirementsPath}/filters`, fields), count: chips.length},
     chips,
-    clear: retirementsAddress,
-    print: addressOf(`${retirementsAddress}/print`, fields),
+    clear: retirementsPath,
+    print: pathOf(`${retirementsPath}/print`, fields),
     notice: announces
       ? {
           label: t('personnel.retirement.notice', {year: filter.from}),
-          href: addressOf(noticeAddress, [['year', String(filter.from)]]),
+          href: pathOf(noticePath, [['year', String(filter.from)]]),
         }
       : null,
-    export: exports ? {href: addressOf(`${retirementsAddress}/export.xlsx`, narrowed), count: null} : null,
+    export: exports ? {href: pathOf(`${retirementsPath}/export.xlsx`, narrowed), count: null} : null,
     ordered:
       ordered && count > 0
         ? t('personnel.retirement.ordered', {some: ordered.count, others: count - ordered.count})
@@ -136,7 +136,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
     items: rows.map((row) => ({...rowShown(row, read, t), order: orderShown(row, ordered, t)})),
     next:
       later && last
-        ? addressOf(retirementsAddress, [...fields, ['after', writePlace({...last, day: last.retiresOn ?? ''})]])
+        ? pathOf(retirementsPath, [...fields, ['after', writePlace({...last, day: last.retiresOn ?? ''})]])
         : null,
     total: count,
     empty:
@@ -145,7 +145,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
         : {
             why: t('personnel.retirement.none', {range: rangeWords(filter, t)}),
             todo: null,
-            action: chips.length > 0 ? {label: t('list.clear'), href: retirementsAddress} : null,
+            action: chips.length > 0 ? {label: t('list.clear'), href: retirementsPath} : null,
           },
   }
 }
@@ -173,7 +173,7 @@ export function retirementsPaper(read: RetirementsRead, t: Translate) {
     by: t(`personnel.retirement.by.${filter.by}`),
     items: rows.map((row, at) => ({...rowShown(row, read, t), post: postName(row), place: at + 1})),
     cut: read.later ? t('personnel.retirement.cut', {count: rows.length}) : null,
-    back: addressOf(retirementsAddress, fieldsOf(filter, years)),
+    back: pathOf(retirementsPath, fieldsOf(filter, years)),
   }
 }
 

@@ -6,29 +6,29 @@ import {takeSheet} from '#services/exports'
 import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
 import {readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
-import {addressOf} from '../position/position-list.ts'
+import {pathOf} from '../position/position-list.ts'
 import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
-import {fieldsOf, readRetirementFilter, retirementsAddress, spanOf, yearsFrom} from './retirement-filter.ts'
-import {noticeAddress, retirementNotice} from './retirement-notice.page.ts'
+import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearsFrom} from './retirement-filter.ts'
+import {noticePath, retirementNotice} from './retirement-notice.page.ts'
 import {retirementSheet} from './retirement-workbook.ts'
 import {retirementFilters, retirementsPage, retirementsPaper} from './retirements.page.ts'
 import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
 
 /** The people who leave service in the next ten years, as a page, a print page and a workbook. */
 export function retirementRoutes(router: Routes, deps: Deps): void {
-  router.get(retirementsAddress, async (ctx) => {
+  router.get(retirementsPath, async (ctx) => {
     const read = await readList(ctx as Ctx, deps, pageSize)
     const ordered = await readOrdered(ctx as Ctx, deps, read)
     show(ctx as Ctx, deps, 'personnel/official/retirements', retirementsPage(read, ordered, wordsFor(ctx as Ctx)))
   })
-  router.get(`${retirementsAddress}/print`, async (ctx) => {
+  router.get(`${retirementsPath}/print`, async (ctx) => {
     const read = await readList(ctx as Ctx, deps, onPaper)
     const paper = retirementsPaper(read, translator('th'))
     await showDocument(ctx as Ctx, deps, 'personnel/official/retirements-print', paper)
   })
-  router.get(noticeAddress, (ctx) => printNotice(ctx as Ctx, deps))
-  router.get(`${retirementsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${retirementsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(noticePath, (ctx) => printNotice(ctx as Ctx, deps))
+  router.get(`${retirementsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${retirementsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
 /** The print page holds at most this many names; longer lists need the workbook. */
@@ -104,8 +104,8 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const fields = fieldsOf(filter, years, ['by'])
   const place = {
     list: t('personnel.retirement.many'),
-    action: retirementsAddress,
-    back: addressOf(retirementsAddress, fieldsOf(filter, years)),
+    action: retirementsPath,
+    back: pathOf(retirementsPath, fieldsOf(filter, years)),
     chosen: Object.fromEntries(fields),
     count: fields.length,
     keep: [{name: 'by', value: filter.by}],

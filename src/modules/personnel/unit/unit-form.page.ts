@@ -2,9 +2,9 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import {type Day, formatDay, type Lang} from '#thai'
 import {type FieldDefinition, type FormValues, formModel, type Given, type Option} from '#web'
-import {officialsAddress} from '../official/official.ts'
-import {positionsAddress} from '../position/position.ts'
-import {kindsToOpen, subtreeOf, type Unit, unitsAddress} from './unit.ts'
+import {officialsPath} from '../official/official.ts'
+import {positionsPath} from '../position/position.ts'
+import {kindsToOpen, subtreeOf, type Unit, unitsPath} from './unit.ts'
 import {type Directory, inOfficeOrder} from './unit-directory.ts'
 
 export type UnitFormContext = {given: Given; directory: Directory; today: Day; lang: Lang; t: Translate}
@@ -65,8 +65,8 @@ function page(context: UnitFormContext, unit: Unit | null, form: Form, follows: 
     title: form.title,
     lead: unit ? (directory.get(unit.id)?.label ?? unit.name) : null,
     crumbs: [
-      {label: t('personnel.unit.many'), href: unitsAddress},
-      ...(unit ? [{label: unit.name, href: `${unitsAddress}/${unit.id}`}] : []),
+      {label: t('personnel.unit.many'), href: unitsPath},
+      ...(unit ? [{label: unit.name, href: `${unitsPath}/${unit.id}`}] : []),
       {label: form.title, href: null},
     ],
     action: form.action,
@@ -107,8 +107,8 @@ export function newUnitPage(context: UnitFormContext, parent: Unit | null, provi
   return page(context, null, {
     title: t('personnel.unit.open'),
     submit: t('personnel.unit.openSubmit'),
-    action: unitsAddress,
-    back: parent ? `${unitsAddress}/${parent.id}` : unitsAddress,
+    action: unitsPath,
+    back: parent ? `${unitsPath}/${parent.id}` : unitsPath,
     fields: [
       name,
       abbreviation,
@@ -135,8 +135,8 @@ export function namingPage(context: UnitFormContext, unit: Unit) {
   return page(context, unit, {
     title: t('personnel.unit.verb.rename'),
     submit: t('personnel.unit.renameSubmit'),
-    action: `${unitsAddress}/${unit.id}/naming`,
-    back: `${unitsAddress}/${unit.id}`,
+    action: `${unitsPath}/${unit.id}/naming`,
+    back: `${unitsPath}/${unit.id}`,
     fields: [
       name,
       abbreviation,
@@ -156,8 +156,8 @@ export function placingPage(context: UnitFormContext, unit: Unit) {
     {
       title: t('personnel.unit.verb.move'),
       submit: t('personnel.unit.moveSubmit'),
-      action: `${unitsAddress}/${unit.id}/placing`,
-      back: `${unitsAddress}/${unit.id}`,
+      action: `${unitsPath}/${unit.id}/placing`,
+      back: `${unitsPath}/${unit.id}`,
       fields: [...placing(places(directory, unit.provinceId, unit.id)), since],
       values: {parentId: unit.parentId, reportsToId: unit.reportsToId === unit.parentId ? null : unit.reportsToId},
     },
@@ -173,8 +173,8 @@ export function mergerPage(context: UnitFormContext, unit: Unit, {people, posts,
     {
       title: t('personnel.unit.verb.merge'),
       submit: t('personnel.unit.mergeSubmit'),
-      action: `${unitsAddress}/${unit.id}/merger`,
-      back: `${unitsAddress}/${unit.id}`,
+      action: `${unitsPath}/${unit.id}/merger`,
+      back: `${unitsPath}/${unit.id}`,
       fields: [
         {
           name: 'intoId',
@@ -206,8 +206,8 @@ export function closurePage(context: UnitFormContext, unit: Unit, inside: Inside
     {
       title: t('personnel.unit.verb.close'),
       submit: t('personnel.unit.closeSubmit'),
-      action: `${unitsAddress}/${unit.id}/closure`,
-      back: `${unitsAddress}/${unit.id}`,
+      action: `${unitsPath}/${unit.id}/closure`,
+      back: `${unitsPath}/${unit.id}`,
       fields: [since],
       values: {},
     },
@@ -217,10 +217,10 @@ export function closurePage(context: UnitFormContext, unit: Unit, inside: Inside
   return {...form, refused: null, blocked: blockedBy(unit, inside, t)}
 }
 
-const postsOf = ({id}: Unit) => `${positionsAddress}?${new URLSearchParams({unit: id})}`
+const postsOf = ({id}: Unit) => `${positionsPath}?${new URLSearchParams({unit: id})}`
 
 function blockedBy(unit: Unit, {people, posts, units}: Inside, t: Translate) {
-  const list = `${officialsAddress}?${new URLSearchParams({unit: unit.id})}`
+  const list = `${officialsPath}?${new URLSearchParams({unit: unit.id})}`
   return {
     notice: {
       tone: 'attention',
@@ -229,9 +229,9 @@ function blockedBy(unit: Unit, {people, posts, units}: Inside, t: Translate) {
       items: [
         ...(people > 0 ? [{text: t('personnel.unit.peopleInside', {count: people}), href: list}] : []),
         ...(posts > 0 ? [{text: t('personnel.unit.postsInside', {count: posts}), href: postsOf(unit)}] : []),
-        ...inOfficeOrder(units).map((each) => ({text: each.name, href: `${unitsAddress}/${each.id}`})),
+        ...inOfficeOrder(units).map((each) => ({text: each.name, href: `${unitsPath}/${each.id}`})),
       ],
     },
-    merge: {label: t('personnel.unit.mergeInstead'), href: `${unitsAddress}/${unit.id}/merger`},
+    merge: {label: t('personnel.unit.mergeInstead'), href: `${unitsPath}/${unit.id}/merger`},
   }
 }

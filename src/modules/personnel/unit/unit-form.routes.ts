@@ -5,7 +5,7 @@ import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show,
 import {readForm} from '#web/fields'
 import {closeUnit, moveUnit, openInside, openUnit, renameUnit} from './unit.actions.ts'
 import {allUnits, visibleUnit} from './unit.store.ts'
-import {newUnit, type Unit, unitClosure, unitMerger, unitNaming, unitPlacing, unitsAddress} from './unit.ts'
+import {newUnit, type Unit, unitClosure, unitMerger, unitNaming, unitPlacing, unitsPath} from './unit.ts'
 import {directoryOf} from './unit-directory.ts'
 import {closurePage, mergerPage, namingPage, newUnitPage, placingPage, type UnitFormContext} from './unit-form.page.ts'
 import {unitImportRoutes} from './unit-import.routes.ts'
@@ -14,8 +14,8 @@ import {mergeUnit} from './unit-merger.actions.ts'
 /** The forms that change units, each at its own address. */
 export function unitFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${unitsAddress}/new`,
-    action: unitsAddress,
+    path: `${unitsPath}/new`,
+    action: unitsPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -76,7 +76,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const input = readForm(newUnit, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => `${unitsAddress}/${await openUnit(tx, input)}`)
+  const location = await transact(deps, callerOf(ctx), async (tx) => `${unitsPath}/${await openUnit(tx, input)}`)
   return {location, said: {key: 'personnel.unit.said.opened', values: {name: input.name}}, created: true}
 }
 
@@ -90,7 +90,7 @@ type UnitChange<S extends z.ZodType> = {
 
 function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, change: UnitChange<S>): void {
   formRoute(router, {
-    path: `${unitsAddress}/:id/${change.resource}`,
+    path: `${unitsPath}/:id/${change.resource}`,
     show: async (ctx, given) => {
       const unit = await unitFor(ctx, deps, change.action)
       const {context, units} = await contextOf(ctx, deps, given)
@@ -102,7 +102,7 @@ function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, change: Un
       const input = readForm(change.schema, ctx.state.body)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await change.act(tx, id, input)
-        return `${unitsAddress}/${id}`
+        return `${unitsPath}/${id}`
       })
       return {location, said: {key: `personnel.unit.said.${change.resource}`}}
     },

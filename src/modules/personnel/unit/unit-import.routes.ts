@@ -3,15 +3,15 @@ import {canSome, type Deps} from '#core'
 import {forbidden, newId} from '#lib'
 import {receiveTable, tableField} from '#services/imports'
 import {type Ctx, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
-import {shippedUnits, unitsAddress} from './unit.ts'
+import {shippedUnits, unitsPath} from './unit.ts'
 import {unitKinds} from './unit-kind.ts'
 import {unitsForm} from './unit-table-form.ts'
 
 /** Imports the units of a province from a table, the first step of an installation. */
 export function unitImportRoutes(router: Routes, deps: Deps): void {
-  router.get(`${unitsAddress}/import/example.csv`, (ctx) => sendExample(ctx as Ctx))
+  router.get(`${unitsPath}/import/example.csv`, (ctx) => sendExample(ctx as Ctx))
   formRoute(router, {
-    path: `${unitsAddress}/import`,
+    path: `${unitsPath}/import`,
     show: async (ctx, given) => {
       if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
       show(ctx, deps, 'personnel/unit/import', importPage(ctx, given), given.status)
@@ -34,12 +34,12 @@ function importPage(ctx: Ctx, given: Given) {
   return {
     title,
     crumbs: [
-      {label: t('personnel.unit.many'), href: unitsAddress},
+      {label: t('personnel.unit.many'), href: unitsPath},
       {label: title, href: null},
     ],
-    action: `${unitsAddress}/import`,
-    back: unitsAddress,
-    example: `${unitsAddress}/import/example.csv`,
+    action: `${unitsPath}/import`,
+    back: unitsPath,
+    example: `${unitsPath}/import/example.csv`,
     submit: t('personnel.unit.import.submit'),
     columns: unitsForm.columns.map(({field: name, heading}) => ({
       heading,

@@ -5,7 +5,7 @@ import {renewAbilities} from '#services/accounts'
 import {answeredBy, answersOf, type Intake, refuseUnread, remember, tableIn, toldQuestions} from '#services/imports'
 import {unitLookup} from '../workbook/unit-lookup.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
-import {placeProblems, type Unit, unitsAddress} from './unit.ts'
+import {placeProblems, type Unit, unitsPath} from './unit.ts'
 import {unlessAbbreviationTaken} from './unit-change.actions.ts'
 import {bare, registered, type UnitLine, unitLines} from './unit-table.ts'
 import {type UnitField, unitsForm} from './unit-table-form.ts'
@@ -18,11 +18,11 @@ export async function unitsIntake(_parts: Deps, {ability}: Caller): Promise<Inta
   return {
     // the first table comes before any province, so the answers are those of the installation
     office: {area: 'personnel', unitId: null},
-    from: {label: 'personnel.unit.import.title', href: `${unitsAddress}/import`},
+    from: {label: 'personnel.unit.import.title', href: `${unitsPath}/import`},
     form: unitsForm,
     atOnce: true,
     take: async (tx, _, table) => ({
-      location: unitsAddress,
+      location: unitsPath,
       said: {key: 'personnel.unit.said.imported', values: await seedTable(tx, table)},
     }),
   }

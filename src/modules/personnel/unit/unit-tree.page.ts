@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {type Day, searchText} from '#thai'
-import {linkOf, type Tree, trees, type Unit, unitsAddress} from './unit.ts'
+import {linkOf, type Tree, trees, type Unit, unitsPath} from './unit.ts'
 import {inOfficeOrder} from './unit-directory.ts'
 
 export type UnitsAsked = {tree: Tree; on: Day | null; text: string}
@@ -28,7 +28,7 @@ export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
     crumbs: [{label: title, href: null}],
     sentence: sentenceOf(read, shown.length, t),
     search: {
-      action: unitsAddress,
+      action: unitsPath,
       q: asked.text,
       label: t('personnel.unit.search'),
       placeholder: t('personnel.unit.searchPlaceholder'),
@@ -36,7 +36,7 @@ export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
     },
     tabs: trees.map((tree) => ({
       label: t(`personnel.unit.tree.${tree}`),
-      href: addressOf(fields({...asked, tree})),
+      href: pathOf(fields({...asked, tree})),
       current: tree === asked.tree,
     })),
     tree: asked.tree,
@@ -47,7 +47,7 @@ export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
       typed: read.typedDay,
       problem: read.dayProblem,
       keep: fields(asked, ['on']).map(([name, value]) => ({name, value})),
-      back: addressOf(fields(asked, ['on'])),
+      back: pathOf(fields(asked, ['on'])),
     },
     roots,
     items: shown.map(({children: _, isOpen: __, belowLabel: ___, ...unit}) => unit),
@@ -68,8 +68,8 @@ function fields({tree, on, text}: UnitsAsked, without: string[] = []): [string, 
   return all.filter(([name, value]) => value !== '' && !without.includes(name))
 }
 
-const addressOf = (given: [string, string][]): string =>
-  given.length === 0 ? unitsAddress : `${unitsAddress}?${new URLSearchParams(given)}`
+const pathOf = (given: [string, string][]): string =>
+  given.length === 0 ? unitsPath : `${unitsPath}?${new URLSearchParams(given)}`
 
 export type UnitNode = {
   id: string
@@ -106,7 +106,7 @@ function treeOf({units, people, asked}: UnitsRead, t: Translate): UnitNode[] {
     const elsewhere = unit[other] === unit[link] ? null : (byId.get(unit[other] ?? '')?.name ?? null)
     return {
       id: unit.id,
-      href: `${unitsAddress}/${unit.id}`,
+      href: `${unitsPath}/${unit.id}`,
       name: unit.name,
       abbreviation: unit.abbreviation,
       kind: unit.kind,
@@ -143,6 +143,6 @@ function emptyOf(none: boolean, can: Can, t: Translate) {
   return {
     why: t('personnel.unit.noneYet'),
     todo: t(can.import ? 'personnel.unit.importFirst' : 'personnel.unit.askAdministrator'),
-    action: can.import ? {label: t('personnel.unit.import.title'), href: `${unitsAddress}/import`} : null,
+    action: can.import ? {label: t('personnel.unit.import.title'), href: `${unitsPath}/import`} : null,
   }
 }

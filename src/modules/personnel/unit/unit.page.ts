@@ -2,9 +2,9 @@ import {type Ability, type Action, can, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import type {Panel} from '#web'
-import {officialsAddress} from '../official/official.ts'
+import {officialsPath} from '../official/official.ts'
 import type {UnitStateTable} from '../tables.ts'
-import {subtreeOf, type Unit, unitsAddress} from './unit.ts'
+import {subtreeOf, type Unit, unitsPath} from './unit.ts'
 import {inOfficeOrder} from './unit-directory.ts'
 
 export type UnitRead = {
@@ -17,7 +17,7 @@ export type UnitRead = {
   people: ReadonlyMap<string, number> | null
 }
 
-const addressOf = (id: string): string => `${unitsAddress}/${id}`
+const pathOf = (id: string): string => `${unitsPath}/${id}`
 
 export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Translate) {
   const {unit, units, states, history} = read
@@ -28,7 +28,7 @@ export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Transl
     title: unit.name,
     crumbs: crumbsOf(units, unit, t),
     id: unit.id,
-    href: addressOf(unit.id),
+    href: pathOf(unit.id),
     unit,
     state: stateOf(unit, states[0], named, t),
     abbreviation: unit.abbreviation,
@@ -43,13 +43,13 @@ export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Transl
     panels: read.panels,
     history: history.events,
     allHistory: history.all,
-    open: may('open') ? {href: `${unitsAddress}/new?parent=${unit.id}`, label: t('personnel.unit.open')} : null,
+    open: may('open') ? {href: `${unitsPath}/new?parent=${unit.id}`, label: t('personnel.unit.open')} : null,
     menu: verbs.flatMap((verb) =>
       may(verb)
         ? [
             {
               label: t(`personnel.unit.verb.${verb}`),
-              href: `${addressOf(unit.id)}/${resourceOf[verb]}`,
+              href: `${pathOf(unit.id)}/${resourceOf[verb]}`,
               icon: iconOf[verb],
             },
           ]
@@ -65,10 +65,10 @@ function crumbsOf(units: readonly Unit[], unit: Unit, t: Translate) {
   const above: {label: string; href: string | null}[] = []
   for (let each = units.find(({id}) => id === unit.parentId); each; ) {
     const {id, name, parentId} = each
-    above.unshift({label: name, href: addressOf(id)})
+    above.unshift({label: name, href: pathOf(id)})
     each = above.length > units.length ? undefined : units.find((next) => next.id === parentId)
   }
-  return [{label: t('personnel.unit.many'), href: unitsAddress}, ...above, {label: unit.name, href: null}]
+  return [{label: t('personnel.unit.many'), href: unitsPath}, ...above, {label: unit.name, href: null}]
 }
 
 type Named = (id: string | null) => Unit | null
@@ -85,7 +85,7 @@ function factsOf(unit: Unit, named: Named, lang: Lang, t: Translate) {
   const linked = (label: string, above: Unit | null, note: string | null = null) => ({
     label: t(label),
     value: above?.name ?? null,
-    href: above ? addressOf(above.id) : null,
+    href: above ? pathOf(above.id) : null,
     note,
   })
   const plain = (label: string, value: string | null) => ({label: t(label), value, href: null, note: null})
@@ -114,7 +114,7 @@ function peopleOf({unit, units, people}: UnitRead, t: Translate) {
   return {
     count,
     own: people.get(unit.id) ?? null,
-    href: `${officialsAddress}?${new URLSearchParams({unit: unit.id})}`,
+    href: `${officialsPath}?${new URLSearchParams({unit: unit.id})}`,
     label: t('personnel.unit.people', {count}),
   }
 }
@@ -125,7 +125,7 @@ function partsOf({unit, units, people}: UnitRead, t: Translate) {
   const own = open.filter(({parentId}) => parentId === unit.id)
   const answering = open.filter(({parentId, reportsToId}) => parentId !== unit.id && reportsToId === unit.id)
   return [...inOfficeOrder(own), ...inOfficeOrder(answering)].map((each) => ({
-    href: addressOf(each.id),
+    href: pathOf(each.id),
     name: each.name,
     kindName: t(`personnel.unit.kinds.${each.kind}`),
     people: people?.get(each.id) ?? null,

@@ -9,14 +9,14 @@ import {countsOf} from '../official/search/index.ts'
 import {actingPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
 import {allUnits, statesOf, unitsOn, visibleUnit} from './unit.store.ts'
-import {trees, type Unit, unitsAddress} from './unit.ts'
+import {trees, type Unit, unitsPath} from './unit.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
 import {type UnitsAsked, unitsPage} from './unit-tree.page.ts'
 
 export function unitRoutes(router: Routes, deps: Deps): void {
-  router.get(unitsAddress, (ctx) => showUnits(ctx as Ctx, deps))
+  router.get(unitsPath, (ctx) => showUnits(ctx as Ctx, deps))
   unitFormRoutes(router, deps)
-  router.get(`${unitsAddress}/:id`, (ctx) => showUnit(ctx as Ctx, deps))
+  router.get(`${unitsPath}/:id`, (ctx) => showUnit(ctx as Ctx, deps))
 }
 
 async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {

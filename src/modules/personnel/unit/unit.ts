@@ -6,7 +6,7 @@ import {choice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#w
 import type {UnitStateTable, UnitTable} from '../tables.ts'
 import {unitKinds} from './unit-kind.ts'
 
-export const unitsAddress = '/personnel/units'
+export const unitsPath = '/personnel/units'
 
 export type Unit = UnitTable
 

@@ -37,7 +37,7 @@ type Asked = {view?: string; after?: string}
 /** One page of a tab of the rows, by their places. Without a tab in the address, it is the first one that has rows. */
 export function rowsShown<V extends string, R extends {row: number}>(
   views: Readonly<Record<V, readonly R[]>>,
-  address: string,
+  path: string,
   query: Asked,
   label: (view: V, count: number) => string,
 ) {
@@ -47,7 +47,7 @@ export function rowsShown<V extends string, R extends {row: number}>(
   const after = Number(query.after) || 0
   const rest = rows.filter(({row}) => row > after)
   const shown = rest.slice(0, shownRows)
-  const at = (more: Record<string, string>) => `${address}?${new URLSearchParams({view: view ?? '', ...more})}`
+  const at = (more: Record<string, string>) => `${path}?${new URLSearchParams({view: view ?? '', ...more})}`
   const next = rest.length > shownRows ? at({after: String(shown.at(-1)?.row)}) : null
   return {
     view,

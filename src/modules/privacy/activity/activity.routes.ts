@@ -19,12 +19,12 @@ import {ownProvince} from '../law.ts'
 import {paperOf, paperView} from '../paper.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {keepActivity} from './activity.actions.ts'
-import {activitiesAddress, activityAddress, activityRows, activitySubject} from './activity.store.ts'
+import {activitiesPath, activityPath, activityRows, activitySubject} from './activity.store.ts'
 import {type Activity, activitiesOf, bases, factsOf, recordBlocks} from './activity.ts'
 
 const field = fieldsIn('processing')
 const keeps = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'keep', activitySubject)
-const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesAddress}]
+const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesPath}]
 const allOf = async ({db}: Deps, t: Translate) => activitiesOf(await activityRows(db, await ownProvince(db)), t)
 
 function badgeOf({row}: Activity, t: Translate) {
@@ -38,25 +38,25 @@ export const activityCard: CardFor = async (deps, _caller, lang) => {
   const t = translator(lang)
   const all = (await allOf(deps, t)).filter(({row}) => !row?.ended)
   const lead = t('processing.card', {all: all.length, open: all.filter(({row}) => !row).length})
-  return {title: t('processing.many'), lead, href: activitiesAddress, items: []}
+  return {title: t('processing.many'), lead, href: activitiesPath, items: []}
 }
 
 export function activityRoutes(router: Routes, deps: Deps): void {
-  router.get(activitiesAddress, (ctx) => showList(ctx as Ctx, deps))
-  router.get(`${activitiesAddress}/print`, (ctx) => showPaper(ctx as Ctx, deps))
-  for (const path of [`${activitiesAddress}/new`, `${activityAddress(':key')}/edit`])
+  router.get(activitiesPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(`${activitiesPath}/print`, (ctx) => showPaper(ctx as Ctx, deps))
+  for (const path of [`${activitiesPath}/new`, `${activityPath(':key')}/edit`])
     formRoute(router, {
       path,
       show: (ctx, given) => showForm(ctx, deps, given),
       async submit(ctx) {
         const key = ctx.params.key ?? null
         const location = await transact(deps, callerOf(ctx), async (tx) =>
-          activityAddress(await keepActivity(tx, key, ctx.state.body)),
+          activityPath(await keepActivity(tx, key, ctx.state.body)),
         )
         return {location, said: {key: 'privacy.saved'}, ...(key === null && {created: true})}
       },
     })
-  router.get(activityAddress(':key'), (ctx) => showOne(ctx as Ctx, deps))
+  router.get(activityPath(':key'), (ctx) => showOne(ctx as Ctx, deps))
 }
 
 async function opened(ctx: Ctx, deps: Deps): Promise<Activity> {
@@ -68,7 +68,7 @@ async function opened(ctx: Ctx, deps: Deps): Promise<Activity> {
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const t = wordsFor(ctx)
   const rows = (await allOf(deps, t)).map((it) => ({
-    href: activityAddress(it.key),
+    href: activityPath(it.key),
     name: it.name,
     whom: it.whom,
     where: t(it.isOwn ? 'processing.inside' : 'processing.outside'),
@@ -77,8 +77,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'privacy/activities', {
     title: t('processing.many'),
     crumbs: [privacyCrumb(t), {label: t('processing.many'), href: null}],
-    add: keeps(ctx) ? `${activitiesAddress}/new` : null,
-    print: `${activitiesAddress}/print`,
+    add: keeps(ctx) ? `${activitiesPath}/new` : null,
+    print: `${activitiesPath}/print`,
     rows,
   })
 }
@@ -90,7 +90,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...above(t), {label: it.name, href: null}],
     badge: badgeOf(it, t),
     callout: null,
-    ways: keeps(ctx) ? [{label: t('processing.edit'), href: `${activityAddress(it.key)}/edit`, next: !it.row}] : [],
+    ways: keeps(ctx) ? [{label: t('processing.edit'), href: `${activityPath(it.key)}/edit`, next: !it.row}] : [],
     cards: [
       {title: t('processing.one'), facts: factsOf(it, t)},
       {title: t('processing.columns'), facts: await copiedColumns(deps, it.key, lang)},
@@ -115,7 +115,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     long('safeguards', 2000, {optional: true}),
     ...(it && !it.isOwn ? [field('ended', 'checkbox', {optional: true})] : []),
   ]
-  const back = it ? activityAddress(it.key) : activitiesAddress
+  const back = it ? activityPath(it.key) : activitiesPath
   const place = {
     title: it?.name ?? t('processing.add'),
     above: above(t),
@@ -132,6 +132,6 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translator('th')
   const blocks = recordBlocks(await allOf(deps, t), t)
-  const sheet = {title: t('processing.many'), on: deps.clock.today(), back: activitiesAddress, blocks}
+  const sheet = {title: t('processing.many'), on: deps.clock.today(), back: activitiesPath, blocks}
   await showDocument(ctx, deps, paperView, (await paperOf(deps, deps.db, await ownProvince(deps.db), sheet)).model)
 }

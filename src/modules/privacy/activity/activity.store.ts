@@ -1,5 +1,5 @@
 import {entity, type Reader} from '#core'
-import {privacyAddress} from '../privacy.ts'
+import {privacyPath} from '../privacy.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -8,8 +8,8 @@ declare module '#core' {
 }
 
 export const activitySubject = 'ProcessingActivity'
-export const activitiesAddress = `${privacyAddress}/activities`
-export const activityAddress = (key: string): string => `${activitiesAddress}/${key}`
+export const activitiesPath = `${privacyPath}/activities`
+export const activityPath = (key: string): string => `${activitiesPath}/${key}`
 
 /** The record itself is for all whose data it is about; its history is for those who answer for it. */
 export const activities = entity('processingActivity', {
@@ -21,7 +21,7 @@ export const activities = entity('processingActivity', {
   page: {
     label: 'processing.one',
     words: 'processing',
-    href: activityAddress,
+    href: activityPath,
     abilities({allow, provinces}) {
       allow(['read', 'keep'], activitySubject, {unitId: {$in: provinces('privacy-officer')}})
       allow('read', activitySubject, {unitId: {$in: provinces('governor', 'head-of-office')}})

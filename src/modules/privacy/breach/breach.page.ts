@@ -7,8 +7,8 @@ import {stepNames, steps} from './breach.steps.ts'
 import {breaches} from './breach.store.ts'
 import {
   type BreachTable,
-  breachAddress,
-  breachesAddress,
+  breachesPath,
+  breachPath,
   breachSubject,
   owed,
   partsMissing,
@@ -26,7 +26,7 @@ export function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
     : {tone: 'neutral', label: t('dataBreach.noNotice')}
 }
 
-export const breachCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataBreach.many'), href: breachesAddress}]
+export const breachCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataBreach.many'), href: breachesPath}]
 
 export const breachCard: CardFor = async (deps, {ability}, lang) => {
   if (!canSome(ability, 'know', breachSubject)) return null
@@ -36,12 +36,12 @@ export const breachCard: CardFor = async (deps, {ability}, lang) => {
     .filter((row) => owed(row).length > 0)
     .map((row) => {
       const {tone, label} = breachBadge(row, deps, t)
-      return {label: row.title, note: label, href: breachAddress(row.id), tone}
+      return {label: row.title, note: label, href: breachPath(row.id), tone}
     })
   return {
     title: t('dataBreach.many'),
     lead: t('dataBreach.card', {all: rows.length, open: items.length}),
-    href: breachesAddress,
+    href: breachesPath,
     items,
   }
 }
@@ -70,7 +70,7 @@ async function calloutOf(row: BreachTable, deps: Deps, t: Translate) {
 }
 
 export async function breachPage(deps: Deps, row: BreachTable, ability: Ability, lang: Lang) {
-  const [t, address] = [translator(lang), breachAddress(row.id)]
+  const [t, path] = [translator(lang), breachPath(row.id)]
   const at = (instant: string | null) => instant && formatInstant(instant, lang)
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const card = (title: string, values: Record<string, string | null>) => ({
@@ -85,7 +85,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
   const next: string[] = owed(row).map((it) => (it === 'supplement' && partsUnwritten(row).length > 0 ? 'facts' : it))
   const paper = (name: string, label: string) => ({
     label: t(`dataBreach.paper.${label}`),
-    href: `${address}/papers/${name}`,
+    href: `${path}/papers/${name}`,
     next: false,
   })
   return {
@@ -98,7 +98,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
         .filter((name) => steps[name].offered(row) && can(ability, steps[name].action, breachSubject, row))
         .map((name) => ({
           label: t(`dataBreach.step.${name}.title`),
-          href: `${address}/${name}`,
+          href: `${path}/${name}`,
           next: next.includes(name),
         })),
       ...(row.risk === 'none' ? [] : [paper('notice', row.notifiedAt ? 'notice' : 'draft')]),

@@ -4,7 +4,7 @@ import type {Block} from '#services/live-pages'
 import {formatInstant} from '#thai'
 import {paperOf, paperView} from '../paper.ts'
 import {breachById} from './breach.store.ts'
-import {type BreachTable, breachAddress} from './breach.ts'
+import {type BreachTable, breachPath} from './breach.ts'
 
 const follows = 'อยู่ระหว่างตรวจสอบ และจะแจ้งเพิ่มเติมโดยเร็ว'
 
@@ -41,7 +41,7 @@ export const noticePaper: PaperForm = {
       on: row.lastSentOn ?? deps.clock.today(),
       to: 'เลขาธิการคณะกรรมการคุ้มครองข้อมูลส่วนบุคคล',
       letter: row.letter,
-      back: breachAddress(id),
+      back: breachPath(id),
       blocks: [
         sentBefore ? supplementing(row, sentBefore) : opening(row),
         ...numbered({nature: natureOf(row), contact, effects, measures, ...(lateReason && {lateReason})}),
@@ -63,7 +63,7 @@ export const tellingPaper: PaperForm = {
       title: 'แจ้งเหตุการละเมิดข้อมูลส่วนบุคคลและแนวทางการเยียวยา',
       on: row.toldOn,
       to: 'เจ้าของข้อมูลส่วนบุคคล',
-      back: breachAddress(id),
+      back: breachPath(id),
       blocks: [opening(row), ...numbered({nature, effects, measures, remedy, contact}), {text: 'จึงเรียนมาเพื่อทราบ'}],
     })
   },

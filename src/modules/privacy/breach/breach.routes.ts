@@ -25,9 +25,9 @@ import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
 import {noticePaper, tellingPaper} from './breach.papers.ts'
 import {factFields, type StepName, stepNames, steps} from './breach.steps.ts'
 import {breaches} from './breach.store.ts'
-import {breachAddress, breachesAddress, breachSubject} from './breach.ts'
+import {breachesPath, breachPath, breachSubject} from './breach.ts'
 
-const one = breachAddress(':id')
+const one = breachPath(':id')
 
 const openedOrRest = opening(breaches, breachSubject)
 
@@ -54,9 +54,9 @@ const placeOf = (name: string, back: string, t: Translate) => ({
 })
 
 export function breachRoutes(router: Routes, deps: Deps): void {
-  router.get(breachesAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(breachesPath, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${breachesAddress}/new`,
+    path: `${breachesPath}/new`,
     async show(ctx, given) {
       if (!canSome(ctx.state.caller.ability, 'keep', breachSubject)) throw forbidden()
       const t = wordsFor(ctx)
@@ -65,13 +65,13 @@ export function breachRoutes(router: Routes, deps: Deps): void {
         ctx,
         deps,
         'form',
-        formPage(placeOf('new', breachesAddress, t), factFields(null, t), given, t, values),
+        formPage(placeOf('new', breachesPath, t), factFields(null, t), given, t, values),
         given.status,
       )
     },
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
-        breachAddress(await recordBreach(tx, deps, ctx.state.body)),
+        breachPath(await recordBreach(tx, deps, ctx.state.body)),
       )
       return {location, said: {key: 'privacy.saved'}, created: true}
     },
@@ -85,7 +85,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     path: `${one}/:step`,
     show: (ctx, given) => showStep(ctx, deps, given),
     submit: (ctx) =>
-      changing(opened, breachAddress)(ctx, deps, 'privacy.saved', (tx, id) =>
+      changing(opened, breachPath)(ctx, deps, 'privacy.saved', (tx, id) =>
         takeStep(tx, deps, id, stepOf(ctx), {body: ctx.state.body, uploads: uploadsOf(ctx.state.uploads)}),
       ),
   })
@@ -96,7 +96,7 @@ async function showStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {action, offered, fields, values} = steps[name]
   const row = await opened(ctx, deps, action)
   if (!offered(row) && given.values === null) throw conflict('dataBreach.problem.notNow')
-  const back = breachAddress(row.id)
+  const back = breachPath(row.id)
   const above = [...breachCrumbs(t), {label: row.title, href: back}]
   const place = {...placeOf(name, back, t), above, ...(action === 'keep' && {version: row.version})}
   show(ctx, deps, 'form', formPage(place, fields(row, t), given, t, values(row, deps.clock.today())), given.status)
@@ -107,7 +107,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   if (!canSome(caller.ability, 'know', breachSubject)) throw notFound()
   const rows = await breaches.all(deps.db, caller.ability).orderBy('knownAt', 'desc').execute()
   const items = rows.map((row) => ({
-    href: breachAddress(row.id),
+    href: breachPath(row.id),
     name: row.title,
     known: formatInstant(row.knownAt, lang),
     risk: t(`dataBreach.risk.${row.risk}`),
@@ -117,7 +117,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     title: t('dataBreach.many'),
     crumbs: [privacyCrumb(t), {label: t('dataBreach.many'), href: null}],
     lead: t('dataBreach.lead'),
-    add: canSome(caller.ability, 'keep', breachSubject) ? `${breachesAddress}/new` : null,
+    add: canSome(caller.ability, 'keep', breachSubject) ? `${breachesPath}/new` : null,
     addLabel: t('dataBreach.step.new.title'),
     empty: {why: t('dataBreach.none'), todo: null, action: null},
   }

@@ -1,5 +1,5 @@
 import {entity, type Reader} from '#core'
-import {breachAddress, breachSubject} from './breach.ts'
+import {breachPath, breachSubject} from './breach.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -18,7 +18,7 @@ export const breaches = entity('dataBreach', {
   page: {
     label: 'dataBreach.one',
     words: 'dataBreach',
-    href: breachAddress,
+    href: breachPath,
     confidential: true,
     abilities({allow, has, provinces}) {
       allow(['know', 'read', 'keep'], breachSubject, {unitId: {$in: provinces('privacy-officer', 'head-of-office')}})

@@ -1,6 +1,6 @@
 // A breach of personal data: its hours from the moment the office knew, the notice, and telling those concerned.
 import {bangkokDay, type Day} from '#thai'
-import {privacyAddress, type Recorded} from '../privacy.ts'
+import {privacyPath, type Recorded} from '../privacy.ts'
 
 export const breachKinds = ['confidentiality', 'integrity', 'availability'] as const
 export const risks = ['some', 'high', 'none'] as const
@@ -39,8 +39,8 @@ declare module '#core' {
 }
 
 export const breachSubject = 'DataBreach'
-export const breachesAddress = `${privacyAddress}/breaches`
-export const breachAddress = (id: string): string => `${breachesAddress}/${id}`
+export const breachesPath = `${privacyPath}/breaches`
+export const breachPath = (id: string): string => `${breachesPath}/${id}`
 
 export const hourMs = 3_600_000
 export const hoursLater = (instant: string, hours: number): string =>

@@ -1,6 +1,6 @@
 import {type Action, type Caller, can, canSome, type Deps, translator} from '#core'
 import {codeOf} from '#lib'
-import {officialAddress} from '#modules/personnel'
+import {officialPath} from '#modules/personnel'
 import {addDays, bangkokDay, type Day, formatDay, type Lang} from '#thai'
 import {lawOf, ownProvince} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
@@ -10,16 +10,16 @@ import {
   hasCopy,
   ownWays,
   type RequestTable,
-  requestAddress,
   requestBadge,
+  requestPath,
   requestSubject,
-  requestsAddress,
+  requestsPath,
 } from './request.ts'
 
 const pageSize = 50
 
 const itemOf = (row: RequestTable, today: Day, lang: Lang, t = translator(lang)) => ({
-  href: requestAddress(row.id) as string | null,
+  href: requestPath(row.id) as string | null,
   name: row.applicant,
   kind: t(`dataRequest.kind.${row.kind}`),
   receivedOn: row.receivedOn,
@@ -51,13 +51,13 @@ export const requestCard: CardFor = async (deps, caller, lang) => {
     .map(({name, kind, dueOn, href, badge}) => ({
       label: `${name} ${kind}`,
       note: t('dataRequest.due', {day: dueOn}),
-      href: href ?? requestsAddress,
+      href: href ?? requestsPath,
       tone: badge.tone,
     }))
   return {
     title: t('dataRequest.many'),
     lead: t('dataRequest.card', {waiting: waiting.length}),
-    href: requestsAddress,
+    href: requestsPath,
     items,
   }
 }
@@ -74,23 +74,23 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
     .limit(pageSize + 1)
     .execute()
   const items = (rows: RequestTable[]) => rows.map((row) => itemOf(row, today, lang))
-  const next = answered.length > pageSize ? `${requestsAddress}?before=${answered[pageSize - 1]?.id}` : null
+  const next = answered.length > pageSize ? `${requestsPath}?before=${answered[pageSize - 1]?.id}` : null
   return {
     title: t('dataRequest.many'),
     crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: null}],
-    record: canSome(ability, 'record', requestSubject) ? `${requestsAddress}/new` : null,
+    record: canSome(ability, 'record', requestSubject) ? `${requestsPath}/new` : null,
     own: actor.officialId && {...ownWays(actor.officialId), all: null},
     rows: [
       ...items(waiting),
       ...(before ? [] : await correctionItems(deps, caller, lang)),
       ...items(answered.slice(0, pageSize)),
     ],
-    pager: {more: next !== null || before !== null, first: before && requestsAddress, next},
+    pager: {more: next !== null || before !== null, first: before && requestsPath, next},
   }
 }
 
 export function requestPage(row: RequestTable, {ability}: Caller, today: Day, lang: Lang) {
-  const [t, address, until] = [translator(lang), requestAddress(row.id), copyUntil(row)]
+  const [t, path, until] = [translator(lang), requestPath(row.id), copyUntil(row)]
   const may = (action: Action<'DataRequest'>) => can(ability, action, requestSubject, row)
   const way = (name: string, href: string, next = false) => ({label: t(`dataRequest.way.${name}`), href, next})
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
@@ -108,17 +108,17 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
   const title = t(`dataRequest.kind.${row.kind}`)
   return {
     title,
-    crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}, {label: title, href: null}],
+    crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}, {label: title, href: null}],
     badge,
     callout: text && {tone: waits ? badge.tone : 'info', title: null, text, items: []},
     ways: [
-      ...(waits && may('answer') ? [way('answer', `${address}/answer`, true)] : []),
-      ...(waits && may('answer') && may('copy') && officialId ? [way('file', officialAddress(officialId))] : []),
-      ...(waits && may('redate') ? [way('receipt', `${address}/receipt`)] : []),
+      ...(waits && may('answer') ? [way('answer', `${path}/answer`, true)] : []),
+      ...(waits && may('answer') && may('copy') && officialId ? [way('file', officialPath(officialId))] : []),
+      ...(waits && may('redate') ? [way('receipt', `${path}/receipt`)] : []),
       ...(hasCopy(row, today) && may('copy')
-        ? [way('zip', `${address}/copy/zip`, true), way('copy', `${address}/copy`)]
+        ? [way('zip', `${path}/copy/zip`, true), way('copy', `${path}/copy`)]
         : []),
-      ...(waits ? [] : [way('letter', `${address}/letter`)]),
+      ...(waits ? [] : [way('letter', `${path}/letter`)]),
     ],
     cards: [
       card('dataRequest.one', {

@@ -3,7 +3,7 @@ import type {PaperForm} from '#services/documents'
 import {formatDay} from '#thai'
 import {paperOf, paperView} from '../paper.ts'
 import {requestById} from './request.store.ts'
-import {copyUntil, requestAddress} from './request.ts'
+import {copyUntil, requestPath} from './request.ts'
 
 /** The letter with the answer. */
 export const answerPaper: PaperForm = {
@@ -27,7 +27,7 @@ export const answerPaper: PaperForm = {
       on: row.answeredOn,
       to: row.applicant,
       letter: row.letter,
-      back: requestAddress(id),
+      back: requestPath(id),
       blocks: texts.flatMap((text) => (text ? {text} : [])),
     })
   },

@@ -38,19 +38,19 @@ import {
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerPaper} from './request.paper.ts'
 import {requests} from './request.store.ts'
-import {requestAddress, requestKinds, requestSubject, requestsAddress} from './request.ts'
+import {requestKinds, requestPath, requestSubject, requestsPath} from './request.ts'
 
-const one = requestAddress(':id')
+const one = requestPath(':id')
 const field = fieldsIn('dataRequest')
 const files = field('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()})
 
 const opened = opening(requests, requestSubject)
 
 export function requestRoutes(router: Routes, deps: Deps): void {
-  const form = (ctx: Ctx, given: Given, name: string, fields: FieldDefinition[], back = requestsAddress, lead = '') => {
+  const form = (ctx: Ctx, given: Given, name: string, fields: FieldDefinition[], back = requestsPath, lead = '') => {
     const [t, today] = [wordsFor(ctx), formatDay(deps.clock.today(), 'th', 'numeric')]
     const say = (part: string) => t(`dataRequest.form.${name}.${part}`)
-    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}]
+    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
     const place = {
       title: say('title'),
       lead: lead || say('lead'),
@@ -62,19 +62,19 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: today, answeredOn: today}), given.status)
   }
   const received = async (ctx: Ctx, act: (tx: Tx) => Promise<string>) => ({
-    location: await transact(deps, callerOf(ctx), async (tx) => requestAddress(await act(tx))),
+    location: await transact(deps, callerOf(ctx), async (tx) => requestPath(await act(tx))),
     said: {key: 'dataRequest.received'},
     created: true as const,
   })
 
-  router.get(requestsAddress, async (asked) => {
+  router.get(requestsPath, async (asked) => {
     const ctx = asked as Ctx
     const {caller, lang} = ctx.state
     if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
     show(ctx, deps, 'privacy/requests', await requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang))
   })
   formRoute(router, {
-    path: `${requestsAddress}/own`,
+    path: `${requestsPath}/own`,
     async show(ctx, given) {
       if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
       form(ctx, given, 'own', [field('words', 'textarea', {max: 4000, optional: true})])
@@ -82,7 +82,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     submit: (ctx) => received(ctx, (tx) => askToSee(tx, deps, ctx.state.body)),
   })
   formRoute(router, {
-    path: `${requestsAddress}/new`,
+    path: `${requestsPath}/new`,
     async show(ctx, given) {
       if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
       const t = wordsFor(ctx)
@@ -113,17 +113,10 @@ export function requestRoutes(router: Routes, deps: Deps): void {
         field('letter', 'text', {max: 120, optional: true}),
         files,
       ]
-      form(
-        ctx,
-        given,
-        'answer',
-        fields,
-        requestAddress(row.id),
-        t(`dataRequest.answering.${what}`, {name: row.applicant}),
-      )
+      form(ctx, given, 'answer', fields, requestPath(row.id), t(`dataRequest.answering.${what}`, {name: row.applicant}))
     },
     submit: (ctx) =>
-      changing(opened, requestAddress)(ctx, deps, 'privacy.saved', (tx, id) =>
+      changing(opened, requestPath)(ctx, deps, 'privacy.saved', (tx, id) =>
         answerRequest(tx, deps, id, ctx.state.body, uploadsOf(ctx.state.uploads)),
       ),
   })
@@ -131,16 +124,10 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     path: `${one}/receipt`,
     async show(ctx, given) {
       const {id} = await opened(ctx, deps, 'redate')
-      form(
-        ctx,
-        given,
-        'receipt',
-        [field('receivedOn', 'date'), field('reason', 'text', {max: 500})],
-        requestAddress(id),
-      )
+      form(ctx, given, 'receipt', [field('receivedOn', 'date'), field('reason', 'text', {max: 500})], requestPath(id))
     },
     submit: (ctx) =>
-      changing(opened, requestAddress)(ctx, deps, 'privacy.saved', (tx, id) =>
+      changing(opened, requestPath)(ctx, deps, 'privacy.saved', (tx, id) =>
         correctReceipt(tx, deps, id, ctx.state.body),
       ),
   })
@@ -162,7 +149,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
 async function taken(ctx: Ctx, deps: Deps) {
   const [{id}, {caller}] = [await opened(ctx, deps, 'copy'), ctx.state]
   const row = await transact(deps, caller, (tx) => noteCopy(tx, id))
-  return copyOf(deps, caller, {...row, back: requestAddress(id)})
+  return copyOf(deps, caller, {...row, back: requestPath(id)})
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
@@ -170,7 +157,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = wordsFor(ctx)
-    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}]
+    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
     return showDestroyed(ctx, deps, {
       subject: requestSubject,
       id,

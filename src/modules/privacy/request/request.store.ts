@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, entity, lockRow, namesFrom, type Reader, translator} from '#core'
-import {requestAddress, requestSubject} from './request.ts'
+import {requestPath, requestSubject} from './request.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -22,7 +22,7 @@ export const requests = entity('dataRequest', {
   page: {
     label: 'dataRequest.one',
     words: 'dataRequest',
-    href: requestAddress,
+    href: requestPath,
     confidential: true,
     abilities({allow, forbid, provinces, actor: {officialId}}) {
       const keepers = provinces('privacy-officer', 'head-of-office')

@@ -1,9 +1,9 @@
 // A person's request to see or to correct the data that the office keeps of him.
 
 import type {Translate} from '#core'
-import {officialAddress} from '#modules/personnel'
+import {officialPath} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
-import {privacyAddress, type Recorded} from '../privacy.ts'
+import {privacyPath, type Recorded} from '../privacy.ts'
 
 export const requestKinds = ['see', 'correct'] as const
 
@@ -35,14 +35,14 @@ declare module '#core' {
 }
 
 export const requestSubject = 'DataRequest'
-export const requestsAddress = `${privacyAddress}/requests`
-export const requestAddress = (id: string): string => `${requestsAddress}/${id}`
+export const requestsPath = `${privacyPath}/requests`
+export const requestPath = (id: string): string => `${requestsPath}/${id}`
 
 /** What an official can ask of his own data. */
 export const ownWays = (officialId: string) => ({
-  see: `${requestsAddress}/own`,
-  correct: `${officialAddress(officialId)}/correction-requests/new`,
-  all: requestsAddress,
+  see: `${requestsPath}/own`,
+  correct: `${officialPath(officialId)}/correction-requests/new`,
+  all: requestsPath,
 })
 
 /** A copy is drawn when it is taken, so a request must not open it for ever. */

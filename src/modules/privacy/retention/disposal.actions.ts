@@ -15,8 +15,8 @@ import {
   destroyJob,
   directKinds,
   disposableOf,
-  disposalAddress,
   disposalPaper,
+  disposalPath,
   disposalSubject,
   isHeld,
   isLive,
@@ -153,5 +153,5 @@ export const destroyListed: JobRunner = async (deps, {payload, caller, progress,
   await onList((tx, list) => disposals.change(tx, list, {state: 'destroyed', destroyedOn: tx.today}, 'destroyed'))
   const destroyed = (await linesOf(deps.db, id)).filter(({fate}) => fate === 'destroyed').length
   const said = {key: 'disposal.done', values: {destroyed, kept: all.length - destroyed}}
-  return {location: disposalAddress(id), open: {key: 'disposal.open'}, said}
+  return {location: disposalPath(id), open: {key: 'disposal.open'}, said}
 }

@@ -6,7 +6,7 @@ import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, linesOf} from './retention.store.ts'
 import {
   type DisposalTable,
-  disposalAddress,
+  disposalPath,
   disposalSubject,
   keptUntil,
   type LineTable,
@@ -50,7 +50,7 @@ export const proposedList: PaperKind = {
     },
     {id: 'direct', label: 'role.governor', steps: [{office: 'governor', kind: 'decision'}]},
   ],
-  href: disposalAddress,
+  href: disposalPath,
   doubt: async (_db, _id, t) => leastInWords(t),
   async draw(db, id) {
     const list = await disposalById(db, id)

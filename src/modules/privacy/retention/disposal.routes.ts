@@ -1,6 +1,6 @@
 import {can, type Deps, type Translate, transact, translator} from '#core'
 import {conflict} from '#lib'
-import {decisionAddress, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
+import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {bangkokDay, formatDay} from '#thai'
@@ -15,9 +15,9 @@ import {
   crumbsTo,
   type DisposalTable,
   disposableOf,
-  disposalAddress,
+  disposalPath,
   disposalSubject,
-  disposalsAddress,
+  disposalsPath,
   isLive,
   keptUntil,
   type LineTable,
@@ -25,15 +25,15 @@ import {
   listBadge,
   listNumber,
   placeOf,
-  retentionAddress,
+  retentionPath,
 } from './retention.ts'
 
-const one = disposalAddress(':id')
+const one = disposalPath(':id')
 
 const openList = opening(disposals, disposalSubject)
 
 export function disposalRoutes(router: Routes, deps: Deps): void {
-  router.get(disposalsAddress, (ctx) => showLists(ctx as Ctx, deps))
+  router.get(disposalsPath, (ctx) => showLists(ctx as Ctx, deps))
   router.get(one, (ctx) => showList(ctx as Ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
@@ -56,7 +56,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const [{id}, given] = [await openList(ctx, deps, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
       await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, given))
-      return {location: disposalAddress(id), said: {key: 'disposal.give-up.said'}}
+      return {location: disposalPath(id), said: {key: 'disposal.give-up.said'}}
     },
   })
 }
@@ -66,7 +66,7 @@ const titleOf = (list: DisposalTable, t: Translate) => t('disposal.title', {numb
 async function showLists(ctx: Ctx, deps: Deps): Promise<void> {
   const [ability, t] = [mustKnow(ctx), wordsFor(ctx)]
   const items = (await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()).map((list) => ({
-    href: disposalAddress(list.id),
+    href: disposalPath(list.id),
     name: titleOf(list, t),
     under: t(`retention.kind.${list.kind}`),
     listed: formatDay(bangkokDay(list.recordedAt), ctx.state.lang, 'short'),
@@ -75,7 +75,7 @@ async function showLists(ctx: Ctx, deps: Deps): Promise<void> {
   const empty = {
     why: t('disposal.none'),
     todo: t('disposal.todo'),
-    action: {label: t('retention.many'), href: retentionAddress},
+    action: {label: t('retention.many'), href: retentionPath},
   }
   const page = listPage(
     {...placeOf('disposal', t), empty},
@@ -109,7 +109,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     timelineFor(deps, caller, disposalSubject, list.id, lang),
     disposableOf(deps, list.kind),
   ])
-  const [address, keeps] = [disposalAddress(list.id), can(caller.ability, 'keep', disposalSubject, list)]
+  const [path, keeps] = [disposalPath(list.id), can(caller.ability, 'keep', disposalSubject, list)]
   const hrefOf = keeps ? deps.modules.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
   const isKnown = paper && (await knownDecision(deps.db, caller.ability, paper.id))
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
@@ -128,13 +128,11 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...crumbsTo('disposal', t), {label: listNumber(list), href: null}],
     badge: listBadge(list, t),
     lead: t(`disposal.next.${list.state}`),
-    destroy: keeps && list.state === 'approved' ? `${address}/destroy` : null,
+    destroy: keeps && list.state === 'approved' ? `${path}/destroy` : null,
     menu: [
-      {label: t('disposal.print'), href: `${address}/print`, icon: 'printer'},
-      ...(isKnown ? [{label: t('disposal.paper'), href: decisionAddress(paper.id), icon: 'file'}] : []),
-      ...(keeps && isLive(list)
-        ? [{label: t('disposal.give-up.title'), href: `${address}/give-up`, icon: 'close'}]
-        : []),
+      {label: t('disposal.print'), href: `${path}/print`, icon: 'printer'},
+      ...(isKnown ? [{label: t('disposal.paper'), href: decisionPath(paper.id), icon: 'file'}] : []),
+      ...(keeps && isLive(list) ? [{label: t('disposal.give-up.title'), href: `${path}/give-up`, icon: 'close'}] : []),
     ],
     facts: Object.entries(facts).map(([name, value]) => ({
       label: t(`disposal.field.${name}`),
@@ -161,7 +159,7 @@ async function showStep(ctx: Ctx, deps: Deps, given: Given, step: string, name: 
   const [list, t] = [await openList(ctx, deps, 'keep'), wordsFor(ctx)]
   if (given.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
     throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
-  const [{going, held}, back] = [await standing(deps, list, t), disposalAddress(list.id)]
+  const [{going, held}, back] = [await standing(deps, list, t), disposalPath(list.id)]
   const place = {
     title: t(`disposal.${step}.title`),
     above: [...crumbsTo('disposal', t), {label: listNumber(list), href: back}],
@@ -190,7 +188,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'privacy/retention/print', {
     title: listTitle(list),
     crumbs: [],
-    back: disposalAddress(list.id),
+    back: disposalPath(list.id),
     office: (await officeNames(deps, deps.db, list.unitId)).office,
     kind: thai(`retention.kind.${list.kind}`),
     years: list.years,

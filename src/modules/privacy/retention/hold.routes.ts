@@ -21,9 +21,9 @@ import {opening} from '../opening.ts'
 import {kindsToHold, mayHoldPeople, placeHold, releaseHold, releaseInput, type Scope, scopes} from './hold.actions.ts'
 import {mustKnow} from './period.routes.ts'
 import {holds} from './retention.store.ts'
-import {crumbsTo, holdAddress, holdName, holdSubject, holdsAddress, placeOf} from './retention.ts'
+import {crumbsTo, holdName, holdPath, holdSubject, holdsPath, placeOf} from './retention.ts'
 
-const newAddress = (scope: Scope) => `${holdsAddress}/new/${scope}`
+const newPath = (scope: Scope) => `${holdsPath}/new/${scope}`
 
 const openHold = opening(holds, holdSubject)
 
@@ -36,27 +36,27 @@ async function offeredTo({state: {caller}}: Ctx, deps: Deps, scope: Scope): Prom
 }
 
 export function holdRoutes(router: Routes, deps: Deps): void {
-  router.get(holdsAddress, (ctx) => showHolds(ctx as Ctx, deps))
+  router.get(holdsPath, (ctx) => showHolds(ctx as Ctx, deps))
   for (const scope of scopes)
     formRoute(router, {
-      path: newAddress(scope),
+      path: newPath(scope),
       show: (ctx, given) => showForm(ctx, deps, scope, given),
       async submit(ctx) {
         if (!(await offeredTo(ctx, deps, scope))) throw notFound()
         const location = await transact(deps, callerOf(ctx), async (tx) =>
-          holdAddress(await placeHold(tx, deps, scope, ctx.state.body)),
+          holdPath(await placeHold(tx, deps, scope, ctx.state.body)),
         )
         return {location, said: {key: 'hold.said'}, created: true}
       },
     })
-  router.get(holdAddress(':id'), (ctx) => showHold(ctx as Ctx, deps))
+  router.get(holdPath(':id'), (ctx) => showHold(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${holdAddress(':id')}/release`,
+    path: `${holdPath(':id')}/release`,
     show: (ctx, given) => showRelease(ctx, deps, given),
     async submit(ctx) {
       const [{id}, given] = [await openHold(ctx, deps, 'release'), readForm(releaseInput, ctx.state.body)]
       await transact(deps, callerOf(ctx), (tx) => releaseHold(tx, id, given))
-      return {location: holdAddress(id), said: {key: 'hold.release.said'}}
+      return {location: holdPath(id), said: {key: 'hold.release.said'}}
     },
   })
 }
@@ -70,7 +70,7 @@ async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
   const items = rows
     .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
     .map((hold) => ({
-      href: holdAddress(hold.id),
+      href: holdPath(hold.id),
       name: holdName(hold, t),
       under: hold.reason,
       placed: formatDay(bangkokDay(hold.recordedAt), ctx.state.lang, 'short'),
@@ -79,7 +79,7 @@ async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
   const menu = []
   for (const scope of scopes)
     if (await offeredTo(ctx, deps, scope))
-      menu.push({label: t(`hold.new.${scope}`), href: newAddress(scope), icon: 'lock'})
+      menu.push({label: t(`hold.new.${scope}`), href: newPath(scope), icon: 'lock'})
   const [first, ...others] = menu
   const empty = {why: t('hold.none'), todo: null, action: null}
   const place = {...placeOf('hold', t), add: first?.href ?? null, addLabel: first?.label ?? '', menu: others, empty}
@@ -112,8 +112,8 @@ async function showForm(ctx: Ctx, deps: Deps, scope: Scope, given: Given): Promi
     above: crumbsTo('hold', t),
     lead: t(`hold.keeps.${scope}`),
     verb: t('hold.verb'),
-    action: newAddress(scope),
-    back: holdsAddress,
+    action: newPath(scope),
+    back: holdsPath,
   }
   show(ctx, deps, 'form', formPage(place, fields, given, t, kinds.length === 1 ? {kind: kinds[0]} : {}), given.status)
 }
@@ -131,7 +131,7 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...crumbsTo('hold', t), {label: holdName(hold, t), href: null}],
     badge: badgeOf(hold, t),
     lead: t(releasedOn ? 'hold.release.said' : `hold.keeps.${hold.scope}`),
-    release: mayRelease ? `${holdAddress(hold.id)}/release` : null,
+    release: mayRelease ? `${holdPath(hold.id)}/release` : null,
     facts: Object.entries(facts).map(([name, value]) => ({
       label: t(`hold.field.${name}`),
       value,
@@ -145,7 +145,7 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
 async function showRelease(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [hold, t] = [await openHold(ctx, deps, 'release'), wordsFor(ctx)]
   if (hold.releasedOn && given.values === null) throw conflict('hold.problem.released')
-  const back = holdAddress(hold.id)
+  const back = holdPath(hold.id)
   const place = {
     title: t('hold.release.title'),
     above: [...crumbsTo('hold', t), {label: holdName(hold, t), href: back}],

@@ -4,12 +4,12 @@ import {later} from '#lib'
 import {approvedLists, disposals, holds, periods} from './retention.store.ts'
 import {
   destroyJob,
-  disposalAddress,
   disposalPaper,
+  disposalPath,
   disposalSubject,
   listNumber,
   periodSubject,
-  retentionAddress,
+  retentionPath,
 } from './retention.ts'
 
 export const retention: Module = {
@@ -20,7 +20,7 @@ export const retention: Module = {
   jobs: {[destroyJob]: later(async () => (await import('./disposal.actions.ts')).destroyListed)},
   tiles: async (_parts, {ability}) =>
     canSome(ability, 'keep', disposalSubject) && !canSome(ability, 'keep', periodSubject)
-      ? [{label: {key: 'retention.many'}, count: null, href: retentionAddress, tone: 'neutral', icon: 'trash'}]
+      ? [{label: {key: 'retention.many'}, count: null, href: retentionPath, tone: 'neutral', icon: 'trash'}]
       : [],
   async tasks({db}, {ability}) {
     const lists = canSome(ability, 'keep', disposalSubject) ? await approvedLists(db, ability) : []
@@ -29,7 +29,7 @@ export const retention: Module = {
       .map((list) => ({
         label: {key: 'disposal.destroy.title'},
         about: {key: 'disposal.title', values: {number: listNumber(list)}},
-        href: disposalAddress(list.id),
+        href: disposalPath(list.id),
         dueOn: null,
         ...(list.approvedOn && {cameOn: list.approvedOn}),
       }))

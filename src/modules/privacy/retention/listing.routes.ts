@@ -20,22 +20,22 @@ import {readForm} from '#web/fields'
 import * as act from './disposal.actions.ts'
 import {
   crumbsTo,
-  disposalAddress,
+  disposalPath,
   disposalSubject,
   leastInWords,
   mostLines,
-  newDisposalAddress,
-  retentionAddress,
+  newDisposalPath,
+  retentionPath,
 } from './retention.ts'
 
 export function listingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: newDisposalAddress(':kind'),
+    path: newDisposalPath(':kind'),
     show: (ctx, given) => showRunOut(ctx, deps, given),
     async submit(ctx) {
       const [kind, given] = [await kindToList(ctx, deps), readForm(act.listInput, ctx.state.body)]
       const location = await transact(deps, callerOf(ctx), async (tx) =>
-        disposalAddress(await act.listForDisposal(tx, deps, kind, given)),
+        disposalPath(await act.listForDisposal(tx, deps, kind, given)),
       )
       return {location, said: {key: 'disposal.new.said'}, created: true}
     },
@@ -83,8 +83,8 @@ async function showRunOut(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above,
     lead,
     verb: t('disposal.new.verb'),
-    action: newDisposalAddress(kind),
-    back: retentionAddress,
+    action: newDisposalPath(kind),
+    back: retentionPath,
   }
   show(ctx, deps, 'form', formPage(place, fields, given, t, {records: records.map(({id}) => id)}), given.status)
 }

@@ -24,12 +24,12 @@ import {
   law,
   leastInWords,
   mostYears,
-  newDisposalAddress,
+  newDisposalPath,
   passing,
-  periodAddress,
+  periodPath,
   periodSubject,
   placeOf,
-  retentionAddress,
+  retentionPath,
 } from './retention.ts'
 
 const periodInput = z.object({
@@ -51,9 +51,9 @@ function kindToSet(ctx: Ctx) {
 }
 
 export function periodRoutes(router: Routes, deps: Deps): void {
-  router.get(retentionAddress, (ctx) => showPeriods(ctx as Ctx, deps))
+  router.get(retentionPath, (ctx) => showPeriods(ctx as Ctx, deps))
   formRoute(router, {
-    path: periodAddress(':kind'),
+    path: periodPath(':kind'),
     show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const [{kind}, {version, ...given}] = [kindToSet(ctx), readForm(periodInput, ctx.state.body)]
@@ -64,7 +64,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
         if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
         await periods.put(tx, own, {unitId, kind, ...given}, 'changed')
       })
-      return {location: retentionAddress, said: {key: 'retention.said'}}
+      return {location: retentionPath, said: {key: 'retention.said'}}
     },
   })
 }
@@ -88,7 +88,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
       ? {tone: 'attention', label: t('hold.state.held')}
       : {tone: way === 'list' || way === 'night' ? 'info' : 'neutral', label: t(`retention.way.${way}`)},
     change: null as string | null,
-    list: way === 'list' && can(ability, 'keep', disposalSubject, {kind, unitId}) ? newDisposalAddress(kind) : null,
+    list: way === 'list' && can(ability, 'keep', disposalSubject, {kind, unitId}) ? newDisposalPath(kind) : null,
   })
   const papers = kinds.map(({kind, years}) => {
     if (years === null) return row(kind, 'never', t('retention.forEver'), t('retention.basis.practice'))
@@ -96,7 +96,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${law.certainty}`)
     return {
       ...row(kind, 'list', t('retention.years', {years: set?.years ?? years}), basis),
-      change: canSome(ability, 'keep', periodSubject) ? periodAddress(kind) : null,
+      change: canSome(ability, 'keep', periodSubject) ? periodPath(kind) : null,
     }
   })
   const copies = Object.keys(passing).map((kind, at) =>
@@ -122,8 +122,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: crumbsTo('retention', t),
     lead: `${t('retention.changing')} ${leastInWords(t)}`,
     verb: t('retention.verb'),
-    action: periodAddress(kind),
-    back: retentionAddress,
+    action: periodPath(kind),
+    back: retentionPath,
     version: own?.version ?? 0,
   }
   show(ctx, deps, 'form', formPage(place, fields, given, t, {years: String(own?.years ?? years)}), given.status)

@@ -1,16 +1,16 @@
 import {type Abilities, type Ability, entity, namesFrom, type Reader, translator, withEvents} from '#core'
 import {
   directKinds,
-  disposalAddress,
+  disposalPath,
   disposalSubject,
-  holdAddress,
   holdName,
+  holdPath,
   holdSubject,
   kinds,
   listNumber,
   liveStates,
   periodSubject,
-  retentionAddress,
+  retentionPath,
 } from './retention.ts'
 
 declare module '#core' {
@@ -56,7 +56,7 @@ export const periods = entity('retentionPeriod', {
   event: 'privacy.retention',
   name: namesFrom('retentionPeriod', ({kind}) => kindInWords(kind)),
   known: ['kind'],
-  page: {label: 'retention.one', words: 'retention', href: () => retentionAddress, abilities},
+  page: {label: 'retention.one', words: 'retention', href: () => retentionPath, abilities},
 })
 
 const told = {subject: disposalSubject, event: 'privacy.disposal'} as const
@@ -69,7 +69,7 @@ export const disposals = entity('disposal', {
     label: 'disposal.one',
     words: 'disposal',
     table: 'disposal',
-    href: disposalAddress,
+    href: disposalPath,
     routine: [`${told.event}.listed`, `${told.event}.settled`],
   },
 })
@@ -88,7 +88,7 @@ export const holds = entity('legalHold', {
   name: namesFrom('legalHold', (row) => holdName(row, translator('th'))),
   untold: ['recordId', 'placedBy'],
   say: {kind: kindInWords},
-  page: {label: 'hold.one', words: 'hold', table: 'legal_hold', href: holdAddress},
+  page: {label: 'hold.one', words: 'hold', table: 'legal_hold', href: holdPath},
 })
 
 export const ownPeriods = (db: Reader) => db.selectFrom('retentionPeriod').selectAll().execute()

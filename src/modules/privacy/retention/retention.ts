@@ -6,7 +6,7 @@ import shipped from '#rules/parameters/retention.json' with {type: 'json'}
 import type {Content, Disposable} from '#services/disposal'
 import type {HoldTable} from '#services/jobs'
 import {addDays, addYears, bareName, type Day, searchText, splitTitle} from '#thai'
-import {privacyAddress, privacyCrumb, type Recorded} from '../privacy.ts'
+import {privacyCrumb, privacyPath, type Recorded} from '../privacy.ts'
 
 declare module '#core' {
   interface Database {
@@ -50,13 +50,13 @@ export const periodSubject = 'RetentionPeriod'
 export const disposalPaper = 'disposal-list'
 export const destroyJob = 'retention.destroy'
 
-export const retentionAddress = `${privacyAddress}/retention`
-export const periodAddress = (kind: string): string => `${retentionAddress}/${kind}`
-export const disposalsAddress = `${privacyAddress}/disposals`
-export const disposalAddress = (id: string): string => `${disposalsAddress}/${id}`
-export const newDisposalAddress = (kind: string): string => `${periodAddress(kind)}/list`
-export const holdsAddress = `${privacyAddress}/holds`
-export const holdAddress = (id: string): string => `${holdsAddress}/${id}`
+export const retentionPath = `${privacyPath}/retention`
+export const periodPath = (kind: string): string => `${retentionPath}/${kind}`
+export const disposalsPath = `${privacyPath}/disposals`
+export const disposalPath = (id: string): string => `${disposalsPath}/${id}`
+export const newDisposalPath = (kind: string): string => `${periodPath(kind)}/list`
+export const holdsPath = `${privacyPath}/holds`
+export const holdPath = (id: string): string => `${holdsPath}/${id}`
 
 export const mostYears = 100
 export const mostLines = 500
@@ -136,7 +136,7 @@ export const listBadge = ({state}: DisposalTable, t: Translate) => ({
   label: t(`disposal.state.${state}`),
 })
 
-const pages = {retention: retentionAddress, disposal: disposalsAddress, hold: holdsAddress}
+const pages = {retention: retentionPath, disposal: disposalsPath, hold: holdsPath}
 
 export const crumbsTo = (page: keyof typeof pages, t: Translate) => [
   privacyCrumb(t),

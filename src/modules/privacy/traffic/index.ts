@@ -4,7 +4,7 @@ import {later} from '#lib'
 import {daysBetween} from '#thai'
 import {keepWriting, writeTraffic} from './recorder.ts'
 import {logs, theLog, wholeSince} from './traffic.store.ts'
-import {dayNow, logSubject, trafficAddress} from './traffic.ts'
+import {dayNow, logSubject, trafficPath} from './traffic.ts'
 
 const label = {th: 'ข้อมูลจราจรทางคอมพิวเตอร์', en: 'traffic log'}
 
@@ -45,7 +45,7 @@ export const traffic: Module = {
   jobs: {[forgetJob]: later(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
   tiles: async (_parts, {ability}) =>
     canSome(ability, 'take', logSubject)
-      ? [{label: {key: 'traffic.one'}, count: null, href: trafficAddress, tone: 'neutral', icon: 'download'}]
+      ? [{label: {key: 'traffic.one'}, count: null, href: trafficPath, tone: 'neutral', icon: 'download'}]
       : [],
   start: async (deps) => keepWriting(deps),
   stop: writeTraffic,

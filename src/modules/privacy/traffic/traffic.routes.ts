@@ -18,7 +18,7 @@ import {
 import {alsoBetween, problemAt, readForm, requiredText, thaiDate} from '#web/fields'
 import {openLog} from './traffic.actions.ts'
 import {countLines, linesBetween} from './traffic.store.ts'
-import {dayNow, logSubject, startOf, trafficAddress} from './traffic.ts'
+import {dayNow, logSubject, startOf, trafficPath} from './traffic.ts'
 
 const mostRows = 200_000
 
@@ -38,7 +38,7 @@ function mustTake({state: {caller}}: Ctx): void {
 
 export function trafficRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: trafficAddress,
+    path: trafficPath,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) => sendLines(ctx, deps),
   })
@@ -48,7 +48,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   mustTake(ctx)
   const [t, today] = [wordsFor(ctx), deps.clock.today()]
   const lead = t('traffic.lead', {days: await readSetting(deps.db, 'traffic.keptDays', today)})
-  const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.verb'), action: trafficAddress, back: '/'}
+  const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.verb'), action: trafficPath, back: '/'}
   const typed = formatDay(dayNow(deps.clock), 'th', 'numeric')
   show(ctx, deps, 'form', formPage(place, fields, given, t, {fromDay: typed, toDay: typed}), given.status)
 }

@@ -24,7 +24,7 @@ export type Line = {
 export type LogTable = {id: string; unitId: string; beganOn: Day; wholeFrom: Day; oldestOn: Day | null}
 
 export const logSubject = 'TrafficLog'
-export const trafficAddress = '/traffic'
+export const trafficPath = '/traffic'
 
 /** Lines bear real instants, also where the legal day stands still. */
 export const dayNow = (clock: Clock): Day => bangkokDay(clock.now())

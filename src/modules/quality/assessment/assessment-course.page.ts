@@ -2,7 +2,7 @@ import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {edition} from '../standard/standard.ts'
-import {assessmentAddress, isOfPast} from './assessment.ts'
+import {assessmentPath, isOfPast} from './assessment.ts'
 import {assessmentName} from './assessment-words.page.ts'
 import {lacksOf} from './practice-rows.page.ts'
 import {aboveAssessment} from './practice-score.page.ts'
@@ -14,7 +14,7 @@ const placeOf = (row: QualityAssessmentTable, verb: string, {lang, t}: PageReade
   lead: t(`assessment.${verb}.lead`, {name: assessmentName(row, lang, t)}),
   verb: t(`assessment.${verb}.submit`),
   above: aboveAssessment(row, lang, t),
-  back: assessmentAddress(row.id),
+  back: assessmentPath(row.id),
   version: row.version,
 })
 
@@ -36,7 +36,7 @@ export function conclusionForm({row, scores}: Concluded, given: Given, reader: P
   const values = result && {percent: result.percent.toFixed(1), band: result.band[lang]}
   return {
     ...formPage(
-      {...placeOf(row, 'conclusionForm', reader), action: `${assessmentAddress(row.id)}/conclusion`},
+      {...placeOf(row, 'conclusionForm', reader), action: `${assessmentPath(row.id)}/conclusion`},
       [
         {name: 'summary', kind: 'textarea', label: 'assessment.summary', max: 8000, rows: 8},
         {name: 'completedOn', kind: 'date', label: 'assessment.fact.completedOn'},
@@ -54,7 +54,7 @@ export function conclusionForm({row, scores}: Concluded, given: Given, reader: P
 
 export const givenUpForm = (row: QualityAssessmentTable, given: Given, reader: PageReader) =>
   formPage(
-    {...placeOf(row, 'giveUp', reader), action: `${assessmentAddress(row.id)}/removal`, grave: true},
+    {...placeOf(row, 'giveUp', reader), action: `${assessmentPath(row.id)}/removal`, grave: true},
     [{name: 'reason', kind: 'textarea', label: 'audit.discard.reason', max: 2000}],
     given,
     reader.t,
@@ -62,7 +62,7 @@ export const givenUpForm = (row: QualityAssessmentTable, given: Given, reader: P
 
 export const sendingForm = (row: QualityAssessmentTable, given: Given, reader: PageReader) =>
   formPage(
-    {...placeOf(row, 'sendingForm', reader), action: `${assessmentAddress(row.id)}/sending`},
+    {...placeOf(row, 'sendingForm', reader), action: `${assessmentPath(row.id)}/sending`},
     [
       {name: 'sentLetter', kind: 'text', label: 'assessment.sentLetter', max: 255},
       {name: 'sentOn', kind: 'date', label: 'assessment.fact.sentOn'},

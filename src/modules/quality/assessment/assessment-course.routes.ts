@@ -3,7 +3,7 @@
 import {type Action, can, type Deps, transact} from '#core'
 import {conflict, forbidden} from '#lib'
 import {proposalForm, readerOf} from '#modules/audit'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {
   actionRoute,
@@ -22,8 +22,8 @@ import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.acti
 import {assessmentPaper, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
 import {
-  assessmentAddress,
-  assessmentsAddress,
+  assessmentPath,
+  assessmentsPath,
   conclusionText,
   givenUp,
   isCompleted,
@@ -40,8 +40,8 @@ import {returnAnswers, sendDraft} from './practice-score.actions.ts'
 import {aboveAssessment} from './practice-score.page.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 
-const one = `${assessmentsAddress}/:id`
-const change = changing(assessmentOf, assessmentAddress, 'assessment.said.')
+const one = `${assessmentsPath}/:id`
+const change = changing(assessmentOf, assessmentPath, 'assessment.said.')
 
 export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
   const seen = (ctx: Ctx) => Number(ctx.state.body.version) || 0
@@ -108,7 +108,7 @@ async function submitGivingUp(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = String(ctx.params.id)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await giveUpAssessment(tx, id, readForm(givenUp, ctx.state.body))
-    return assessmentsAddress
+    return assessmentsPath
   })
   return {location, said: {key: 'assessment.said.givenUp'}}
 }
@@ -119,14 +119,14 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {lang} = ctx.state
   const t = wordsFor(ctx)
   const name = assessmentName(row, lang, t)
-  const asked = {name, back: assessmentAddress(row.id), above: aboveAssessment(row, lang, t)}
+  const asked = {name, back: assessmentPath(row.id), above: aboveAssessment(row, lang, t)}
   show(ctx, deps, 'form', proposalForm({...asked, routes: assessmentPaper.routes}, given, t), given.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await assessmentOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionAddress(await proposeAssessment(tx, deps, id, readForm(proposal, ctx.state.body))),
+    decisionPath(await proposeAssessment(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

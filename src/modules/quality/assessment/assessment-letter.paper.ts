@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {letterheadOf, memo, officeNames, type PaperDocument, postOf} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import {assessmentById} from './assessment.store.ts'
-import {assessmentAddress, isCompleted} from './assessment.ts'
+import {assessmentPath, isCompleted} from './assessment.ts'
 import {assessmentDocument, assessmentTitle} from './assessment-document.ts'
 import {reportedOf} from './read-report.ts'
 import type {QualityAssessmentTable} from './tables.ts'
@@ -24,7 +24,7 @@ export const assessmentLetter: PaperForm = {
     const document = {...content.document, closing: 'จึงเรียนมาเพื่อโปรดทราบ'}
     const day = row.sentOn ?? deps.clock.today()
     const sheet = memo({...content, document, day, to: department, from, letter: row.sentLetter})
-    const model = {...sheet, signer: postOf('governor', names), back: assessmentAddress(id)}
+    const model = {...sheet, signer: postOf('governor', names), back: assessmentPath(id)}
     return {model, named: [{kind: 'Unit', id: row.unitId, name: from}]}
   },
   unkept: unkeptIn('quality-assessment-letter', 'qualityAssessment', 'sentOn'),

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import type {Lang} from '#thai'
 import type {Edition, Scale} from '../standard/standard.ts'
-import {assessmentsAddress, isSelf} from './assessment.ts'
+import {assessmentsPath, isSelf} from './assessment.ts'
 import {externalKind} from './external-kind.ts'
 import {isLow, notApplicable} from './practice-score.ts'
 import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
@@ -57,4 +57,4 @@ export const scoreOptions = (scale: Scale, lang: Lang, t: Translate) => [
 export const bandWords = ({conclusion}: Pick<QualityAssessmentTable, 'conclusion'>, {scale}: Edition, lang: Lang) =>
   scale.conclusion.bands.find(({name}) => name === conclusion)?.[lang] ?? null
 
-export const aboveAssessments = (t: Translate) => [{label: t('assessment.many'), href: assessmentsAddress}]
+export const aboveAssessments = (t: Translate) => [{label: t('assessment.many'), href: assessmentsPath}]

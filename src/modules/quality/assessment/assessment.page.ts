@@ -10,11 +10,11 @@ import type {CycleStepTable} from '../cycle/tables.ts'
 import {isPlanned, isStanding} from '../improvement/improvement.ts'
 import {actionRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
-import {notesAddress} from '../note/assessor-note.ts'
-import {sampleAddress} from '../sample/engagement-sample.ts'
+import {notesPath} from '../note/assessor-note.ts'
+import {samplePath} from '../sample/engagement-sample.ts'
 import {type Edition, standardsOn} from '../standard/standard.ts'
 import {
-  assessmentAddress,
+  assessmentPath,
   awaitsSteps,
   isAssessorsTurn,
   isBeforeReport,
@@ -49,7 +49,7 @@ export type AssessmentRead = {
 export function assessmentPage(read: AssessmentRead, reader: PageReader) {
   const {row, by, scores, steps, ofUnit, actions, earlier, papers, panels, history} = read
   const {ability, lang, t} = reader
-  const address = assessmentAddress(row.id)
+  const path = assessmentPath(row.id)
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const name = assessmentName(row, lang, t)
   return {
@@ -72,7 +72,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
         may('prepare') ? (step) => workOf(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
         reader,
       ),
-    addStep: steps && may('prepare') && !isCompleted(row) ? `${address}/steps/new` : null,
+    addStep: steps && may('prepare') && !isCompleted(row) ? `${path}/steps/new` : null,
     actions: actions && actionRows(actions, reader),
     earlier: actionRows(earlier, reader),
     papers: papers.map((paper) => ({...paper, badge: decisionBadge(paper.state, t)})),
@@ -107,13 +107,13 @@ function guideOf({row, steps}: AssessmentRead, {t}: PageReader) {
     href,
     tone: 'info',
   })
-  return [way('sample', sampleAddress(row.id)), way('notes', notesAddress(row.id))]
+  return [way('sample', samplePath(row.id)), way('notes', notesPath(row.id))]
 }
 
 /** What this reader may do next, the main thing first: an address or a button for each, null for what he may not do. */
 function deeds(read: AssessmentRead, {ability, t}: PageReader) {
   const {row, scores} = read
-  const address = assessmentAddress(row.id)
+  const pagePath = assessmentPath(row.id)
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const open = isOpen(row)
   const {version} = row
@@ -122,7 +122,7 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
   const confirm = (verb: string, path: string, danger?: true) =>
     confirmButton(
       {
-        action: `${address}/${path}`,
+        action: `${pagePath}/${path}`,
         label: t(`assessment.deed.${verb}`),
         what: t(`assessment.deed.${verb}What`),
         version,
@@ -132,26 +132,26 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
     )
   return {
     start: row.state === 'preparing' && may('keep') ? confirm('start', 'start') : null,
-    score: open && may('score') ? `${address}/scores` : null,
+    score: open && may('score') ? `${pagePath}/scores` : null,
     complete,
-    conclude: open && isHeard(row) && may('conclude') ? `${address}/conclusion` : null,
+    conclude: open && isHeard(row) && may('conclude') ? `${pagePath}/conclusion` : null,
     sendDraft:
       row.state === 'scoring' && !isSelf(row) && row.onPaper === 0 && scored && may('conclude')
         ? confirm('sendDraft', 'draft')
         : null,
     returnAnswers: row.state === 'answering' && may('answer') ? confirm('returnAnswers', 'answers') : null,
-    propose: row.state === 'concluded' && may('propose') ? `${address}/proposal` : null,
+    propose: row.state === 'concluded' && may('propose') ? `${pagePath}/proposal` : null,
     reopen: mayReopen(row) && may('conclude') ? confirm('reopen', 'reopening') : null,
-    print: isCompleted(row) ? `${address}/print` : null,
+    print: isCompleted(row) ? `${pagePath}/print` : null,
     menu: [
       ...(row.reportedOn !== null && !isSelf(row)
-        ? [{label: t('assessment.report.letter'), icon: 'mail', href: `${address}/letter`}]
+        ? [{label: t('assessment.report.letter'), icon: 'mail', href: `${pagePath}/letter`}]
         : []),
       ...(row.reportedOn !== null && !isSelf(row) && may('keep')
-        ? [{label: t('assessment.sendingForm.title'), icon: 'pencil', href: `${address}/sending`}]
+        ? [{label: t('assessment.sendingForm.title'), icon: 'pencil', href: `${pagePath}/sending`}]
         : []),
       ...(isBeforeReport(row) && !isCompleted(row) && may('keep')
-        ? [{label: t('assessment.giveUp.title'), icon: 'trash', href: `${address}/removal`}]
+        ? [{label: t('assessment.giveUp.title'), icon: 'trash', href: `${pagePath}/removal`}]
         : []),
     ],
   }
@@ -178,7 +178,7 @@ export function replaced(
     adopt: can(ability, 'keep', 'QualityAssessment', row)
       ? confirmButton(
           {
-            action: `${assessmentAddress(row.id)}/edition`,
+            action: `${assessmentPath(row.id)}/edition`,
             label: t('assessment.replaced.adopt'),
             what: t('assessment.replaced.what', names),
             version: row.version,

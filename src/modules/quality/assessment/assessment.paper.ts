@@ -4,7 +4,7 @@ import type {Reader} from '#core'
 import {auditUnitNames, memorandum, throughDeputy, toGovernor} from '#modules/audit'
 import type {Paper, PaperDocument, PaperKind} from '#services/approvals'
 import {assessmentById} from './assessment.store.ts'
-import {assessmentAddress, assessmentMatter, assessmentSubject} from './assessment.ts'
+import {assessmentMatter, assessmentPath, assessmentSubject} from './assessment.ts'
 import {assessmentTitle} from './assessment-document.ts'
 import {contentNow} from './assessment-letter.paper.ts'
 import {assessmentEnded} from './assessment-report.actions.ts'
@@ -12,7 +12,7 @@ import {assessmentEnded} from './assessment-report.actions.ts'
 export const assessmentSheet = memorandum({
   matter: assessmentMatter,
   subject: assessmentSubject,
-  back: assessmentAddress,
+  back: assessmentPath,
   draw: async (db, id) => contentNow(db, await assessmentById(db, id)),
 })
 
@@ -20,7 +20,7 @@ export const assessmentPaper: PaperKind = {
   label: 'assessment.report.one',
   subject: assessmentSubject,
   routes: [toGovernor, throughDeputy],
-  href: assessmentAddress,
+  href: assessmentPath,
   draw: drawAssessment,
   printed: assessmentSheet,
   ended: assessmentEnded,

@@ -24,9 +24,9 @@ import {beginSelfAssessment, prepareExternalAssessment} from './assessment.actio
 import {assessmentPage} from './assessment.page.ts'
 import {assessments, assessmentsOf, visibleAssessments} from './assessment.store.ts'
 import {
-  assessmentAddress,
-  assessmentsAddress,
-  externalAddress,
+  assessmentPath,
+  assessmentsPath,
+  externalPath,
   isCompleted,
   isSelf,
   newExternalAssessment,
@@ -38,21 +38,21 @@ import {scoresOfAssessments} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 export function assessmentRoutes(router: Routes, deps: Deps): void {
-  router.get(assessmentsAddress, (ctx) => showAssessments(ctx as Ctx, deps))
+  router.get(assessmentsPath, (ctx) => showAssessments(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${assessmentsAddress}/new`,
-    action: assessmentsAddress,
+    path: `${assessmentsPath}/new`,
+    action: assessmentsPath,
     show: (ctx, given) => showNewSelf(ctx, deps, given),
     submit: (ctx) => submitNewSelf(ctx, deps),
   })
   formRoute(router, {
-    path: `${externalAddress}/new`,
-    action: externalAddress,
+    path: `${externalPath}/new`,
+    action: externalPath,
     show: (ctx, given) => showNewExternal(ctx, deps, given),
     submit: (ctx) => submitNewExternal(ctx, deps),
   })
-  router.get(`${assessmentsAddress}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
-  router.get(`${assessmentsAddress}/:id`, (ctx) => showAssessment(ctx as Ctx, deps))
+  router.get(`${assessmentsPath}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
+  router.get(`${assessmentsPath}/:id`, (ctx) => showAssessment(ctx as Ctx, deps))
 }
 
 /** The assessment at this address, if the reader may see it. @throws Refusal not-found */
@@ -91,7 +91,7 @@ async function submitNewSelf(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'prepare', 'QualityAssessment')) throw refused(ctx)
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'prepare', 'QualityAssessment')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    assessmentAddress(await beginSelfAssessment(tx, unit.id, readForm(newSelfAssessment, ctx.state.body).year)),
+    assessmentPath(await beginSelfAssessment(tx, unit.id, readForm(newSelfAssessment, ctx.state.body).year)),
   )
   return {location, said: {key: 'assessment.said.begun'}, created: true}
 }
@@ -117,7 +117,7 @@ async function submitNewExternal(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'QualityAssessment')) throw refused(ctx)
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'QualityAssessment')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    assessmentAddress(await prepareExternalAssessment(tx, unit.id, readForm(newExternalAssessment, ctx.state.body))),
+    assessmentPath(await prepareExternalAssessment(tx, unit.id, readForm(newExternalAssessment, ctx.state.body))),
   )
   return {location, said: {key: 'assessment.said.prepared'}, created: true}
 }

@@ -1,5 +1,5 @@
 import {type Ability, entity, type Reader} from '#core'
-import {assessmentAddress, assessmentSubject, selfKind} from './assessment.ts'
+import {assessmentPath, assessmentSubject, selfKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** What the trail tells of an assessment, and of the rows that belong to it. */
@@ -14,7 +14,7 @@ export const assessments = entity('qualityAssessment', {
     label: 'quality.record.assessment',
     words: 'assessment',
     table: 'quality_assessment',
-    href: assessmentAddress,
+    href: assessmentPath,
     confidential: true,
     // these events are too many for the assessment's own page
     routine: ['quality.assessment.scored', 'quality.assessment.step-changed'],

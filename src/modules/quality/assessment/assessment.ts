@@ -8,9 +8,9 @@ import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
 export const assessmentMatter = 'quality-assessment'
 
 export const assessmentSubject = 'QualityAssessment'
-export const assessmentsAddress = '/audit/quality/assessments'
-export const assessmentAddress = (id: string): string => `${assessmentsAddress}/${id}`
-export const externalAddress = '/audit/quality/external-assessments'
+export const assessmentsPath = '/audit/quality/assessments'
+export const assessmentPath = (id: string): string => `${assessmentsPath}/${id}`
+export const externalPath = '/audit/quality/external-assessments'
 
 export const selfKind = 'self'
 

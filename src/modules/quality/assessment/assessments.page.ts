@@ -6,7 +6,7 @@ import {cyclePanel} from '../cycle/cycle.page.ts'
 import type {Cycle} from '../cycle/cycle.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {edition} from '../standard/standard.ts'
-import {assessmentAddress, assessmentsAddress, externalAddress, forms} from './assessment.ts'
+import {assessmentPath, assessmentsPath, externalPath, forms} from './assessment.ts'
 import {aboveAssessments, assessmentBadge, assessmentName, bandWords} from './assessment-words.page.ts'
 import {externalKinds} from './external-kind.ts'
 import {concluded} from './practice-score.ts'
@@ -27,14 +27,14 @@ export function assessmentsPage({rows, scores, cycle}: Read, {ability, lang, tod
   return {
     title: t('assessment.many'),
     ...qualityTabs('assessments', ability, t),
-    begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsAddress}/new` : null,
-    prepare: canSome(ability, 'keep', 'QualityAssessment') ? `${externalAddress}/new` : null,
+    begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsPath}/new` : null,
+    prepare: canSome(ability, 'keep', 'QualityAssessment') ? `${externalPath}/new` : null,
     comparison:
-      rows.filter(({completedOn}) => completedOn !== null).length > 1 ? `${assessmentsAddress}/comparison` : null,
+      rows.filter(({completedOn}) => completedOn !== null).length > 1 ? `${assessmentsPath}/comparison` : null,
     cycle: cycle && cyclePanel({cycle, rows}, {lang, today, t}),
     items: rows.map((row) => ({
       id: row.id,
-      href: assessmentAddress(row.id),
+      href: assessmentPath(row.id),
       name: assessmentName(row, lang, t),
       kind: row.kind,
       fiscalYear: row.fiscalYear,
@@ -59,8 +59,8 @@ export const newSelfForm = (years: readonly number[], given: Given, t: Translate
       lead: t('assessment.newSelf.lead'),
       verb: t('assessment.newSelf.submit'),
       above: aboveAssessments(t),
-      action: assessmentsAddress,
-      back: assessmentsAddress,
+      action: assessmentsPath,
+      back: assessmentsPath,
     },
     [{name: 'year', kind: 'select', label: 'audit.fiscalYear', blank: null, options: yearOptions(years, t)}],
     given,
@@ -76,8 +76,8 @@ export const newExternalForm = ({years, dueOn, year}: External, given: Given, la
       lead: t('assessment.newExternal.lead'),
       verb: t('assessment.newExternal.submit'),
       above: aboveAssessments(t),
-      action: externalAddress,
-      back: assessmentsAddress,
+      action: externalPath,
+      back: assessmentsPath,
     },
     [
       {

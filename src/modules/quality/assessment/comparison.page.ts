@@ -1,7 +1,7 @@
 // Assessments side by side: what each standard reached in the latest ones.
 import type {PageReader} from '#modules/audit'
 import {type Edition, edition} from '../standard/standard.ts'
-import {assessmentAddress, assessmentsAddress, isSelf} from './assessment.ts'
+import {assessmentPath, assessmentsPath, isSelf} from './assessment.ts'
 import {aboveAssessments, assessmentName, bandWords} from './assessment-words.page.ts'
 import {concluded, type Standing, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -54,12 +54,12 @@ export function comparisonPage({rows, scores, which}: Read, {lang, t}: PageReade
     tabsLabel: t('assessment.comparison.title'),
     tabs: comparisons.map((each) => ({
       label: t(`assessment.comparison.${each}`),
-      href: `${assessmentsAddress}/comparison?which=${each}`,
+      href: `${assessmentsPath}/comparison?which=${each}`,
       current: each === which,
     })),
     columns: columns.map(({row, theirs, result}) => ({
       name: assessmentName(row, lang, t),
-      href: assessmentAddress(row.id),
+      href: assessmentPath(row.id),
       conclusion: bandWords(row, theirs, lang),
       percent: result?.percent.toFixed(1) ?? null,
     })),

@@ -1,13 +1,13 @@
 import {translator} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {assessorsById} from '../assessor/assessor.store.ts'
-import {teamAddress} from '../assessor/assessor.ts'
+import {teamPath} from '../assessor/assessor.ts'
 import {selectionsOf} from '../assessor/selection.store.ts'
 import {type Chosen, staying, teamFacts} from '../assessor/selection.ts'
 import {tieRecords} from '../assessor/tie.store.ts'
 import {tiesOf} from '../assessor/tie.ts'
 import {edition} from '../standard/standard.ts'
-import {assessmentAddress, assessmentSubject} from './assessment.ts'
+import {assessmentPath, assessmentSubject} from './assessment.ts'
 import {assessmentName} from './assessment-words.page.ts'
 import {externalAssessments, standardsRated} from './external-assessment.store.ts'
 import {externalAssessment} from './external-assessment-facts.ts'
@@ -52,7 +52,7 @@ export const judgedExternalAssessment: JudgedSubject = {
       },
     }))
   },
-  mend: (id, fact) => (ofTeam.has(fact) ? teamAddress(id) : assessmentAddress(id)),
+  mend: (id, fact) => (ofTeam.has(fact) ? teamPath(id) : assessmentPath(id)),
   touchedBy: {
     // changes to these may change whether an assessor is independent and qualified
     hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],

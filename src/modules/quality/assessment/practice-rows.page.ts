@@ -3,12 +3,12 @@
 import type {Translate} from '#core'
 import type {Lang} from '#thai'
 import type {Edition} from '../standard/standard.ts'
-import {assessmentAddress, isHeard, isOpen, isSelf} from './assessment.ts'
+import {assessmentPath, isHeard, isOpen, isSelf} from './assessment.ts'
 import {shortBadge} from './assessment-words.page.ts'
 import {highestOf, isLow, type Lack, lackForDraft, lackOf, practicesOf, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-export const practiceAddress = (id: string, code: string): string => `${assessmentAddress(id)}/practices/${code}`
+export const practicePath = (id: string, code: string): string => `${assessmentPath(id)}/practices/${code}`
 
 type Read = {row: QualityAssessmentTable; by: Edition; scores: readonly PracticeScoreTable[]}
 type Words = {lang: Lang; t: Translate}
@@ -26,7 +26,7 @@ export function practiceGroups({row, by, scores}: Read, {lang, t}: Words) {
           code: practice.code,
           name: practice[lang],
           standard: standard[lang],
-          href: practiceAddress(row.id, practice.code),
+          href: practicePath(row.id, practice.code),
           badge: shortBadge(score.score, by.scale, lang, t),
           score: score.score,
           note: score.gap,
@@ -67,7 +67,7 @@ export function lacksOf({row, by, scores}: Read, t: Translate) {
     text: lacks.length > most ? t('assessment.lacksFirst', {count: most}) : null,
     items: lacks
       .slice(0, most)
-      .map(({practice, lack}) => ({text: words(lack, practice), href: `${practiceAddress(row.id, practice)}/edit`})),
+      .map(({practice, lack}) => ({text: words(lack, practice), href: `${practicePath(row.id, practice)}/edit`})),
   }
 }
 
@@ -85,7 +85,7 @@ export function remarksOf({row, by, scores}: Read, mayAnswer: boolean, t: Transl
     const words = score?.[said] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
     if (!score || !words) return []
     const answered = said === 'gap' && score.answer !== null
-    const href = practiceAddress(row.id, code)
+    const href = practicePath(row.id, code)
     return [
       {
         text: t(answered ? 'assessment.remark.answered' : 'assessment.remark.one', {code, words}),

@@ -6,9 +6,9 @@ import {actionRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import {type ShownRead, shownEvidence} from '../readiness/shown-evidence.page.ts'
 import type {Edition} from '../standard/standard.ts'
-import {assessmentAddress, isOpen, isSelf} from './assessment.ts'
+import {assessmentPath, isOpen, isSelf} from './assessment.ts'
 import {aboveAssessments, assessmentName, scoreBadge, scoreOptions} from './assessment-words.page.ts'
-import {practiceAddress} from './practice-rows.page.ts'
+import {practicePath} from './practice-rows.page.ts'
 import {type Practised, practicesOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -32,14 +32,14 @@ const label = (row: QualityAssessmentTable, part: string) =>
 
 export const aboveAssessment = (row: QualityAssessmentTable, lang: Lang, t: Translate) => [
   ...aboveAssessments(t),
-  {label: assessmentName(row, lang, t), href: assessmentAddress(row.id)},
+  {label: assessmentName(row, lang, t), href: assessmentPath(row.id)},
 ]
 
 /** Links to the practices before and after this one, in the edition's order. */
 function neighbours(row: QualityAssessmentTable, by: Edition, code: string) {
   const codes = practicesOf(by).map(({practice}) => practice.code)
   const at = codes.indexOf(code)
-  const link = (other: string | undefined) => (other ? practiceAddress(row.id, other) : null)
+  const link = (other: string | undefined) => (other ? practicePath(row.id, other) : null)
   return {previous: link(at > 0 ? codes[at - 1] : undefined), next: link(codes[at + 1])}
 }
 
@@ -47,7 +47,7 @@ function neighbours(row: QualityAssessmentTable, by: Edition, code: string) {
 export function practicePage({row, by, of, score, before, earlier, shown, panels}: PracticeRead, reader: PageReader) {
   const {ability, lang, t} = reader
   const {standard, practice} = of
-  const address = practiceAddress(row.id, practice.code)
+  const path = practicePath(row.id, practice.code)
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   return {
     title: `${practice.code} ${practice[lang]}`,
@@ -58,15 +58,15 @@ export function practicePage({row, by, of, score, before, earlier, shown, panels
       score.draftScore !== null && score.draftScore !== score.score
         ? t('assessment.draftWas', {score: scoreBadge(score.draftScore, by.scale, lang, t).label})
         : null,
-    edit: isOpen(row) && may('score') ? `${address}/edit` : null,
-    answer: row.state === 'answering' && may('answer') ? `${address}/answer` : null,
+    edit: isOpen(row) && may('score') ? `${path}/edit` : null,
+    answer: row.state === 'answering' && may('answer') ? `${path}/answer` : null,
     parts: [
       ...texts.map((part) => ({id: part, label: t(label(row, part)), text: score[part]})),
       ...(isSelf(row) ? [] : [{id: 'answer', label: t('assessment.part.answer'), text: score.answer}]),
     ],
     before: before.map((each) => ({
       name: assessmentName(each.row, lang, t),
-      href: practiceAddress(each.row.id, practice.code),
+      href: practicePath(each.row.id, practice.code),
       badge: scoreBadge(each.score.score, by.scale, lang, t),
     })),
     earlier: actionRows(earlier, reader),
@@ -96,7 +96,7 @@ const area = (row: QualityAssessmentTable, name: (typeof texts)[number]): FieldD
 export function practiceForm({row, by, of, score, shown}: PracticeRead, given: Given, reader: PageReader) {
   const {lang, t} = reader
   const {standard, practice} = of
-  const address = practiceAddress(row.id, practice.code)
+  const path = practicePath(row.id, practice.code)
   const title = `${practice.code} ${practice[lang]}`
   const page = formPage(
     {
@@ -104,8 +104,8 @@ export function practiceForm({row, by, of, score, shown}: PracticeRead, given: G
       lead: t('assessment.ofStandard', {code: standard.code, name: standard[lang]}),
       verb: t('assessment.saveAndNext'),
       above: aboveAssessment(row, lang, t),
-      action: `${address}/edit`,
-      back: address,
+      action: `${path}/edit`,
+      back: path,
       version: score.version,
     },
     [
@@ -127,15 +127,15 @@ export function practiceForm({row, by, of, score, shown}: PracticeRead, given: G
 }
 
 export function answerForm({row, of, score}: PracticeRead, given: Given, {lang, t}: PageReader) {
-  const address = practiceAddress(row.id, of.practice.code)
+  const path = practicePath(row.id, of.practice.code)
   return formPage(
     {
       title: t('assessment.answer.title', {code: of.practice.code}),
       lead: [score.reason, score.gap, score.remedy].filter(Boolean).join(' · ') || of.practice[lang],
       verb: t('form.save'),
       above: aboveAssessment(row, lang, t),
-      action: `${address}/answer`,
-      back: address,
+      action: `${path}/answer`,
+      back: path,
       version: score.version,
     },
     [{name: 'answer', kind: 'textarea', label: 'assessment.part.answer', optional: true, max: 8000, rows: 6}],

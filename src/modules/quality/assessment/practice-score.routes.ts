@@ -13,8 +13,8 @@ import {addedTo} from '../readiness/shown-evidence.page.ts'
 import {type Edition, edition} from '../standard/standard.ts'
 import {assessmentOf} from './assessment.routes.ts'
 import {assessmentsOf} from './assessment.store.ts'
-import {assessmentAddress, assessmentsAddress, isCompleted, isOpen} from './assessment.ts'
-import {practiceAddress} from './practice-rows.page.ts'
+import {assessmentPath, assessmentsPath, isCompleted, isOpen} from './assessment.ts'
+import {practicePath} from './practice-rows.page.ts'
 import {answerPractice, practiceOf, type ScoreLine, writePractice, writeScores} from './practice-score.actions.ts'
 import {answerForm, type PracticeRead, practiceForm, practicePage} from './practice-score.page.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
@@ -22,7 +22,7 @@ import {answerText, lackForDraft, practicesOf, practiceText, scoresOf} from './p
 import {lineFields, scoreTablePage} from './score-table.page.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-const one = `${assessmentsAddress}/:id`
+const one = `${assessmentsPath}/:id`
 
 /** The subject under which other parts may add panels to a practice's page. */
 const practiceSubject = 'PracticeScore'
@@ -91,7 +91,7 @@ async function submitTable(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await assessmentOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await writeScores(tx, row.id, readLines(edition(row.edition), ctx.state.body))
-    return assessmentAddress(row.id)
+    return assessmentPath(row.id)
   })
   return {location, said: {key: 'assessment.said.scored'}}
 }
@@ -162,7 +162,7 @@ function nextOpen(row: QualityAssessmentTable, scores: readonly PracticeScoreTab
   const order = [...codes.slice(at + 1), ...codes.slice(0, at)]
   const lacking = scores.filter((each) => lackForDraft(each, edition(row.edition).scale))
   const open = order.find((each) => lacking.some(({practice}) => practice === each))
-  return open ? `${practiceAddress(row.id, open)}/edit` : assessmentAddress(row.id)
+  return open ? `${practicePath(row.id, open)}/edit` : assessmentPath(row.id)
 }
 
 async function submitPractice(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -180,7 +180,7 @@ async function submitAnswer(ctx: Ctx, deps: Deps): Promise<Done> {
   const {code} = practiceOf(row, String(ctx.params.practice)).practice
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await answerPractice(tx, row.id, code, readForm(answerText, ctx.state.body))
-    return practiceAddress(row.id, code)
+    return practicePath(row.id, code)
   })
   return {location, said: {key: 'assessment.said.answered'}}
 }

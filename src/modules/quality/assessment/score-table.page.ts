@@ -6,9 +6,9 @@ import {type FieldDefinition, formModel, type Given} from '#web'
 import {percentText} from '../readiness/readiness.page.ts'
 import {percentOf, type Readiness} from '../readiness/readiness.ts'
 import type {Edition} from '../standard/standard.ts'
-import {assessmentAddress} from './assessment.ts'
+import {assessmentPath} from './assessment.ts'
 import {scoreOptions, shortBadge} from './assessment-words.page.ts'
-import {practiceAddress} from './practice-rows.page.ts'
+import {practicePath} from './practice-rows.page.ts'
 import {aboveAssessment} from './practice-score.page.ts'
 import {type Practised, practicesOf, seenOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -56,7 +56,7 @@ export function scoreTablePage({row, by, scores, shown: readiness, before}: Read
   )
   const shown = given.values ?? values
   const form = formModel({fields, submission: newId()}, shown, given.problems, t)
-  const address = assessmentAddress(row.id)
+  const path = assessmentPath(row.id)
   return {
     title: t('assessment.scoreTable.title'),
     crumbs: [...aboveAssessment(row, lang, t), {label: t('assessment.scoreTable.title'), href: null}],
@@ -69,8 +69,8 @@ export function scoreTablePage({row, by, scores, shown: readiness, before}: Read
     },
     form,
     verb: t('form.save'),
-    action: `${address}/scores`,
-    back: address,
+    action: `${path}/scores`,
+    back: path,
     groups: by.groups.flatMap((group) => {
       const rows = lines.filter(({standard}) => standard.group === group.code).map(lineOf)
       return rows.length > 0 ? [{code: group.code, name: group[lang], rows}] : []
@@ -91,7 +91,7 @@ export function scoreTablePage({row, by, scores, shown: readiness, before}: Read
           ? []
           : [t('assessment.scoreTable.before', {score: shortBadge(last, by.scale, lang, t).label})]),
       ].join(' · '),
-      href: `${practiceAddress(row.id, practice.code)}/edit`,
+      href: `${practicePath(row.id, practice.code)}/edit`,
       // after a conflict the form shows what somebody else saved, so sending it again overwrites that knowingly
       seen: {name: names.seen, value: stored ? seenOf(stored) : ''},
       score: form.fields[names.score],

@@ -2,7 +2,7 @@ import type {PageReader} from '#modules/audit'
 import type {Called} from '#modules/personnel'
 import {formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
-import {assessorAddress, assessorsAddress, qualifications, qualificationsOf} from './assessor.ts'
+import {assessorPath, assessorsPath, qualifications, qualificationsOf} from './assessor.ts'
 import {aboveAssessors} from './assessor-words.page.ts'
 import type {AssessorTable} from './tables.ts'
 
@@ -15,7 +15,7 @@ export const field = (
 /** The form of a new assessor, or of one who is already in the register. */
 export function assessorForm(row: AssessorTable | null, given: Given, {lang, t}: PageReader) {
   const key = row === null ? 'new' : 'edit'
-  const back = row === null ? assessorsAddress : assessorAddress(row.id)
+  const back = row === null ? assessorsPath : assessorPath(row.id)
   const day = (value: string | null) => (value ? formatDay(value, lang, 'numeric') : '')
   const fields = [
     field('name', 'text', {help: 'assessor.help.name', max: 255}),
@@ -37,7 +37,7 @@ export function assessorForm(row: AssessorTable | null, given: Given, {lang, t}:
       lead: t(`assessor.form.${key}.lead`),
       verb: t(`assessor.form.${key}.submit`),
       above: [...aboveAssessors(t), ...(row === null ? [] : [{label: row.name, href: back}])],
-      action: row === null ? assessorsAddress : `${back}/edit`,
+      action: row === null ? assessorsPath : `${back}/edit`,
       back,
       ...(row === null ? {} : {version: row.version}),
     },
@@ -62,7 +62,7 @@ export function assessorForm(row: AssessorTable | null, given: Given, {lang, t}:
 
 /** Asks whether an official of the same name is the assessor himself. */
 export function namesakeForm(row: AssessorTable, official: Called, given: Given, {t}: PageReader) {
-  const back = assessorAddress(row.id)
+  const back = assessorPath(row.id)
   const who = [official.name, official.positionTitle].filter((part) => part !== null).join(' ')
   return formPage(
     {

@@ -2,7 +2,7 @@
 import {type Actor, type Caller, canSome, type Deps, type Module, type RecordKind, transact} from '#core'
 import {dayBegan, forbidden} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
-import {stateOf, teamAddress} from './assessor.ts'
+import {stateOf, teamPath} from './assessor.ts'
 import {lastPartOf} from './selection.store.ts'
 
 export const viewSubject = 'AssessorView'
@@ -11,7 +11,7 @@ export const viewRecord: Record<string, RecordKind> = {
   [viewSubject]: {
     label: 'assessor.record.view',
     readable: assessments.readable,
-    href: teamAddress,
+    href: teamPath,
     names: assessments.names,
   },
 }

@@ -2,8 +2,8 @@
 
 import {can, type Translate} from '#core'
 import type {PageReader} from '#modules/audit'
-import {assessmentsAddress} from '../assessment/assessment.ts'
-import {assessorAddress, assessorSubject, assessorsAddress, qualificationsOf, type SelectionState} from './assessor.ts'
+import {assessmentsPath} from '../assessment/assessment.ts'
+import {assessorPath, assessorSubject, assessorsPath, qualificationsOf, type SelectionState} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'
 import type {Tie} from './tie.ts'
 
@@ -32,11 +32,11 @@ export const tieLines = (row: AssessorTable, ties: readonly Tie[], {ability, t}:
     href: !can(ability, 'keep', assessorSubject, row)
       ? null
       : kind === 'namesake' && officialId !== null
-        ? `${assessorAddress(row.id)}/namesakes/${officialId}`
-        : `${assessorAddress(row.id)}/edit`,
+        ? `${assessorPath(row.id)}/namesakes/${officialId}`
+        : `${assessorPath(row.id)}/edit`,
   }))
 
 export const aboveAssessors = (t: Translate) => [
-  {label: t('quality.nav'), href: assessmentsAddress},
-  {label: t('assessor.many'), href: assessorsAddress},
+  {label: t('quality.nav'), href: assessmentsPath},
+  {label: t('assessor.many'), href: assessorsPath},
 ]

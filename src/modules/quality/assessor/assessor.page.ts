@@ -5,7 +5,7 @@ import {type Day, formatDay} from '#thai'
 import {assessmentName} from '../assessment/assessment-words.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityTabs} from '../quality-tabs.ts'
-import {assessorAddress, assessorSubject, assessorsAddress, stateOf, teamAddress} from './assessor.ts'
+import {assessorPath, assessorSubject, assessorsPath, stateOf, teamPath} from './assessor.ts'
 import {aboveAssessors, qualificationWords, selectionBadge, standingBadge, tieLines} from './assessor-words.page.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 import type {Tie} from './tie.ts'
@@ -15,7 +15,7 @@ type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): rea
 /** `/audit/quality/assessors` */
 export function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
   const keeps = canSome(ability, 'keep', assessorSubject)
-  const add = keeps ? `${assessorsAddress}/new` : null
+  const add = keeps ? `${assessorsPath}/new` : null
   return {
     title: t('assessor.many'),
     lead: t('assessor.lead', {count: rows.length}),
@@ -23,7 +23,7 @@ export function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader
     add,
     items: rows.map((row) => ({
       id: row.id,
-      href: assessorAddress(row.id),
+      href: assessorPath(row.id),
       name: row.name,
       office: row.office,
       post: row.post,
@@ -63,7 +63,7 @@ export function assessorPage({row, ties, parts, assessments, history}: Read, rea
     crumbs: [...aboveAssessors(t), {label: row.name, href: null}],
     lead: [row.post, row.office].filter((part) => part !== null).join(' · '),
     badge: standingBadge(ties, t),
-    edit: can(ability, 'keep', assessorSubject, row) ? `${assessorAddress(row.id)}/edit` : null,
+    edit: can(ability, 'keep', assessorSubject, row) ? `${assessorPath(row.id)}/edit` : null,
     ties:
       ties.length === 0
         ? null
@@ -86,7 +86,7 @@ export function assessorPage({row, ties, parts, assessments, history}: Read, rea
       const assessment = assessments.find(({id}) => id === part.assessmentId)
       if (!assessment) return []
       return {
-        href: teamAddress(part.assessmentId),
+        href: teamPath(part.assessmentId),
         assessment: assessmentName(assessment, lang, t),
         role: t(`assessor.role.${part.role}`),
         fromDay: part.fromDay,

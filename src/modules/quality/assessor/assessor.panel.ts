@@ -3,10 +3,10 @@ import {can, canSome, translator} from '#core'
 import type {PanelsFor} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
-import {noteSubject, notesAddress} from '../note/assessor-note.ts'
+import {noteSubject, notesPath} from '../note/assessor-note.ts'
 import {sampledFor} from '../sample/engagement-sample.store.ts'
-import {sampleAddress} from '../sample/engagement-sample.ts'
-import {assessorSubject, stateOf, teamAddress} from './assessor.ts'
+import {samplePath} from '../sample/engagement-sample.ts'
+import {assessorSubject, stateOf, teamPath} from './assessor.ts'
 import {readTeam} from './read-team.ts'
 
 export const assessorPanels: PanelsFor = async ({db, clock}, {ability, actor}, {subject, id}, lang) => {
@@ -27,10 +27,10 @@ export const assessorPanels: PanelsFor = async ({db, clock}, {ability, actor}, {
     note: null,
   })
   const facts = [
-    ...(knowsTeam ? [fact('team', teamAddress(id), t('assessor.panel.teamNote', {count: team.length}))] : []),
-    fact('sample', sampleAddress(id), t('assessor.panel.sampleNote', {count: sampled})),
+    ...(knowsTeam ? [fact('team', teamPath(id), t('assessor.panel.teamNote', {count: team.length}))] : []),
+    fact('sample', samplePath(id), t('assessor.panel.sampleNote', {count: sampled})),
     ...(can(ability, 'write', noteSubject, {assessmentId: id, accountId: actor.accountId})
-      ? [fact('notes', notesAddress(id), null)]
+      ? [fact('notes', notesPath(id), null)]
       : []),
   ]
   return [{view: 'quality/assessor/_panel', model: {facts, tied: team.some(({ties}) => ties.length > 0)}}]

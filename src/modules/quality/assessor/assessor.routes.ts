@@ -9,21 +9,21 @@ import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {changeAssessor, registerAssessor, settleNamesake} from './assessor.actions.ts'
 import {assessorPage, assessorsPage} from './assessor.page.ts'
 import {assessors, visibleAssessors} from './assessor.store.ts'
-import {assessorAddress, assessorInput, assessorSubject, assessorsAddress, namesakeAnswer} from './assessor.ts'
+import {assessorInput, assessorPath, assessorSubject, assessorsPath, namesakeAnswer} from './assessor.ts'
 import {assessorForm, namesakeForm} from './assessor-form.page.ts'
 import {partsOf} from './selection.store.ts'
 import type {AssessorTable} from './tables.ts'
 import {tiesOn} from './tie.store.ts'
 
-const one = `${assessorsAddress}/:id`
-const change = changing(assessorOf, assessorAddress, 'assessor.said.')
+const one = `${assessorsPath}/:id`
+const change = changing(assessorOf, assessorPath, 'assessor.said.')
 
 /** The pages of the register of external assessors. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
-  router.get(assessorsAddress, (ctx) => showAssessors(ctx as Ctx, deps))
+  router.get(assessorsPath, (ctx) => showAssessors(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${assessorsAddress}/new`,
-    action: assessorsAddress,
+    path: `${assessorsPath}/new`,
+    action: assessorsPath,
     show: async (ctx, given) => {
       if (!canSome(ctx.state.caller.ability, 'keep', assessorSubject)) throw refused(ctx)
       show(ctx, deps, 'form', assessorForm(null, given, readerOf(ctx, deps)), given.status)
@@ -109,7 +109,7 @@ async function showNamesake(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', assessorSubject)) throw refused(ctx)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    assessorAddress(await registerAssessor(tx, readForm(assessorInput, ctx.state.body))),
+    assessorPath(await registerAssessor(tx, readForm(assessorInput, ctx.state.body))),
   )
   return {location, said: {key: 'assessor.said.registered'}, created: true}
 }

@@ -1,12 +1,12 @@
 import {type Ability, entity, type Reader} from '#core'
-import {assessorAddress, assessorSubject} from './assessor.ts'
+import {assessorPath, assessorSubject} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'
 
 export const assessors = entity('assessor', {
   subject: assessorSubject,
   event: 'quality.assessor',
   name: 'name',
-  page: {label: 'assessor.record.assessor', words: 'assessor', href: assessorAddress},
+  page: {label: 'assessor.record.assessor', words: 'assessor', href: assessorPath},
   lists: ['qualifications'],
   // his relatives, and people who only have his name, are nobody's business in the trail
   untold: ['kin', 'namesakes'],

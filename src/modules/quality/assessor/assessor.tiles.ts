@@ -1,7 +1,7 @@
 import {canSome, type Module} from '#core'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
-import {assessmentAddress, assessmentSubject, isAssessorsTurn, isCompleted, selfKind} from '../assessment/assessment.ts'
-import {stateOf, teamAddress} from './assessor.ts'
+import {assessmentPath, assessmentSubject, isAssessorsTurn, isCompleted, selfKind} from '../assessment/assessment.ts'
+import {stateOf, teamPath} from './assessor.ts'
 import {readTeam} from './read-team.ts'
 
 /**
@@ -16,7 +16,7 @@ export const assessorTiles: NonNullable<Module['tiles']> = async ({db, clock}, {
       return {
         label: {key: `assessor.tile.${his ? state : 'invited'}`},
         count: null,
-        href: assessmentAddress(id),
+        href: assessmentPath(id),
         tone: his ? ('due' as const) : ('info' as const),
         icon: 'clipboard',
       }
@@ -27,7 +27,7 @@ export const assessorTiles: NonNullable<Module['tiles']> = async ({db, clock}, {
   return teams.flatMap((team, at) => {
     const tied = team.filter(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
     if (tied.length === 0) return []
-    const href = teamAddress(open[at]?.id ?? '')
+    const href = teamPath(open[at]?.id ?? '')
     return [{label: {key: 'assessor.tile.tied'}, count: tied.length, href, tone: 'due' as const}]
   })
 }

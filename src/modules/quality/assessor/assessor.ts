@@ -2,14 +2,14 @@
 import {z} from 'zod'
 import type {Day} from '#thai'
 import {choice, choices, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
-import {assessmentAddress} from '../assessment/assessment.ts'
+import {assessmentPath} from '../assessment/assessment.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
 export const assessorSubject = 'Assessor'
-export const assessorsAddress = '/audit/quality/assessors'
-export const assessorAddress = (id: string): string => `${assessorsAddress}/${id}`
+export const assessorsPath = '/audit/quality/assessors'
+export const assessorPath = (id: string): string => `${assessorsPath}/${id}`
 /** The page of an assessment that shows its assessors. */
-export const teamAddress = (assessmentId: string): string => `${assessmentAddress(assessmentId)}/assessors`
+export const teamPath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/assessors`
 
 /** Messages: `assessor.qualifications.<word>`. Each kind of assessment says which of them it needs. */
 export const qualifications = ['internal-audit', 'assessment-training', 'cgia', 'cia'] as const

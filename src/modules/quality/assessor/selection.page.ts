@@ -6,7 +6,7 @@ import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-words.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {assessorAddress, assessorRoles, assessorsAddress, stateOf, teamAddress} from './assessor.ts'
+import {assessorPath, assessorRoles, assessorsPath, stateOf, teamPath} from './assessor.ts'
 import {field} from './assessor-form.page.ts'
 import {viewSubject} from './assessor-viewing.ts'
 import {qualificationWords, selectionBadge, standingBadge} from './assessor-words.page.ts'
@@ -19,19 +19,19 @@ type Read = {assessment: QualityAssessmentTable; chosen: readonly Chosen[]}
 /** `/audit/quality/assessments/:id/assessors` */
 export function teamPage({assessment, chosen}: Read, reader: PageReader) {
   const {ability, lang, today, t} = reader
-  const address = teamAddress(assessment.id)
+  const path = teamPath(assessment.id)
   const keeps = can(ability, 'keep', assessmentSubject, assessment)
   return {
     title: t('assessor.team'),
     crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.team'), href: null}],
     lead: t('assessor.teamLead', {assessment: assessmentName(assessment, lang, t)}),
-    add: keeps && !isCompleted(assessment) ? `${address}/new` : null,
+    add: keeps && !isCompleted(assessment) ? `${path}/new` : null,
     notices: tiedInMidCourse({assessment, chosen}, keeps, reader),
     members: chosen.map(({part, assessor, ties}) => {
       const state = stateOf(part, today)
       return {
         id: part.id,
-        href: assessorAddress(assessor.id),
+        href: assessorPath(assessor.id),
         name: assessor.name,
         office: assessor.office,
         role: t(`assessor.role.${part.role}`),
@@ -43,10 +43,10 @@ export function teamPage({assessment, chosen}: Read, reader: PageReader) {
         standing: state === 'ended' ? null : standingBadge(ties, t),
         account: part.accountId === null ? t('assessor.onPaper') : null,
         endReason: part.endReason,
-        end: keeps && state !== 'ended' ? `${address}/${part.id}/end` : null,
+        end: keeps && state !== 'ended' ? `${path}/${part.id}/end` : null,
       }
     }),
-    register: assessorsAddress,
+    register: assessorsPath,
     views: chosen.some(({part}) => part.accountId !== null)
       ? `/trail?${new URLSearchParams({subject: viewSubject, id: assessment.id})}`
       : null,
@@ -63,8 +63,8 @@ function tiedInMidCourse({assessment, chosen}: Read, keeps: boolean, {today, t}:
       text: [...ties.map(({message}) => t(message.key, message.values)), t('assessor.tiedTodo')].join(' '),
       items: keeps
         ? [
-            {text: t('assessor.form.end.title'), href: `${teamAddress(assessment.id)}/${part.id}/end`},
-            {text: t('assessor.tiedCheck'), href: assessorAddress(assessor.id)},
+            {text: t('assessor.form.end.title'), href: `${teamPath(assessment.id)}/${part.id}/end`},
+            {text: t('assessor.tiedCheck'), href: assessorPath(assessor.id)},
           ]
         : [],
     }))
@@ -81,7 +81,7 @@ const say = (message: {key: string; values?: Record<string, string | number>}, t
 
 /** Shows what prevents each assessor in the register from assessing, before one is chosen. */
 export function selectionForm({assessment, rows, ties}: Choosing, given: Given, {lang, today, t}: PageReader) {
-  const back = teamAddress(assessment.id)
+  const back = teamPath(assessment.id)
   const options = rows.map((row) => {
     const obstacles = obstaclesOf(assessment.kind, row, ties.get(row.id) ?? [])
     const help = obstacles.length === 0 ? t('assessor.mayAssess') : obstacles.map((each) => say(each, t)).join(' ')
@@ -122,7 +122,7 @@ export function endForm(
   given: Given,
   {lang, t}: PageReader,
 ) {
-  const back = teamAddress(assessment.id)
+  const back = teamPath(assessment.id)
   return formPage(
     {
       title: t('assessor.form.end.title'),

@@ -3,17 +3,17 @@ import {conflict, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
-import {assessmentsAddress, isCompleted} from '../assessment/assessment.ts'
+import {assessmentsPath, isCompleted} from '../assessment/assessment.ts'
 import {visibleAssessors} from './assessor.store.ts'
-import {assessorSubject, selection, selectionEnd, stateOf, teamAddress} from './assessor.ts'
+import {assessorSubject, selection, selectionEnd, stateOf, teamPath} from './assessor.ts'
 import {externalAssessmentOf} from './external-assessment-of.ts'
 import {readTeam} from './read-team.ts'
 import {endSelection, selectAssessor} from './selection.actions.ts'
 import {endForm, selectionForm, teamPage} from './selection.page.ts'
 import {tiesOn} from './tie.store.ts'
 
-const team = `${assessmentsAddress}/:id/assessors`
-const change = changing(teamOf, teamAddress, 'assessor.said.')
+const team = `${assessmentsPath}/:id/assessors`
+const change = changing(teamOf, teamPath, 'assessor.said.')
 
 /** The pages on which the head of the audit unit chooses assessors and ends their part. */
 export function selectionRoutes(router: Routes, deps: Deps): void {

@@ -5,7 +5,7 @@ import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, sho
 import {readForm} from '#web/fields'
 import {assessmentOf} from '../assessment/assessment.routes.ts'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {assessmentAddress, assessmentsAddress, isSelf} from '../assessment/assessment.ts'
+import {assessmentPath, assessmentsPath, isSelf} from '../assessment/assessment.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import {colleaguesOf} from '../colleagues.ts'
 import {stepForm} from './cycle.page.ts'
@@ -14,8 +14,8 @@ import {addStep, changeStep, removeStep} from './cycle-step.actions.ts'
 import {stepById} from './cycle-step.store.ts'
 import {workOf} from './step-work.ts'
 
-const steps = `${assessmentsAddress}/:id/steps`
-const change = changing(assessmentOf, assessmentAddress, 'cycle.said.')
+const steps = `${assessmentsPath}/:id/steps`
+const change = changing(assessmentOf, assessmentPath, 'cycle.said.')
 
 export function cycleStepRoutes(router: Routes, deps: Deps): void {
   const typed = (ctx: Ctx) => readForm(stepText(deps.clock.today()), ctx.state.body)

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import {type Day, daysBetween, formatDay} from '#thai'
 import {type Crumb, confirmButton, formPage, type Given} from '#web'
-import {assessmentAddress, isSelf} from '../assessment/assessment.ts'
+import {assessmentPath, isSelf} from '../assessment/assessment.ts'
 import {kindWords} from '../assessment/assessment-words.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {Colleague} from '../colleagues.ts'
@@ -34,7 +34,7 @@ export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader)
   })
   const done = rows.flatMap((row) =>
     row.completedOn !== null && row.completedOn >= from
-      ? [mark(row.id, row.completedOn, kindWords(row, lang, t), 'good', assessmentAddress(row.id))]
+      ? [mark(row.id, row.completedOn, kindWords(row, lang, t), 'good', assessmentPath(row.id))]
       : [],
   )
   const marks = [
@@ -58,7 +58,7 @@ const nextSteps = (steps: readonly CycleStepTable[], {today, t}: Reader) =>
         day: step.dueOn,
         name: step.ownerName ?? '',
       }),
-      href: assessmentAddress(step.assessmentId),
+      href: assessmentPath(step.assessmentId),
       tone: standing === 'late' ? 'danger' : tones[standing],
     }
   })
@@ -79,7 +79,7 @@ function state(
     text: `${t(`cycle.since.${counts}`, values)} ${t(`cycle.${key}`, {...values, days: Math.abs(daysBetween(today, dueOn))})}`,
     dueOn,
     underWay: coming
-      ? {href: assessmentAddress(coming.id), label: t('cycle.underWay', {kind: kindWords(coming, lang, t)})}
+      ? {href: assessmentPath(coming.id), label: t('cycle.underWay', {kind: kindWords(coming, lang, t)})}
       : null,
   }
 }
@@ -105,14 +105,14 @@ export const stepRows = (
       reference: step.reference,
       note: step.note,
       badge: {tone: tones[standing], label: t(`cycle.step.${standing}`)},
-      href: workOf ? stepAddress(step) : null,
+      href: workOf ? stepPath(step) : null,
       work: work && {label: work.label, href: work.href},
       tick: step.doneOn === null && work?.doneOn ? t('cycle.work.tick', {day: work.doneOn}) : null,
     }
   })
 
-export const stepAddress = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
-  `${assessmentAddress(assessmentId)}/steps/${id}`
+export const stepPath = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
+  `${assessmentPath(assessmentId)}/steps/${id}`
 
 type Asked = {
   assessmentId: string
@@ -127,7 +127,7 @@ export function stepForm(
   given: Given,
   {lang, t}: {lang: PageReader['lang']; t: Translate},
 ) {
-  const back = assessmentAddress(assessmentId)
+  const back = assessmentPath(assessmentId)
   const day = (value: Day | null | undefined) => (value ? formatDay(value, lang, 'numeric') : '')
   const finished = step?.doneOn ? null : (work?.doneOn ?? null)
   const words = {
@@ -136,7 +136,7 @@ export function stepForm(
     verb: t('form.save'),
   }
   const page = formPage(
-    {...words, above, action: step ? stepAddress(step) : `${back}/steps`, back, version: step?.version ?? 0},
+    {...words, above, action: step ? stepPath(step) : `${back}/steps`, back, version: step?.version ?? 0},
     [
       {name: 'name', kind: 'text', label: 'cycle.stepForm.name', max: 240},
       {name: 'dueOn', kind: 'date', label: 'cycle.stepForm.dueOn'},
@@ -176,10 +176,7 @@ export function stepForm(
     work: work && {label: work.label, href: work.href},
     removal:
       step && step.doneOn === null
-        ? confirmButton(
-            {action: `${stepAddress(step)}/removal`, label: t('cycle.remove'), what: t('cycle.removeWhat')},
-            t,
-          )
+        ? confirmButton({action: `${stepPath(step)}/removal`, label: t('cycle.remove'), what: t('cycle.removeWhat')}, t)
         : null,
   }
 }

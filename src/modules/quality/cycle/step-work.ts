@@ -2,11 +2,11 @@
 
 import type {Translate} from '#core'
 import {addMonths, type Day, type Lang} from '#thai'
-import {assessmentAddress, assessmentsAddress, isSelf} from '../assessment/assessment.ts'
+import {assessmentPath, assessmentsPath, isSelf} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-words.page.ts'
 import {externalKind} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {qualityAddress} from '../quality-tabs.ts'
+import {qualityPath} from '../quality-tabs.ts'
 import type {CycleStepTable} from './tables.ts'
 
 /** `doneOn`: the day on which the work was finished, if the program knows it. */
@@ -28,13 +28,13 @@ export function workOf(
   t: Translate,
 ): StepWork | null {
   const known = externalKind(kind)?.steps.find((step) => Object.values(step.name).includes(name))
-  if (known?.work === 'readiness') return {label: t('cycle.work.readiness'), href: qualityAddress, doneOn: null}
+  if (known?.work === 'readiness') return {label: t('cycle.work.readiness'), href: qualityPath, doneOn: null}
   if (known?.work !== 'self-assessment') return null
   const own = rows.filter(isSelf)
   const since = addMonths(dueOn, -monthsThatCount)
   const found =
     own.find(({completedOn}) => completedOn !== null && completedOn > since) ??
     own.find(({completedOn}) => completedOn === null)
-  if (!found) return {label: t('cycle.work.begin'), href: `${assessmentsAddress}/new`, doneOn: null}
-  return {label: assessmentName(found, lang, t), href: assessmentAddress(found.id), doneOn: found.completedOn}
+  if (!found) return {label: t('cycle.work.begin'), href: `${assessmentsPath}/new`, doneOn: null}
+  return {label: assessmentName(found, lang, t), href: assessmentPath(found.id), doneOn: found.completedOn}
 }

@@ -2,11 +2,11 @@ import {acceptedFiles} from '#lib/file-kinds'
 import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
-import {qualityAddress} from '../quality-tabs.ts'
+import {qualityPath} from '../quality-tabs.ts'
 import {speakFor} from '../readiness/collectors.ts'
 import {asksOf} from '../readiness/readiness.page.ts'
-import {type Standard, standardAddress} from '../standard/standard.ts'
-import {newEvidenceAddress, withdrawalAddress} from './evidence.ts'
+import {type Standard, standardPath} from '../standard/standard.ts'
+import {newEvidencePath, withdrawalPath} from './evidence.ts'
 import type {StandardEvidenceTable} from './tables.ts'
 
 const fieldsOf = (t: PageReader['t']): readonly FieldDefinition[] => [
@@ -33,8 +33,8 @@ const fieldsOf = (t: PageReader['t']): readonly FieldDefinition[] => [
 ]
 
 const aboveOf = (code: string, t: PageReader['t']) => [
-  {label: t('quality.nav'), href: qualityAddress},
-  {label: code, href: standardAddress(code)},
+  {label: t('quality.nav'), href: qualityPath},
+  {label: code, href: standardPath(code)},
 ]
 
 /** The title says what has to be shown, because the standard's code alone says little. */
@@ -45,8 +45,8 @@ export const newEvidencePage = ({code, ...name}: Standard, given: Given, {lang, 
       above: aboveOf(code, t),
       lead: speakFor[code] ? t('readiness.evidence.lead') : asksOf(code, t),
       verb: t('readiness.addEvidence'),
-      action: newEvidenceAddress(code),
-      back: standardAddress(code),
+      action: newEvidencePath(code),
+      back: standardPath(code),
     },
     fieldsOf(t),
     given,
@@ -61,8 +61,8 @@ export const withdrawalPage = ({id, standard, version}: StandardEvidenceTable, g
       above: aboveOf(standard, t),
       lead: t('readiness.evidence.withdrawLead'),
       verb: t('readiness.evidence.withdraw'),
-      action: withdrawalAddress(id),
-      back: standardAddress(standard),
+      action: withdrawalPath(id),
+      back: standardPath(standard),
       version,
     },
     [{name: 'reason', kind: 'textarea', label: 'readiness.evidence.reason', max: 1000}],

@@ -5,16 +5,16 @@ import {saidOf, uploadsOf} from '#services/files'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {collectedEdition} from '../readiness/collectors.ts'
-import {edition, type Standard, standardAddress} from '../standard/standard.ts'
+import {edition, type Standard, standardPath} from '../standard/standard.ts'
 import {addEvidence, withdrawEvidence} from './evidence.actions.ts'
 import {newEvidencePage, withdrawalPage} from './evidence.page.ts'
 import {evidence} from './evidence.store.ts'
-import {evidenceSubject, newEvidence, newEvidenceAddress, withdrawal, withdrawalAddress} from './evidence.ts'
+import {evidenceSubject, newEvidence, newEvidencePath, withdrawal, withdrawalPath} from './evidence.ts'
 import type {StandardEvidenceTable} from './tables.ts'
 
 export function evidenceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: newEvidenceAddress(':code'),
+    path: newEvidencePath(':code'),
     show: async (ctx, given) => {
       const {standard} = await placeOf(ctx, deps)
       show(ctx, deps, 'form', newEvidencePage(standard, given, readerOf(ctx, deps)), given.status)
@@ -22,7 +22,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
-    path: withdrawalAddress(':id'),
+    path: withdrawalPath(':id'),
     show: (ctx, given) => showWithdrawal(ctx, deps, given),
     submit: (ctx) => submitWithdrawal(ctx, deps),
   })
@@ -46,7 +46,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const given = readForm(newEvidence, ctx.state.body)
   const of = {unitId, edition: collectedEdition, standard: standard.code}
   const attached = await transact(deps, callerOf(ctx), (tx) => addEvidence(tx, of, given, uploadsOf(ctx.state.uploads)))
-  return {location: standardAddress(standard.code), said: saidOf('readiness.said.added', attached), created: true}
+  return {location: standardPath(standard.code), said: saidOf('readiness.said.added', attached), created: true}
 }
 
 async function evidenceIn(ctx: Ctx, deps: Deps): Promise<StandardEvidenceTable> {
@@ -67,5 +67,5 @@ async function showWithdrawal(ctx: Ctx, deps: Deps, given: Given): Promise<void>
 async function submitWithdrawal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id, standard} = await evidenceIn(ctx, deps)
   await transact(deps, callerOf(ctx), (tx) => withdrawEvidence(tx, id, readForm(withdrawal, ctx.state.body)))
-  return {location: standardAddress(standard), said: {key: 'readiness.said.withdrawn'}}
+  return {location: standardPath(standard), said: {key: 'readiness.said.withdrawn'}}
 }

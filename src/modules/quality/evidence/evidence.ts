@@ -2,12 +2,12 @@
 import {z} from 'zod'
 import type {Day} from '#thai'
 import {alsoBetween, choice, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
-import {standardAddress} from '../standard/standard.ts'
+import {standardPath} from '../standard/standard.ts'
 import type {StandardEvidenceTable} from './tables.ts'
 
 export const evidenceSubject = 'StandardEvidence'
-export const newEvidenceAddress = (code: string): string => `${standardAddress(code)}/evidence/new`
-export const withdrawalAddress = (id: string): string => `/audit/quality/evidence/${id}/withdrawal`
+export const newEvidencePath = (code: string): string => `${standardPath(code)}/evidence/new`
+export const withdrawalPath = (id: string): string => `/audit/quality/evidence/${id}/withdrawal`
 
 export const newEvidence = alsoBetween(
   z.object({

@@ -1,6 +1,6 @@
 import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
-import {improvementAddress, isLate, isPlanned} from './improvement.ts'
+import {improvementPath, isLate, isPlanned} from './improvement.ts'
 import type {ImprovementActionTable} from './tables.ts'
 
 const tones = {open: 'info', done: 'attention', closed: 'good', carried: 'neutral'} as const
@@ -15,7 +15,7 @@ export const actionBadge = (row: ImprovementActionTable, {today, t}: Pick<PageRe
 export const actionRows = (rows: readonly ImprovementActionTable[], reader: Pick<PageReader, 'lang' | 'today' | 't'>) =>
   rows.map((row) => ({
     id: row.id,
-    href: improvementAddress(row.id),
+    href: improvementPath(row.id),
     practice: row.practice,
     gap: row.gap,
     remedy: row.remedy,

@@ -4,12 +4,12 @@ import type {filesFor} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
 import {formPage, type Given} from '#web'
-import {assessmentAddress} from '../assessment/assessment.ts'
+import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-words.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {Colleague} from '../colleagues.ts'
 import {qualityTabs} from '../quality-tabs.ts'
-import {improvementAddress, improvementsAddress, isLate, isStanding} from './improvement.ts'
+import {improvementPath, improvementsPath, isLate, isStanding} from './improvement.ts'
 import {actionBadge, actionRows} from './improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
@@ -25,8 +25,8 @@ export function improvementsPage(rows: readonly ImprovementActionTable[], which:
     lead: t(`improvement.lead.${which}`, {count: rows.length, late}),
     other:
       which === 'standing'
-        ? {label: t('improvement.list.closed'), href: `${improvementsAddress}?show=closed`}
-        : {label: t('improvement.list.standing'), href: improvementsAddress},
+        ? {label: t('improvement.list.closed'), href: `${improvementsPath}?show=closed`}
+        : {label: t('improvement.list.standing'), href: improvementsPath},
     items: actionRows(rows, reader),
     next: null,
     total: rows.length,
@@ -60,7 +60,7 @@ export function improvementPage(
   reader: PageReader,
 ) {
   const {ability, lang, t} = reader
-  const address = improvementAddress(row.id)
+  const path = improvementPath(row.id)
   const may = (action: Action<'ImprovementAction'>) => isStanding(row) && can(ability, action, 'ImprovementAction', row)
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   const fact = (label: string, value: string | null, href: string | null = null) => ({
@@ -72,26 +72,26 @@ export function improvementPage(
   return {
     title: nameOf(row, reader),
     crumbs: [
-      {label: t('improvement.many'), href: improvementsAddress},
+      {label: t('improvement.many'), href: improvementsPath},
       {label: nameOf(row, reader), href: null},
     ],
     badge: actionBadge(row, reader),
-    plan: may('plan') ? `${address}/plan` : null,
-    follow: may('improve') ? `${address}/follow-ups/new` : null,
+    plan: may('plan') ? `${path}/plan` : null,
+    follow: may('improve') ? `${path}/follow-ups/new` : null,
     awaits: own ? t('improvement.awaitsOther') : null,
-    verify: row.state === 'done' && !own && may('verify') ? `${address}/verification` : null,
+    verify: row.state === 'done' && !own && may('verify') ? `${path}/verification` : null,
     parts: [
       {id: 'gap', label: t('improvement.gap'), text: row.gap},
       {id: 'remedy', label: t('improvement.remedy'), text: row.remedy},
     ],
     facts: [
-      fact('assessment', assessmentName(assessment, lang, t), assessmentAddress(assessment.id)),
+      fact('assessment', assessmentName(assessment, lang, t), assessmentPath(assessment.id)),
       fact('owner', row.ownerName),
       fact('dueOn', day(row.dueOn)),
       fact('doneOn', day(row.doneOn)),
       fact('closedOn', day(row.closedOn)),
       ...(row.carriedFromId
-        ? [fact('carriedFrom', t('improvement.earlierPlan'), improvementAddress(row.carriedFromId))]
+        ? [fact('carriedFrom', t('improvement.earlierPlan'), improvementPath(row.carriedFromId))]
         : []),
     ],
     followUps: followUps.map((each) => ({
@@ -112,10 +112,10 @@ const placeOf = (row: ImprovementActionTable, verb: string, reader: PageReader) 
   lead: row.remedy,
   verb: reader.t(`improvement.${verb}.submit`),
   above: [
-    {label: reader.t('improvement.many'), href: improvementsAddress},
-    {label: nameOf(row, reader), href: improvementAddress(row.id)},
+    {label: reader.t('improvement.many'), href: improvementsPath},
+    {label: nameOf(row, reader), href: improvementPath(row.id)},
   ],
-  back: improvementAddress(row.id),
+  back: improvementPath(row.id),
   version: row.version,
 })
 
@@ -126,7 +126,7 @@ export const planForm = (
   reader: PageReader,
 ) =>
   formPage(
-    {...placeOf(row, 'planForm', reader), lead: row.gap, action: `${improvementAddress(row.id)}/plan`},
+    {...placeOf(row, 'planForm', reader), lead: row.gap, action: `${improvementPath(row.id)}/plan`},
     [
       {name: 'remedy', kind: 'textarea', label: 'improvement.remedy', max: 8000},
       {
@@ -151,7 +151,7 @@ const outcomeForm =
   (row: ImprovementActionTable, given: Given, reader: PageReader) => {
     const {lang, today, t} = reader
     return formPage(
-      {...placeOf(row, verb, reader), action: `${improvementAddress(row.id)}/${path}`},
+      {...placeOf(row, verb, reader), action: `${improvementPath(row.id)}/${path}`},
       [
         {
           name: 'outcome',

@@ -17,21 +17,14 @@ import {
   verificationForm,
 } from './improvement.page.ts'
 import {followUpsOf, improvements, lineageOf, visibleActions} from './improvement.store.ts'
-import {
-  followUpText,
-  improvementAddress,
-  improvementsAddress,
-  isStanding,
-  planText,
-  verificationText,
-} from './improvement.ts'
+import {followUpText, improvementPath, improvementsPath, isStanding, planText, verificationText} from './improvement.ts'
 import type {ImprovementActionTable} from './tables.ts'
 
-const one = `${improvementsAddress}/:id`
+const one = `${improvementsPath}/:id`
 
 export function improvementRoutes(router: Routes, deps: Deps): void {
-  const change = changing(actionOf, improvementAddress, 'improvement.said.')
-  router.get(improvementsAddress, (ctx) => showAll(ctx as Ctx, deps))
+  const change = changing(actionOf, improvementPath, 'improvement.said.')
+  router.get(improvementsPath, (ctx) => showAll(ctx as Ctx, deps))
   router.get(one, (ctx) => showOne(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/plan`,

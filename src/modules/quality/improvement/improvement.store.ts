@@ -1,6 +1,6 @@
 import {type Ability, entity, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
-import {improvementAddress, improvementSubject} from './improvement.ts'
+import {improvementPath, improvementSubject} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 const told = {subject: improvementSubject, event: 'quality.improvement'} as const
@@ -8,7 +8,7 @@ const told = {subject: improvementSubject, event: 'quality.improvement'} as cons
 export const improvements = entity('improvementAction', {
   ...told,
   name: 'practice',
-  page: {label: 'improvement.one', words: 'improvement', href: improvementAddress, confidential: true},
+  page: {label: 'improvement.one', words: 'improvement', href: improvementPath, confidential: true},
   // the follow-up that changes these has its day, and the type of its event says the state
   untold: ['ownerId', 'state', 'doneOn', 'closedOn'],
 })

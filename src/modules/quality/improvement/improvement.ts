@@ -5,8 +5,8 @@ import {choice, requiredText, thaiDate} from '#web/fields'
 import type {ImprovementActionTable} from './tables.ts'
 
 export const improvementSubject = 'ImprovementAction'
-export const improvementsAddress = '/audit/quality/improvements'
-export const improvementAddress = (id: string): string => `${improvementsAddress}/${id}`
+export const improvementsPath = '/audit/quality/improvements'
+export const improvementPath = (id: string): string => `${improvementsPath}/${id}`
 
 /** Whether it is neither closed nor carried into a later plan. */
 export const isStanding = ({state}: Pick<ImprovementActionTable, 'state'>): boolean =>

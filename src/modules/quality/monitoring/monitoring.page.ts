@@ -3,7 +3,7 @@ import {ageOf, ages, type PageReader} from '#modules/audit'
 import {type Day, daysBetween} from '#thai'
 import {qualityTabs} from '../quality-tabs.ts'
 import type {Grounds} from '../readiness/collector.ts'
-import {measureNames, measures, quarterAddress, trainingIn} from './monitoring.ts'
+import {measureNames, measures, quarterPath, trainingIn} from './monitoring.ts'
 import type {Quarter} from './quarter.ts'
 
 export type QuarterRead = {quarter: Quarter; grounds: Grounds}
@@ -36,9 +36,7 @@ export function monitoringPage(read: readonly QuarterRead[], {ability, t, today}
         }),
       },
     ],
-    age: latest
-      ? {rows: ageBars(latest.grounds, today, t), href: `${quarterAddress(latest.quarter)}#implemented`}
-      : null,
+    age: latest ? {rows: ageBars(latest.grounds, today, t), href: `${quarterPath(latest.quarter)}#implemented`} : null,
   }
 }
 
@@ -57,7 +55,7 @@ function columnsOf(id: string, read: readonly QuarterRead[], t: Translate, amoun
     const {done, all, value} = amounts[at] ?? {done: 0, all: 0, value: null}
     const begins = at === 0 || quarter.quarter === 1
     return {
-      href: `${quarterAddress(quarter)}#${id}`,
+      href: `${quarterPath(quarter)}#${id}`,
       name: nameOf(quarter, t),
       quarter: String(quarter.quarter),
       year: begins ? String(quarter.fiscalYear) : null,

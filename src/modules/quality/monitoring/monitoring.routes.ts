@@ -5,7 +5,7 @@ import {type Ctx, type Routes, show} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {readGrounds} from '../readiness/read-readiness.ts'
 import {monitoringPage, type QuarterRead} from './monitoring.page.ts'
-import {monitoringAddress} from './monitoring.ts'
+import {monitoringPath} from './monitoring.ts'
 import {quarterPage} from './quarter.page.ts'
 import {type Quarter, quarterNamed, quartersUntil} from './quarter.ts'
 
@@ -13,8 +13,8 @@ import {type Quarter, quarterNamed, quartersUntil} from './quarter.ts'
 const quartersShown = 8
 
 export function monitoringRoutes(router: Routes, deps: Deps): void {
-  router.get(monitoringAddress, (ctx) => showMonitoring(ctx as Ctx, deps))
-  router.get(`${monitoringAddress}/:quarter`, (ctx) => showQuarter(ctx as Ctx, deps))
+  router.get(monitoringPath, (ctx) => showMonitoring(ctx as Ctx, deps))
+  router.get(`${monitoringPath}/:quarter`, (ctx) => showQuarter(ctx as Ctx, deps))
 }
 
 async function showMonitoring(ctx: Ctx, deps: Deps): Promise<void> {

@@ -4,8 +4,8 @@ import {type Collector, type Grounds, sort} from '../readiness/collector.ts'
 import {collectors} from '../readiness/collectors.ts'
 import {type Quarter, quarterId} from './quarter.ts'
 
-export const monitoringAddress = '/audit/quality/monitoring'
-export const quarterAddress = (quarter: Quarter): string => `${monitoringAddress}/${quarterId(quarter)}`
+export const monitoringPath = '/audit/quality/monitoring'
+export const quarterPath = (quarter: Quarter): string => `${monitoringPath}/${quarterId(quarter)}`
 
 /** Each looks at the records of one quarter. Messages: `monitoring.chart.<measure>`. */
 export const measures = {

@@ -3,11 +3,11 @@
 import type {Translate} from '#core'
 import {type PageReader, recordLinks} from '#modules/audit'
 import {daysBetween} from '#thai'
-import {qualityAddress} from '../quality-tabs.ts'
+import {qualityPath} from '../quality-tabs.ts'
 import type {Grounds, Sight} from '../readiness/collector.ts'
 import {linksTo} from '../readiness/sight.page.ts'
 import {hoursOf, nameOf, type QuarterRead} from './monitoring.page.ts'
-import {type Measure, measureNames, measures, monitoringAddress, quarterAddress, trainingIn} from './monitoring.ts'
+import {type Measure, measureNames, measures, monitoringPath, quarterPath, trainingIn} from './monitoring.ts'
 import type {Quarter} from './quarter.ts'
 
 /** `/audit/quality/monitoring/:quarter`; `others` are the quarters shown in the charts. */
@@ -19,13 +19,13 @@ export function quarterPage({quarter, grounds}: QuarterRead, others: readonly Qu
     title: t('monitoring.ofQuarter', {quarter: name}),
     lead: t('monitoring.days', {from: grounds.conduct.from, to: grounds.conduct.day}),
     crumbs: [
-      {label: t('quality.nav'), href: qualityAddress},
-      {label: t('quality.tab.monitoring'), href: monitoringAddress},
+      {label: t('quality.nav'), href: qualityPath},
+      {label: t('quality.tab.monitoring'), href: monitoringPath},
       {label: name, href: null},
     ],
     quarters: others.map((other) => ({
       label: t('monitoring.short', {quarter: other.quarter, year: other.fiscalYear}),
-      href: quarterAddress(other),
+      href: quarterPath(other),
       current: other.from === quarter.from,
     })),
     measures: measureNames.map((measure) => measurePage(measure, grounds, t)),

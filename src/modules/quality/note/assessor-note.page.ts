@@ -3,7 +3,7 @@ import {confirmButton, formPage, type Given} from '#web'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
-import {notesAddress} from './assessor-note.ts'
+import {notesPath} from './assessor-note.ts'
 
 /** `/audit/quality/assessments/:id/notes` */
 export function notesPage(
@@ -11,21 +11,21 @@ export function notesPage(
   rows: readonly AssessorNoteTable[],
   {lang, t}: PageReader,
 ) {
-  const address = notesAddress(assessment.id)
+  const path = notesPath(assessment.id)
   return {
     title: t('assessor.note.title'),
     crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.note.title'), href: null}],
     lead: t('assessor.note.lead'),
-    add: `${address}/new`,
+    add: `${path}/new`,
     items: rows.map(({id, about, words, writtenAt, version}) => ({
       id,
       about: about ?? t('assessor.note.plain'),
       words,
       writtenAt,
-      edit: `${address}/${id}/edit`,
+      edit: `${path}/${id}/edit`,
       removal: confirmButton(
         {
-          action: `${address}/${id}/removal`,
+          action: `${path}/${id}/removal`,
           label: t('assessor.note.remove'),
           what: t('assessor.note.removeWhat'),
           danger: true,
@@ -37,7 +37,7 @@ export function notesPage(
     empty: {
       why: t('assessor.note.none'),
       todo: null,
-      action: {label: t('assessor.note.form.new.title'), href: `${address}/new`},
+      action: {label: t('assessor.note.form.new.title'), href: `${path}/new`},
     },
   }
 }
@@ -48,7 +48,7 @@ export function noteForm(
   given: Given,
   {lang, t}: PageReader,
 ) {
-  const back = notesAddress(assessment.id)
+  const back = notesPath(assessment.id)
   const key = row === null ? 'new' : 'edit'
   return formPage(
     {

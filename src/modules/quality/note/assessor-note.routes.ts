@@ -3,15 +3,15 @@ import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
-import {assessmentsAddress} from '../assessment/assessment.ts'
+import {assessmentsPath} from '../assessment/assessment.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
 import {changeNote, removeNote, writeNote} from './assessor-note.actions.ts'
 import {noteForm, notesPage} from './assessor-note.page.ts'
 import {visibleNotes} from './assessor-note.store.ts'
-import {noteInput, noteSubject, notesAddress} from './assessor-note.ts'
+import {noteInput, noteSubject, notesPath} from './assessor-note.ts'
 
-const notes = `${assessmentsAddress}/:id/notes`
-const change = changing(assessmentNoted, notesAddress, 'assessor.note.said.')
+const notes = `${assessmentsPath}/:id/notes`
+const change = changing(assessmentNoted, notesPath, 'assessor.note.said.')
 
 /** The pages of an assessor's own notes. For the audit unit they do not exist. */
 export function noteRoutes(router: Routes, deps: Deps): void {

@@ -1,10 +1,10 @@
 // Notes that an assessor writes for himself while he assesses.
 import {z} from 'zod'
 import {optionalText, requiredText} from '#web/fields'
-import {assessmentAddress} from '../assessment/assessment.ts'
+import {assessmentPath} from '../assessment/assessment.ts'
 
 export const noteSubject = 'AssessorNote'
-export const notesAddress = (assessmentId: string): string => `${assessmentAddress(assessmentId)}/notes`
+export const notesPath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/notes`
 
 export const noteInput = z.object({
   about: optionalText(255),

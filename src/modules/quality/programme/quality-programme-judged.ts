@@ -2,7 +2,7 @@ import {canSome, type RecordKind} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {auditUnitNames} from '#modules/audit'
 import type {Day} from '#thai'
-import {assessmentsAddress, selfKind} from '../assessment/assessment.ts'
+import {assessmentsPath, selfKind} from '../assessment/assessment.ts'
 import {assessmentsBy, unitsWithProgramme, visibleProgrammeIds} from './quality-programme.store.ts'
 import {qualityProgramme} from './quality-programme-facts.ts'
 
@@ -53,7 +53,7 @@ export const judgedProgramme: JudgedSubject = {
       facts: programmeFacts(openedOn, done.get(id) ?? []),
     }))
   },
-  mend: (id, fact) => (fact === 'auditUnitEstablishedOn' ? `/personnel/units/${id}` : assessmentsAddress),
+  mend: (id, fact) => (fact === 'auditUnitEstablishedOn' ? `/personnel/units/${id}` : assessmentsPath),
   touchedBy: {
     hears: ['QualityAssessment', 'Unit'],
     ids: async (db) => (await unitsWithProgramme(db)).map(({id}) => id),
@@ -64,7 +64,7 @@ export const programmeRecord: Record<string, RecordKind> = {
   [programmeSubject]: {
     label: 'assessor.record.programme',
     readable: (db, ability) => (canSome(ability, 'read', programmeSubject) ? visibleProgrammeIds(db, ability) : null),
-    href: () => assessmentsAddress,
+    href: () => assessmentsPath,
     names: auditUnitNames,
   },
 }

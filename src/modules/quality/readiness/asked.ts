@@ -30,7 +30,7 @@ export function readAsked(query: Record<string, string | undefined>, today: Day)
 }
 
 /** The address of a page with the same question, changed by `other`. What equals the default is left out. */
-export function askedAddress(
+export function readinessPath(
   path: string,
   asked: ReadinessAsked,
   today: Day,

@@ -1,9 +1,9 @@
 import type {Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import type {Day, Lang} from '#thai'
-import {qualityAddress, qualityTabs} from '../quality-tabs.ts'
-import {editions, type Standard, standardAddress} from '../standard/standard.ts'
-import {askedAddress, type ReadinessAsked, yearChoices} from './asked.ts'
+import {qualityPath, qualityTabs} from '../quality-tabs.ts'
+import {editions, type Standard, standardPath} from '../standard/standard.ts'
+import {type ReadinessAsked, readinessPath, yearChoices} from './asked.ts'
 import {codesBehind, percentOf, percentOfAll, type Readiness, type StandardReadiness} from './readiness.ts'
 
 export type ReadinessRead = {
@@ -35,20 +35,20 @@ export function readinessPage({asked, readiness, before}: ReadinessRead, {abilit
     day: {
       typed: asked.typed,
       problem: asked.problem && t(asked.problem.key, asked.problem.values),
-      action: qualityAddress,
+      action: qualityPath,
       keep: keptFields(asked),
-      past: day === today ? null : {on: day, back: askedAddress(qualityAddress, {...asked, day: today}, today)},
+      past: day === today ? null : {on: day, back: readinessPath(qualityPath, {...asked, day: today}, today)},
     },
     periods: yearChoices.map((choice) => ({
       label: choice === 1 ? t('readiness.oneYear') : t('readiness.years', {years: choice}),
-      href: askedAddress(qualityAddress, asked, today, {years: choice}),
+      href: readinessPath(qualityPath, asked, today, {years: choice}),
       current: choice === years,
     })),
     arranged: editions()
       .filter(({from, to}) => from <= day && (to === null || day <= to))
       .map((other) => ({
         label: other.name[lang],
-        href: askedAddress(qualityAddress, asked, today, {edition: other.edition}),
+        href: readinessPath(qualityPath, asked, today, {edition: other.edition}),
         current: other === edition,
       })),
     tiles: [
@@ -110,7 +110,7 @@ function rowOf(standard: Standard, {asked, readiness, before, today, lang, t}: A
     code: standard.code,
     group: standard.group,
     name: standard[lang],
-    href: askedAddress(standardAddress(standard.code), asked, today),
+    href: readinessPath(standardPath(standard.code), asked, today),
     ...measured(percent, percentOf(before.readiness, standard), t),
     asks,
     lacking: percent === null ? t('readiness.nothingYet') : (lacking[0] ?? null),

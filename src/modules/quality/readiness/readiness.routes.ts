@@ -5,15 +5,15 @@ import {filesForMany} from '#services/files'
 import {addMonths, addYears} from '#thai'
 import {type Ctx, queryOf, type Routes, show} from '#web'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {assessmentsAddress} from '../assessment/assessment.ts'
+import {assessmentsPath} from '../assessment/assessment.ts'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import {stepsDue} from '../cycle/cycle-step.store.ts'
 import {unitCycle} from '../cycle/unit-cycle.ts'
 import {evidenceOf} from '../evidence/evidence.store.ts'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {quarterEnds} from '../monitoring/quarter.ts'
-import {qualityAddress} from '../quality-tabs.ts'
-import {editions, standardAddress} from '../standard/standard.ts'
+import {qualityPath} from '../quality-tabs.ts'
+import {editions, standardPath} from '../standard/standard.ts'
 import {readAsked} from './asked.ts'
 import {readReadiness} from './read-readiness.ts'
 import {readinessPage, standardsBehind} from './readiness.page.ts'
@@ -21,8 +21,8 @@ import {standardPage} from './standard-readiness.page.ts'
 import {toDo} from './to-do.page.ts'
 
 export function readinessRoutes(router: Routes, deps: Deps): void {
-  router.get(qualityAddress, (ctx) => showReadiness(ctx as Ctx, deps))
-  router.get(standardAddress(':code'), (ctx) => showStandard(ctx as Ctx, deps))
+  router.get(qualityPath, (ctx) => showReadiness(ctx as Ctx, deps))
+  router.get(standardPath(':code'), (ctx) => showStandard(ctx as Ctx, deps))
 }
 
 /** The page compares with the state of three months before. */
@@ -36,7 +36,7 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     // an external assessor is led to his assessment instead
     if (!canSome(ability, 'read', 'QualityAssessment')) throw notFound()
     ctx.status = 303
-    return ctx.redirect(assessmentsAddress)
+    return ctx.redirect(assessmentsPath)
   }
   const unit = await ownAuditUnit(deps.db, ability, 'read', evidenceSubject)
   const asked = readAsked(queryOf(ctx), deps.clock.today())

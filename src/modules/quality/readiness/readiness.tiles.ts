@@ -3,7 +3,7 @@
 import type {Module} from '#core'
 import {ownAuditUnits} from '#modules/audit'
 import {evidenceSubject} from '../evidence/evidence.ts'
-import {qualityAddress} from '../quality-tabs.ts'
+import {qualityPath} from '../quality-tabs.ts'
 import {standardsOn} from '../standard/standard.ts'
 import {readReadiness} from './read-readiness.ts'
 import {percentOfAll} from './readiness.ts'
@@ -16,5 +16,5 @@ export const readinessTiles: NonNullable<Module['tiles']> = async (deps, {abilit
   const readiness = (await readReadiness(deps, {unitId: unit.id, days: [today], years: 1})).get(today)
   const percent = readiness ? percentOfAll(readiness, standardsOn(today).standards) : null
   if (percent === null) return []
-  return [{label: {key: 'quality.tile.ready'}, count: Math.floor(percent), href: qualityAddress, tone: 'info'}]
+  return [{label: {key: 'quality.tile.ready'}, count: Math.floor(percent), href: qualityPath, tone: 'info'}]
 }

@@ -5,7 +5,7 @@ import type {PageReader} from '#modules/audit'
 import type {ShownFile} from '#services/files'
 import type {Day} from '#thai'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
-import {type Standard, standardAddress} from '../standard/standard.ts'
+import {type Standard, standardPath} from '../standard/standard.ts'
 import {asksOf, percentText, standardsBehind} from './readiness.page.ts'
 import {percentOf, type Readiness} from './readiness.ts'
 
@@ -45,6 +45,6 @@ export function shownEvidence(standard: Standard, {past, files}: ShownRead, {abi
         files: files.get(id) ?? [],
       })),
     ],
-    href: canSome(ability, 'read', 'StandardEvidence') ? standardAddress(standard.code) : null,
+    href: canSome(ability, 'read', 'StandardEvidence') ? standardPath(standard.code) : null,
   }
 }

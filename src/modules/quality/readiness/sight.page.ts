@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {recordLinks} from '#modules/audit'
-import {assessmentAddress} from '../assessment/assessment.ts'
+import {assessmentPath} from '../assessment/assessment.ts'
 import type {Records, Sight} from './collector.ts'
 
 /** If there are more, only their number is shown; the list of that kind of record has all of them. */
@@ -12,7 +12,7 @@ const links = {
   ...recordLinks,
   assessment: ({id, fiscalYear}: Records['assessment'], t: Translate) => ({
     label: t('readiness.assessment', {year: fiscalYear}),
-    href: assessmentAddress(id),
+    href: assessmentPath(id),
   }),
 }
 

@@ -4,12 +4,12 @@ import {can, type Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import type {ShownFile} from '#services/files'
 import type {Day} from '#thai'
-import {assessmentsAddress} from '../assessment/assessment.ts'
-import {newEvidenceAddress, withdrawalAddress} from '../evidence/evidence.ts'
+import {assessmentsPath} from '../assessment/assessment.ts'
+import {newEvidencePath, withdrawalPath} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
-import {qualityAddress} from '../quality-tabs.ts'
-import {type Edition, edition, type Standard, standardAddress} from '../standard/standard.ts'
-import {askedAddress, type ReadinessAsked} from './asked.ts'
+import {qualityPath} from '../quality-tabs.ts'
+import {type Edition, edition, type Standard, standardPath} from '../standard/standard.ts'
+import {type ReadinessAsked, readinessPath} from './asked.ts'
 import type {Records} from './collector.ts'
 import {collectedEdition} from './collectors.ts'
 import {asksOf, percentText, standardsBehind} from './readiness.page.ts'
@@ -38,7 +38,7 @@ export function standardPage(read: StandardRead, reader: PageReader) {
   return {
     title: `${standard.code} ${standard[lang]}`,
     crumbs: [
-      {label: t('quality.nav'), href: askedAddress(qualityAddress, asked, today)},
+      {label: t('quality.nav'), href: readinessPath(qualityPath, asked, today)},
       {label: standard.code, href: null},
     ],
     lead:
@@ -58,7 +58,7 @@ export function standardPage(read: StandardRead, reader: PageReader) {
         .filter(({code}) => standard.crosswalk.includes(code))
         .map((each) => ({
           label: `${each.code} ${each[lang]}`,
-          href: askedAddress(standardAddress(each.code), asked, today, {edition: compared.edition}),
+          href: readinessPath(standardPath(each.code), asked, today, {edition: compared.edition}),
         })),
     },
   }
@@ -73,7 +73,7 @@ function shownBy({code, seen, percent, asks}: StandardReadiness, read: StandardR
     percent: percentText(percent, t),
     asks: asks ? asksOf(code, t) : null,
     sights: seen.map((each) => sightPage(each, t)),
-    add: mayAdd ? newEvidenceAddress(code) : null,
+    add: mayAdd ? newEvidencePath(code) : null,
     evidence: read.evidence
       .filter(({standard}) => standard === code)
       .map((row) => evidenceRow(row, read.files.get(row.id) ?? [], mayAdd, t)),
@@ -108,7 +108,7 @@ const places: Record<keyof Records, string> = {
   annualReport: '/audit/annual-reports',
   longTermPlan: '/audit/long-term-plans',
   procedure: '/audit/procedures',
-  assessment: assessmentsAddress,
+  assessment: assessmentsPath,
 }
 
 function evidenceRow(row: StandardEvidenceTable, files: ShownFile[], mayWithdraw: boolean, t: Translate) {
@@ -128,6 +128,6 @@ function evidenceRow(row: StandardEvidenceTable, files: ShownFile[], mayWithdraw
           reason: row.withdrawnReason ?? '',
         })
       : null,
-    withdraw: mayWithdraw && !withdrawnOn ? withdrawalAddress(id) : null,
+    withdraw: mayWithdraw && !withdrawnOn ? withdrawalPath(id) : null,
   }
 }

@@ -1,8 +1,8 @@
 // What would make the unit readier. Each thing is listed once, even if several standards ask for it.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import {type Standard, standardAddress} from '../standard/standard.ts'
-import {askedAddress, type ReadinessAsked} from './asked.ts'
+import {type Standard, standardPath} from '../standard/standard.ts'
+import {type ReadinessAsked, readinessPath} from './asked.ts'
 import {asksOf, standardsBehind} from './readiness.page.ts'
 import type {Readiness, Seen} from './readiness.ts'
 
@@ -20,7 +20,7 @@ export function toDo(standards: readonly Standard[], {asked, readiness, today}: 
   for (const standard of standards)
     for (const {code, seen, asks} of standardsBehind(readiness, standard)) {
       // links use the codes of the edition that the reader chose, not those that the collectors are sorted by
-      const href = askedAddress(standardAddress(standard.code), asked, today)
+      const href = readinessPath(standardPath(standard.code), asked, today)
       if (asks) add(code, standard.code, () => ({label: asksOf(code, t), href, tone: 'neutral', lacks: null}))
       for (const each of seen.filter(({percent}) => percent !== null && percent < 100))
         add(each.collector, standard.code, () => ({

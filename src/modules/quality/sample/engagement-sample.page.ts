@@ -1,12 +1,12 @@
 import {type Action, can, type Translate} from '#core'
-import {engagementAddress, type PageReader, type ToldEngagement} from '#modules/audit'
+import {engagementPath, type PageReader, type ToldEngagement} from '#modules/audit'
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-words.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {type Member, sampleAddress, strataKinds} from './engagement-sample.ts'
+import {type Member, samplePath, strataKinds} from './engagement-sample.ts'
 import type {EngagementSampleTable, SampledEngagementTable} from './tables.ts'
 
 type Read = {
@@ -21,10 +21,10 @@ const stratumWords = (strata: EngagementSampleTable['strata'], stratum: string, 
 
 /** `/audit/quality/assessments/:id/sample` */
 export function samplePage({assessment, sample, rows, engagements}: Read, {ability, lang, t}: PageReader) {
-  const address = sampleAddress(assessment.id)
+  const path = samplePath(assessment.id)
   const may = (action: Action<'QualityAssessment'>) =>
     !isCompleted(assessment) && can(ability, action, assessmentSubject, assessment)
-  const draw = may('sample') ? `${address}/new` : null
+  const draw = may('sample') ? `${path}/new` : null
   const shown = rows.flatMap((row) => {
     const engagement = engagements.get(row.engagementId)
     return engagement ? [{row, engagement}] : []
@@ -37,7 +37,7 @@ export function samplePage({assessment, sample, rows, engagements}: Read, {abili
     lead: t('assessor.sample.lead', {count: kept.length, assessment: assessmentName(assessment, lang, t)}),
     draw,
     drawAgain: sample !== null,
-    add: may('keep') ? `${address}/engagements/new` : null,
+    add: may('keep') ? `${path}/engagements/new` : null,
     notice:
       cancelled.length === 0
         ? null
@@ -47,12 +47,12 @@ export function samplePage({assessment, sample, rows, engagements}: Read, {abili
             text: t('assessor.sample.cancelledTodo'),
             items: cancelled.map(({row, engagement}) => ({
               text: engagement.title,
-              href: may('sample') ? `${address}/engagements/${row.id}/replacement` : null,
+              href: may('sample') ? `${path}/engagements/${row.id}/replacement` : null,
             })),
           },
     items: kept.map(({row, engagement}) => ({
       id: engagement.id,
-      href: can(ability, 'read', 'Engagement', engagement) ? engagementAddress(engagement.id) : null,
+      href: can(ability, 'read', 'Engagement', engagement) ? engagementPath(engagement.id) : null,
       title: engagement.title,
       agency: engagement.agencyName,
       stratum:
@@ -62,7 +62,7 @@ export function samplePage({assessment, sample, rows, engagements}: Read, {abili
       reason: row.stratum === null ? row.reason : null,
       completedOn: engagement.completedOn,
       cancelled: engagement.state === 'cancelled' ? {tone: 'attention', label: t('engagement.state.cancelled')} : null,
-      replace: may('sample') ? `${address}/engagements/${row.id}/replacement` : null,
+      replace: may('sample') ? `${path}/engagements/${row.id}/replacement` : null,
     })),
     dropped: shown
       .filter(({row}) => row.dropped === 1)
@@ -121,7 +121,7 @@ const placeOf = (
   path: string,
   {lang, t}: Pick<PageReader, 'lang' | 't'>,
 ) => {
-  const back = sampleAddress(assessment.id)
+  const back = samplePath(assessment.id)
   return {
     title: t(`assessor.sample.form.${key}.title`),
     lead: t(`assessor.sample.form.${key}.lead`),

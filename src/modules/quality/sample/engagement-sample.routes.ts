@@ -4,15 +4,15 @@ import {completedEngagements, engagementsById, readerOf} from '#modules/audit'
 import {addYears} from '#thai'
 import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
-import {assessmentSubject, assessmentsAddress, isCompleted} from '../assessment/assessment.ts'
+import {assessmentSubject, assessmentsPath, isCompleted} from '../assessment/assessment.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
 import {addSampled, drawForAssessment, replaceSampled} from './engagement-sample.actions.ts'
 import {addForm, drawForm, replacementForm, samplePage} from './engagement-sample.page.ts'
 import {sampledOf, sampleOf} from './engagement-sample.store.ts'
-import {askedFor, replacement, sampleAddress, sampleAsked} from './engagement-sample.ts'
+import {askedFor, replacement, sampleAsked, samplePath} from './engagement-sample.ts'
 
-const sample = `${assessmentsAddress}/:id/sample`
-const change = changing(externalAssessmentOf, sampleAddress, 'assessor.sample.said.')
+const sample = `${assessmentsPath}/:id/sample`
+const change = changing(externalAssessmentOf, samplePath, 'assessor.sample.said.')
 
 /** The pages about the engagements that assessors look into. */
 export function sampleRoutes(router: Routes, deps: Deps): void {

@@ -3,9 +3,9 @@
 import {z} from 'zod'
 import {drawSample, hashOfLines, type ToldEngagement} from '#modules/audit'
 import {choice, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
-import {assessmentAddress} from '../assessment/assessment.ts'
+import {assessmentPath} from '../assessment/assessment.ts'
 
-export const sampleAddress = (assessmentId: string): string => `${assessmentAddress(assessmentId)}/sample`
+export const samplePath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/sample`
 
 /** By what the population is divided into strata; each stratum has its share of the sample. */
 export const strataKinds = ['kind', 'year'] as const

@@ -1,7 +1,7 @@
 import {canSome} from '#core'
 import type {PageReader} from '#modules/audit'
 import {qualityTabs} from '../quality-tabs.ts'
-import {type Edition, editions, standardAddress, standardsAddress} from './standard.ts'
+import {type Edition, editions, standardPath, standardsPath} from './standard.ts'
 
 /** `/audit/quality/standards` */
 export function standardsPage(edition: Edition, {ability, lang, t}: PageReader) {
@@ -12,7 +12,7 @@ export function standardsPage(edition: Edition, {ability, lang, t}: PageReader) 
     ...qualityTabs('standards', ability, t),
     editions: editions().map((other) => ({
       label: other.name[lang],
-      href: `${standardsAddress}?edition=${other.edition}`,
+      href: `${standardsPath}?edition=${other.edition}`,
       current: other === edition,
     })),
     about: [
@@ -46,7 +46,7 @@ export function standardsPage(edition: Edition, {ability, lang, t}: PageReader) 
               name: standard[lang],
               // an external assessor finds the evidence beside each score instead
               href: canSome(ability, 'read', 'StandardEvidence')
-                ? `${standardAddress(standard.code)}?edition=${edition.edition}`
+                ? `${standardPath(standard.code)}?edition=${edition.edition}`
                 : null,
               practices: standard.practices
                 .filter(({code}) => code !== standard.code)

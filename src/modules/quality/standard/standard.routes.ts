@@ -3,12 +3,12 @@ import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {type Ctx, queryOf, type Routes, show} from '#web'
 import {standardsPage} from './standard.page.ts'
-import {editions, findEdition, standardsAddress, standardsOn} from './standard.ts'
+import {editions, findEdition, standardsOn, standardsPath} from './standard.ts'
 
 export function standardRoutes(router: Routes, deps: Deps): void {
   // read before any page is shown, so that a wrong file is reported with its name and property
   editions()
-  router.get(standardsAddress, (ctx) => showStandards(ctx as Ctx, deps))
+  router.get(standardsPath, (ctx) => showStandards(ctx as Ctx, deps))
 }
 
 /** For everybody who assesses the unit or is assessed. */

@@ -11,8 +11,8 @@ export type Practice = Standard['practices'][number]
 export type Scale = Edition['scale']
 export type Band = Scale['conclusion']['bands'][number]
 
-export const standardsAddress = '/audit/quality/standards'
-export const standardAddress = (code: string): string => `${standardsAddress}/${code}`
+export const standardsPath = '/audit/quality/standards'
+export const standardPath = (code: string): string => `${standardsPath}/${code}`
 
 const folder = fileURLToPath(new URL('../../../../rules/standards/', import.meta.url))
 let read: readonly Edition[] | undefined

@@ -21,7 +21,7 @@ export const offeredKey = (keys: Keys, {id, appVersion}: Session): string =>
   Secret.fromHex(blindIndex(keys, 'factor.app', `${id} ${appVersion ?? 0}`).slice(0, 40)).base32
 
 /** What the QR code says. The name is in Latin letters, which every app shows and which keep the picture coarse. */
-export const appAddress = (key: string, accountName: string): string =>
+export const appUrl = (key: string, accountName: string): string =>
   new TOTP({issuer: 'Mukda', label: accountName, secret: key}).toString()
 
 /** The half minute of which this is the code: the present one, or one beside it for a clock that is a little off. */

@@ -4,12 +4,12 @@ import {type Deps, type Translate, transact} from '#core'
 import {actionRoute, type Ctx, confirmButton, type Routes, show, wordsFor} from '#web'
 import {removeFactor, renewCodes} from './factor.actions.ts'
 import {isDemanded} from './factor.store.ts'
-import {addresses, devicesIn, mostPasskeys} from './factor.ts'
+import {devicesIn, mostPasskeys, paths} from './factor.ts'
 import {resetNotices} from './reset.page.ts'
 import {resetRoutes} from './reset.routes.ts'
 import {freshVisitOf, proofFor, showCodes, visitOf} from './visit.ts'
 
-const {own} = addresses
+const {own} = paths
 
 export function factorRoutes(router: Routes, deps: Deps): void {
   router.get(own, (ctx) => showOwn(ctx as Ctx, deps))
@@ -56,8 +56,8 @@ async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
       const label = [t(`factor.kind.${kind}`), ...(name ? [name] : [])].join(' · ')
       return {id, kind, label, createdAt, usedAt, removal: isLast && demanded ? null : removal(id, label, isLast, t)}
     }),
-    app: {href: addresses.app, label: t(devices.length > passkeys ? 'factor.app.replace' : 'factor.app.title')},
-    passkey: asking && passkeys < mostPasskeys ? addresses.passkey : null,
+    app: {href: paths.app, label: t(devices.length > passkeys ? 'factor.app.replace' : 'factor.app.title')},
+    passkey: asking && passkeys < mostPasskeys ? paths.passkey : null,
     codes: devices.length > 0 ? {left: factors.length - devices.length, renewal: confirmButton(renewal, t)} : null,
   })
 }

@@ -1,14 +1,14 @@
 // Where the second factor is asked for, and for how long a proof counts.
 import type {Factor} from './tables.ts'
 
-export const addresses = {
+export const paths = {
   proof: '/sign-in/factor',
   app: '/sign-in/factor/app',
   passkey: '/sign-in/factor/passkey',
   own: '/account/factor',
 }
 
-export const resetAddress = (id: string): string => `/accounts/factor-resets/${id}`
+export const resetPath = (id: string): string => `/accounts/factor-resets/${id}`
 
 /** A step, with the page that is wanted after it. */
 export const leadingTo = (step: string, to: string): string =>

@@ -3,7 +3,7 @@
 import type {Module} from '#core'
 import {later} from '#lib'
 import {formRoute} from '#web'
-import {addresses} from './factor.ts'
+import {paths} from './factor.ts'
 
 export const resetFactor = later(async () => (await import('./reset.actions.ts')).resetFactor)
 
@@ -15,7 +15,7 @@ export const factor: Module = {
   publicRoutes(router, deps) {
     for (const step of ['proof', 'app', 'passkey'] as const)
       formRoute(router, {
-        path: addresses[step],
+        path: paths[step],
         show: async (ctx, given) => (await steps())[step].show(ctx, deps, given),
         submit: async (ctx) => (await steps())[step].submit(ctx, deps),
       })

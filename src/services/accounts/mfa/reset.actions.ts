@@ -9,7 +9,7 @@ import {linkEnd, linkState} from '../account-link.ts'
 import {requirePerson} from '../role-grant.actions.ts'
 import {endSessions} from '../session.store.ts'
 import {heldFactorsOf, removeFactors} from './factor.store.ts'
-import {addresses} from './factor.ts'
+import {paths} from './factor.ts'
 import {insertReset, settleReset, visibleReset, waitingResetOf} from './reset.store.ts'
 import type {Reset} from './tables.ts'
 
@@ -46,7 +46,7 @@ async function takeEffect(deps: Deps, tx: Tx, {accountId, reason, waived}: Reset
 async function warnOwner(deps: Deps, tx: Tx, accountId: string, state: 'waits' | 'done'): Promise<void> {
   const t = translator((await accountById(tx.db, accountId))?.lang ?? 'th')
   const subject = t(`factor.reset.${state}`, {at: tx.now})
-  const text = [subject, t('factor.reset.advice'), mailLink(deps, addresses.own)].join('\n\n')
+  const text = [subject, t('factor.reset.advice'), mailLink(deps, paths.own)].join('\n\n')
   await queueMail(tx, deps, {to: {accountId}, subject, text})
 }
 

@@ -19,7 +19,7 @@ import {accountsCrumb} from '../account.page.ts'
 import {accountNames, visibleAccount} from '../account.store.ts'
 import {linkState} from '../account-link.ts'
 import {nameOf} from '../role-grant.page.ts'
-import {resetAddress} from './factor.ts'
+import {resetPath} from './factor.ts'
 import {confirmReset, refuseReset, resetFactor} from './reset.actions.ts'
 import {visibleReset} from './reset.store.ts'
 
@@ -29,7 +29,7 @@ const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'ident
 
 export function resetRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: resetAddress(':id'),
+    path: resetPath(':id'),
     show: (ctx, given) => showDecision(ctx, deps, given),
     submit: (ctx) => decide(ctx, deps),
   })
@@ -88,7 +88,7 @@ async function showDecision(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: [{label: t('identity.confirmation.many'), href: confirmations}],
     lead: t('factor.reset.asked', {name: nameOf(names, reset.createdBy, t), at: reset.createdAt, reason: reset.reason}),
     verb: t('factor.reset.decide'),
-    action: resetAddress(reset.id),
+    action: resetPath(reset.id),
     back: confirmations,
   }
   const options = answers.map((value) => ({value, label: t(`factor.reset.answer.${value}`)}))

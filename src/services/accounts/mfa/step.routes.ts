@@ -10,10 +10,10 @@ import {refusedNotice, sent} from '../form-page.ts'
 import {typedPassword} from '../new-password.ts'
 import {giveToken} from '../session-cookie.ts'
 import {sayingHowLong} from '../sign-in.routes.ts'
-import {appAddress, inFours, offeredKey, plainCode} from './codes.ts'
+import {appUrl, inFours, offeredKey, plainCode} from './codes.ts'
 import {type Added, addApp, addPasskey} from './factor.actions.ts'
 import {isDemanded} from './factor.store.ts'
-import {addresses, leadingTo} from './factor.ts'
+import {leadingTo, paths} from './factor.ts'
 import {optionsToAdd, optionsToProve} from './passkey.ts'
 import {goOnWithout, type Proven, proveByCode, proveByPasskey, proveByPassword} from './proof.actions.ts'
 import {resetNotices} from './reset.page.ts'
@@ -38,8 +38,8 @@ function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: Fiel
     crumbs: [],
     atGate,
     to,
-    action: leadingTo(addresses[step], to),
-    back: atGate ? proofFor(visit) : addresses.own,
+    action: leadingTo(paths[step], to),
+    back: atGate ? proofFor(visit) : paths.own,
     form: formModel({fields, submission}, {name: sent(ctx, 'name')}, given.problems, t),
     refused: refusedNotice(given, t),
   }
@@ -53,7 +53,7 @@ async function showProof(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const notices = atGate ? await resetNotices(deps, owner.id, t, t('factor.reset.advice')) : []
   if (atGate && factors.length === 0) {
     const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
-    const ways = {app: leadingTo(addresses.app, to), passkey: asking && leadingTo(addresses.passkey, to)}
+    const ways = {app: leadingTo(paths.app, to), passkey: asking && leadingTo(paths.passkey, to)}
     const page = {...stepPage(ctx, visit, 'proof', [], given), title: t('factor.first.title'), notices, demanded, ways}
     return show(ctx, deps, 'mfa/first', page, given.status)
   }
@@ -98,12 +98,12 @@ async function showApp(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit))
   const key = offeredKey(deps.keys, visit.session)
-  const address = appAddress(key, visit.owner.accountName)
+  const path = appUrl(key, visit.owner.accountName)
   const page = {
     ...stepPage(ctx, visit, 'app', [{...code, kind: 'number', label: 'factor.app.code'}], given),
     key: inFours(key, ' '),
-    address,
-    qr: `data:image/gif;base64,${Buffer.from(encodeQR(address, 'gif', {border: 4, scale: 4})).toString('base64')}`,
+    address: path,
+    qr: `data:image/gif;base64,${Buffer.from(encodeQR(path, 'gif', {border: 4, scale: 4})).toString('base64')}`,
     replaces: visit.factors.some(({kind}) => kind === 'app'),
   }
   show(ctx, deps, 'mfa/app', page, given.status)
@@ -142,7 +142,7 @@ async function add(ctx: Ctx, deps: Deps, visit: Visit, act: (tx: Tx) => Promise<
   const added: Added = {token: null, codes: null}
   const location = await transact(deps, visit.caller, async (tx) => {
     Object.assign(added, await act(tx))
-    return addresses.own
+    return paths.own
   })
   if (added.token) giveToken(ctx, deps.config, added.token)
   return added.codes ? showCodes(ctx, deps, visit, added.codes) : {location, said: {key: 'factor.said.added'}}

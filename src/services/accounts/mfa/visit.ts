@@ -4,12 +4,12 @@ import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
 import {type Ctx, callerOf, show, wordsFor} from '#web'
 import {accountById} from '../account.store.ts'
-import {publicAddress} from '../account-link.page.ts'
+import {publicUrl} from '../account-link.page.ts'
 import {asOwner} from '../sign-in.actions.ts'
 import {localPath} from '../sign-in.ts'
 import {mayChange} from './factor.actions.ts'
 import {factorsOf, sessionById} from './factor.store.ts'
-import {addresses, leadingTo} from './factor.ts'
+import {leadingTo, paths} from './factor.ts'
 import {askingAt} from './passkey.ts'
 
 /** @throws Refusal unauthenticated without a session of a browser */
@@ -26,7 +26,7 @@ export async function visitOf(ctx: Ctx, deps: Deps) {
     atGate: session.awaitsSecond === 1,
     isFresh: mayChange(session, factors, deps.clock.now()),
     caller: asOwner(callerOf(ctx), owner),
-    asking: askingAt(publicAddress(ctx, deps), deps.keys, session),
+    asking: askingAt(publicUrl(ctx, deps), deps.keys, session),
     to: localPath(body.to ?? ctx.query.to),
   }
 }
@@ -34,11 +34,10 @@ export async function visitOf(ctx: Ctx, deps: Deps) {
 export type Visit = Awaited<ReturnType<typeof visitOf>>
 
 /** Where a proof is given, before one comes `back` to the page that asked for it. */
-export const proofFor = ({atGate, to}: Visit, back = addresses.own): string =>
-  leadingTo(addresses.proof, atGate ? to : back)
+export const proofFor = ({atGate, to}: Visit, back = paths.own): string => leadingTo(paths.proof, atGate ? to : back)
 
 /** The visit of a change. @throws Refusal conflict, which leads to the proof, unless there was one lately */
-export async function freshVisitOf(ctx: Ctx, deps: Deps, back = addresses.own): Promise<Visit> {
+export async function freshVisitOf(ctx: Ctx, deps: Deps, back = paths.own): Promise<Visit> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) throw conflict('factor.problem.meanwhile', {location: proofFor(visit, back)})
   return visit
@@ -47,7 +46,7 @@ export async function freshVisitOf(ctx: Ctx, deps: Deps, back = addresses.own): 
 /** The only page that ever shows recovery codes. */
 export function showCodes(ctx: Ctx, deps: Deps, {atGate, owner, to}: Visit, codes: string[]): null {
   const title = wordsFor(ctx)('factor.codes.title')
-  const onward = atGate ? to : addresses.own
+  const onward = atGate ? to : paths.own
   const model = {title, crumbs: [], accountName: owner.accountName, codes: codes.join('\n'), onward}
   show(ctx, deps, 'mfa/codes', model)
   return null

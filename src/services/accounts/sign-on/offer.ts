@@ -8,12 +8,12 @@ import {issuerHashOf, linkOfAccount} from './sign-on.store.ts'
 export const passwordsAreOff = async (db: Reader, today: string): Promise<boolean> =>
   (await readSetting(db, 'signOn.passwords', today)) === 'off'
 
-export const signOnAddress = (to: string): string => (to === '/' ? '/sign-on' : `/sign-on?to=${encodeURIComponent(to)}`)
+export const signOnPath = (to: string): string => (to === '/' ? '/sign-on' : `/sign-on?to=${encodeURIComponent(to)}`)
 
 /** A link and no form: the content security policy lets no form lead to another host. */
 export async function signOnOffer({config, db, clock}: Deps, to: string) {
   const provider = offered(config)
-  return provider && {name: provider.name, href: signOnAddress(to), only: await passwordsAreOff(db, clock.today())}
+  return provider && {name: provider.name, href: signOnPath(to), only: await passwordsAreOff(db, clock.today())}
 }
 
 /**

@@ -8,7 +8,7 @@ import {refusedNotice} from '../form-page.ts'
 import {browserOf, giveSession} from '../session-cookie.ts'
 import {sayingHowLong, signInFields} from '../sign-in.routes.ts'
 import {localPath, signInForm} from '../sign-in.ts'
-import {passwordsAreOff, signOnAddress} from './offer.ts'
+import {passwordsAreOff, signOnPath} from './offer.ts'
 import {ProviderFault, whoCame} from './provider.ts'
 import {enter, matchOf, prove} from './sign-on.actions.ts'
 import {endTrial} from './trial.routes.ts'
@@ -87,7 +87,7 @@ async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<v
       crumbs: [],
       refused: refusedNotice({refused: refusal.told}, t),
       name,
-      again: signOnAddress(to),
+      again: signOnPath(to),
       password: `/sign-in?to=${encodeURIComponent(to)}`,
       only: await passwordsAreOff(deps.db, deps.clock.today()),
     }

@@ -7,7 +7,7 @@ import {passwordsAreOff} from './offer.ts'
 import {type Person, ProviderFault, type Step, steps, type Watch, whoCame} from './provider.ts'
 import {matchOf} from './sign-on.actions.ts'
 import {countLinked, issuerHashOf, openAccount} from './sign-on.store.ts'
-import {beginVisit, cameAt, returnAddress, type Visit} from './visit.ts'
+import {beginVisit, cameAt, returnPath, type Visit} from './visit.ts'
 
 export const variables = {
   issuer: 'OIDC_ISSUER',
@@ -16,7 +16,7 @@ export const variables = {
   scopes: 'OIDC_SCOPES',
 }
 
-const address = '/sign-on/provider'
+const path = '/sign-on/provider'
 
 /** @returns his account's id */
 function administrator(ctx: Ctx): string {
@@ -25,7 +25,7 @@ function administrator(ctx: Ctx): string {
 }
 
 export function trialRoutes(router: Routes, deps: Deps): void {
-  router.get(address, async (ctx) => {
+  router.get(path, async (ctx) => {
     administrator(ctx as Ctx)
     await showProvider(ctx as Ctx, deps, [])
   })
@@ -34,9 +34,9 @@ export function trialRoutes(router: Routes, deps: Deps): void {
 
 async function beginTrial(ctx: Ctx, deps: Deps): Promise<void> {
   const [trialOf, {provider}] = [administrator(ctx), deps.config]
-  if (!provider) return done(ctx, address)
+  if (!provider) return done(ctx, path)
   try {
-    await beginVisit(ctx, deps, provider, {to: address, trialOf})
+    await beginVisit(ctx, deps, provider, {to: path, trialOf})
   } catch (error) {
     await showProvider(ctx, deps, untilFault(error, new Map(), wordsFor(ctx)))
   }
@@ -123,7 +123,7 @@ async function showProvider(ctx: Ctx, deps: Deps, lines: Line[]): Promise<void> 
     crumbs: [{label: title, href: null}],
     lead: t(`signOn.trial.${provider ? (provider.trialOnly ? 'only' : 'lead') : 'none'}`, variables),
     can: {try: provider !== null},
-    facts: [...(facts ?? []), fact('back', returnAddress(ctx, deps))],
+    facts: [...(facts ?? []), fact('back', returnPath(ctx, deps))],
     steps: lines,
   })
 }

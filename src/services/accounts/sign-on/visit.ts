@@ -31,7 +31,7 @@ export function visitOf(ctx: Ctx, {keys, clock}: Deps): Visit | null {
 }
 
 /** The address that is registered with the provider. Without `PUBLIC_URL` only this computer can ask. */
-export const returnAddress = (ctx: Ctx, {config}: Deps): string =>
+export const returnPath = (ctx: Ctx, {config}: Deps): string =>
   `${config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`}/sign-on/return`
 
 /** Browsers keep no cookie of more than 4 kB. */
@@ -45,11 +45,11 @@ export async function beginVisit(
   {to, ...more}: Pick<Visit, 'to' | 'trialOf'>,
 ) {
   const checks = {state: newToken(), nonce: newToken(), verifier: newToken()}
-  const way = await wayTo(provider, returnAddress(ctx, deps), checks)
+  const way = await wayTo(provider, returnPath(ctx, deps), checks)
   keepVisit(ctx, deps, {...checks, ...more, id: newId(), to: to.length > longestWay ? '/' : to})
   ctx.status = 303
   ctx.redirect(way)
 }
 
 /** The address at which the browser came back. */
-export const cameAt = (ctx: Ctx, deps: Deps): URL => new URL(`${returnAddress(ctx, deps)}?${ctx.querystring}`)
+export const cameAt = (ctx: Ctx, deps: Deps): URL => new URL(`${returnPath(ctx, deps)}?${ctx.querystring}`)

@@ -17,16 +17,16 @@ import {
   wordsFor,
 } from '#web'
 import {readForm, requiredText} from '#web/fields'
-import {type AnswerTable, answerAddress, answersAddress, meaningOf, optionsOf, tableAnswers} from './answer.ts'
+import {type AnswerTable, answerPath, answersPath, meaningOf, optionsOf, tableAnswers} from './answer.ts'
 
 const forget = 'forget'
 const input = z.object({answer: requiredText(255), version: z.coerce.number().int().catch(0)})
 const choicesOf = ({choices}: AnswerTable): Choice[] => [...ways(forget), ...JSON.parse(choices)]
 
 export function answerRoutes(router: Routes, deps: Deps): void {
-  router.get(answersAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(answersPath, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
-    path: answerAddress(':id'),
+    path: answerPath(':id'),
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) => submitForm(ctx, deps),
   })
@@ -43,7 +43,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const items = rows
     .sort((one, other) => inThaiOrder(one.written, other.written))
     .map((row) => ({
-      href: answerAddress(row.id),
+      href: answerPath(row.id),
       name: row.written,
       under: row.heading ?? t('table.answer.isHeading'),
       means: meaningOf(row, t),
@@ -77,11 +77,11 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const t = wordsFor(ctx)
   const place = {
     title: row.written,
-    above: [{label: t('table.answer.many'), href: answersAddress}],
+    above: [{label: t('table.answer.many'), href: answersPath}],
     lead: t('table.answer.changeLead'),
     verb: t('table.answer.save'),
-    action: answerAddress(row.id),
-    back: answersAddress,
+    action: answerPath(row.id),
+    back: answersPath,
     version: row.version,
   }
   const options = optionsOf(choicesOf(row), t)
@@ -98,7 +98,7 @@ async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
     if (!choicesOf(row).some(({value}) => value === answer)) throw invalidField('answer', 'form.choiceRequired')
     if (answer === forget) await tableAnswers.remove(tx, row)
     else await tableAnswers.change(tx, row, {answer, recordedAt: tx.now, recordedByName: tx.actor.name})
-    return answersAddress
+    return answersPath
   })
   return {location, said: {key: `table.answer.${answer === forget ? 'forgotten' : 'saved'}`}}
 }

@@ -27,8 +27,8 @@ export type AnswerTable = Office & {
   version: number
 }
 
-export const answersAddress = '/settings/words'
-export const answerAddress = (id: string): string => `${answersAddress}/${id}`
+export const answersPath = '/settings/words'
+export const answerPath = (id: string): string => `${answersPath}/${id}`
 
 export const optionsOf = (choices: readonly Choice[], t: Translate) =>
   choices.map(({value, label}) => ({value, label: typeof label === 'string' ? label : t(label.key, label.values)}))
@@ -45,7 +45,7 @@ export const tableAnswers = entity('tableAnswer', {
   say: {answer: (_, row) => meaningOf(row, translator('th'))},
   // they follow from the word and from who answered
   untold: ['area', 'mark', 'question', 'choices'],
-  page: {label: 'table.answer.one', words: 'table', href: answerAddress},
+  page: {label: 'table.answer.one', words: 'table', href: answerPath},
 })
 
 export async function answersOf(db: Reader, {area, unitId}: Office): Promise<Answers> {

@@ -18,7 +18,7 @@ import {readSetting} from '#services/settings'
 import {type Ctx, callerOf, type Done, wantsJson} from '#web'
 import {answersOf, isLasting, remember} from '../answer/answer.ts'
 import type {Intake, Led} from './sent.intake.ts'
-import {type About, type Sent, sealContent, sentAddress, sentOf, sentTables} from './sent.ts'
+import {type About, type Sent, sealContent, sentOf, sentPath, sentTables} from './sent.ts'
 
 /** @throws Refusal as the slice does when the caller may not send such a table now */
 export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, 'kind' | 'about'>): Promise<Intake> {
@@ -64,7 +64,7 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
       {...intake.office, kind, accountId, contentSealed, location: taken?.location ?? null},
       id,
     )
-    return taken ?? {location: sentAddress(id)}
+    return taken ?? {location: sentPath(id)}
   })
   return 'atOnce' in intake ? led : {...led, created: true}
 }
@@ -106,7 +106,7 @@ export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answer
     const contentSealed = sealContent(deps.keys, {...sent, answers: own, reading: table?.reading ?? sent.reading})
     await sentTables.change(tx, row, {contentSealed, draft: null, location: taken?.location ?? null}, 'answered')
     if (taken && 'atOnce' in intake) await removeFile(tx, row.id)
-    return taken ?? {location: sentAddress(row.id)}
+    return taken ?? {location: sentPath(row.id)}
   })
 }
 

@@ -6,7 +6,7 @@ import {acceptedSheets, limitsSaid} from '#lib/sheets'
 import {isOfExtraColumn, openQuestions, type Question, type Reading, said} from '#lib/tables'
 import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
 import {markOf, optionsOf} from '../answer/answer.ts'
-import {type Sent, sentAddress} from './sent.ts'
+import {type Sent, sentPath} from './sent.ts'
 
 /** The field in which a table is sent, with its limits. */
 export function tableField(label: string, mostRows?: number): FieldDefinition {
@@ -71,7 +71,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?:
   // whoever turns to the rows has seen the columns
   const isFirstLook = ctx.querystring === ''
   return {
-    action: sentAddress(sent.id),
+    action: sentPath(sent.id),
     can: {answer: may},
     form,
     unsent: Object.keys(draft).length > 0,

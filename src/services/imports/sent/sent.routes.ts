@@ -7,18 +7,18 @@ import {formatInstant} from '#thai'
 import {type Ctx, callerOf, type Done, formRoute, type Given, listPage, type Routes, show, wordsFor} from '#web'
 import {answerTable, intakeOf} from './sent.actions.ts'
 import {fieldName, readingPanel} from './sent.page.ts'
-import {opened, type Sent, sentAddress, sentTables, sentTablesAddress} from './sent.ts'
+import {opened, type Sent, sentPath, sentTables, sentTablesPath} from './sent.ts'
 
 const mostListed = 50
 
 export function sentRoutes(router: Routes, deps: Deps): void {
-  router.get(sentTablesAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(sentTablesPath, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
-    path: sentAddress(':id'),
+    path: sentPath(':id'),
     show: (ctx, given) => showReading(ctx, deps, given),
     submit: (ctx) => submitAnswers(ctx, deps),
   })
-  router.post(`${sentAddress(':id')}/draft`, (ctx) => keepDraft(ctx as Ctx, deps))
+  router.post(`${sentPath(':id')}/draft`, (ctx) => keepDraft(ctx as Ctx, deps))
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
@@ -27,7 +27,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const items = rows
     .flatMap((row) => opened(deps.keys, row) ?? [])
     .map(({id, name, location, reading}) => ({
-      href: location ?? sentAddress(id),
+      href: location ?? sentPath(id),
       name,
       under: [
         formatInstant(new Date(decodeTime(id)).toISOString(), ctx.state.lang),

@@ -32,8 +32,8 @@ export type Content = {name: string; about: About; answers: Answers; reading: Re
 
 export type Sent = SentTable & Content
 
-export const sentTablesAddress = '/tables'
-export const sentAddress = (id: string): string => `${sentTablesAddress}/${id}`
+export const sentTablesPath = '/tables'
+export const sentPath = (id: string): string => `${sentTablesPath}/${id}`
 
 /** Each slice lets senders `read` their own in its area, for as long as they may send such tables. */
 export const sentTables = entity('sentTable', {
@@ -43,7 +43,7 @@ export const sentTables = entity('sentTable', {
   name: null,
   // names and values from the file
   untold: 'all',
-  page: {label: 'table.sent.one', href: sentAddress, confidential: true},
+  page: {label: 'table.sent.one', href: sentPath, confidential: true},
 })
 
 const purpose = 'sent_table.content'

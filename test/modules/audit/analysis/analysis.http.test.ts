@@ -2,7 +2,7 @@ import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {testLedger} from '#modules/audit/analysis/analysis.actions.ts'
 import {resultsOf} from '#modules/audit/analysis/result.store.ts'
-import {ledgerAddress} from '#modules/audit/ledger/ledger.ts'
+import {ledgerPath} from '#modules/audit/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
 import {ledgerInFieldwork} from '../../../support/analysis.ts'
 import type {Staff} from '../../../support/audit-office.ts'
@@ -27,8 +27,8 @@ async function sheetAt({client, cookie}: Staff, address: string) {
 }
 
 test('one click runs the tests that the file allows, shows its progress, and is told in the history', async (t) => {
-  const {deps, auditor, chief, address, read} = await ledgerInFieldwork(t, 'payments', payments)
-  const tests = `${address}/tests`
+  const {deps, auditor, chief, address: path, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const tests = `${path}/tests`
   const hits = async () =>
     Object.fromEntries(
       (await read(auditor, tests)).groups.flatMap(({tests}: {tests: Line[]}) =>
@@ -54,26 +54,26 @@ test('one click runs the tests that the file allows, shows its progress, and is 
 })
 
 test('a run that was stopped stores nothing, and one that failed says so and can be asked for again', async (t) => {
-  const {deps, auditor, address, ledger, read} = await ledgerInFieldwork(t, 'payments', payments)
-  await auditor.client.post(`${address}/tests`)
+  const {deps, auditor, address: path, ledger, read} = await ledgerInFieldwork(t, 'payments', payments)
+  await auditor.client.post(`${path}/tests`)
   const ids = (await resultsOf(deps.db, ledger.id)).map(({id}) => id)
   const run = {id: '', payload: {ledgerId: ledger.id, ids}, caller: auditor.caller, signal: AbortSignal.abort()}
   t.is(await testLedger(deps, {...run, progress() {}, conclude: async () => t.fail()}), null)
   t.true((await resultsOf(deps.db, ledger.id)).every(({hitCount}) => hitCount === null))
   await deps.db.updateTable('job').set({state: 'failed'}).execute()
-  t.like(await read(auditor, `${address}/tests`), {running: null, failed: {tone: 'attention'}})
-  t.is((await auditor.client.get(`${address}/results/${ids[0]}`)).status, 200)
-  t.is((await auditor.client.post(`${address}/results/paper`, {paperId: 'new', results: ids})).status, 422)
-  t.is((await auditor.client.post(`${address}/tests`)).status, 303)
+  t.like(await read(auditor, `${path}/tests`), {running: null, failed: {tone: 'attention'}})
+  t.is((await auditor.client.get(`${path}/results/${ids[0]}`)).status, 200)
+  t.is((await auditor.client.post(`${path}/results/paper`, {paperId: 'new', results: ids})).status, 422)
+  t.is((await auditor.client.post(`${path}/tests`)).status, 303)
 })
 
 test('a run keeps its parameters, and wrong ones are all told at their fields', async (t) => {
-  const {auditor, address, read, run} = await ledgerInFieldwork(t, 'payments', payments)
-  const wrong = await auditor.client.post(`${address}/tests/splitting`, {limit: '100', least: '200', days: 'เจ็ด'})
+  const {auditor, address: path, read, run} = await ledgerInFieldwork(t, 'payments', payments)
+  const wrong = await auditor.client.post(`${path}/tests/splitting`, {limit: '100', least: '200', days: 'เจ็ด'})
   t.is(wrong.status, 422)
   for (const part of [/href="#f-least"/, /href="#f-days"/, /value="เจ็ด"/]) t.regex(wrong.text, part)
   const backwards = {from: '1/10/2569', to: '30/9/2569'}
-  t.is((await auditor.client.post(`${address}/tests/outsidePeriod`, backwards)).status, 422)
+  t.is((await auditor.client.post(`${path}/tests/outsidePeriod`, backwards)).status, 422)
   const first = await run('splitting', {limit: '๑๐๐,๐๐๐', least: '1', days: '0'})
   const second = await run('splitting', {limit: '500,000', least: '1', days: '0'})
   t.like(await read(auditor, first), {
@@ -116,9 +116,9 @@ test('of a test that hits every row the largest are kept, and a job writes all o
 })
 
 test('a sample is drawn again from its seed, and what cannot be drawn is told at the field', async (t) => {
-  const {auditor, address, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {auditor, address: path, read} = await ledgerInFieldwork(t, 'payments', payments)
   const draw = (fields: Record<string, string>) =>
-    auditor.client.post(`${address}/samples`, {size: '3', bounds: '100\n10,000', ...fields})
+    auditor.client.post(`${path}/samples`, {size: '3', bounds: '100\n10,000', ...fields})
   for (const kind of ['random', 'strata', 'monetary']) {
     const first = await read(auditor, (await draw({kind})).location ?? '')
     t.regex(first.parameters.seed, /^\d{10}$/)
@@ -129,18 +129,27 @@ test('a sample is drawn again from its seed, and what cannot be drawn is told at
       first.hits.map(({first}: {first: Cell[]}) => first),
     )
   }
-  t.is((await read(auditor, `${address}/samples`)).items.length, 6)
+  t.is((await read(auditor, `${path}/samples`)).items.length, 6)
   const wrong = await draw({kind: 'strata', size: '6', bounds: 'หมื่น'})
   for (const part of [/href="#f-size"/, /href="#f-bounds"/, /หมื่น/]) t.regex(wrong.text, part)
   t.regex((await draw({kind: 'strata', size: '2'})).text, /โปรดระบุอย่างน้อย 3/)
 })
 
 test('a result stands in a paper with its source, and the signature covers it', async (t) => {
-  const {auditor, chief, address, read, run, paper, sign, review} = await ledgerInFieldwork(t, 'payments', payments)
+  const {
+    auditor,
+    chief,
+    address: path,
+    read,
+    run,
+    paper,
+    sign,
+    review,
+  } = await ledgerInFieldwork(t, 'payments', payments)
   const result = await run('doubles')
   const held = await paper()
   await sign(auditor, held)
-  const put = () => auditor.client.post(`${address}/results/paper`, {paperId: idOf(held), results: idOf(result)})
+  const put = () => auditor.client.post(`${path}/results/paper`, {paperId: idOf(held), results: idOf(result)})
   t.is((await put()).location, held)
   t.is((await put()).status, 422)
   t.is((await review(chief, held)).status, 409)
@@ -198,7 +207,7 @@ test('whoever reads the ledger reads its results; only the team tests, and only 
     t.is((await reader.client.post(`${result}/findings`, {hit: '1'})).status, 403)
   }
   const otherId = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
-  const other = ledgerAddress(await ledgerOf(deps, {id: otherId, unitId: unit}, 'payments', payments))
+  const other = ledgerPath(await ledgerOf(deps, {id: otherId, unitId: unit}, 'payments', payments))
   t.deepEqual(await changes(auditor, other), [403, 403, 403, 403])
   t.deepEqual(await changes(office.chief, other), [303, 303, 303, 422])
   t.is((await auditor.client.get(`${other}/results/${idOf(result)}`)).status, 404)
@@ -237,7 +246,7 @@ test('each kind of ledger has its own tests, and every result can be read in bot
     ],
   ] as const
   for (const [kind, rows, expected] of books) {
-    const tests = `${ledgerAddress(await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows))}/tests`
+    const tests = `${ledgerPath(await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows))}/tests`
     await auditor.client.post(tests)
     await runJobs(deps)
     const lines: (Line & {href: string})[] = (await read(auditor, tests)).groups.flatMap(
@@ -250,8 +259,8 @@ test('each kind of ledger has its own tests, and every result can be read in bot
     )
     for (const lang of ['th', 'en'] as const) {
       await deps.db.updateTable('account').set({lang}).where('id', '=', auditor.accountId).execute()
-      for (const address of [tests, ...found.flatMap(({href, kind}) => [href, `${tests}/${kind}`])])
-        t.is((await auditor.client.get(address)).status, 200, `${lang} ${address}`)
+      for (const path of [tests, ...found.flatMap(({href, kind}) => [href, `${tests}/${kind}`])])
+        t.is((await auditor.client.get(path)).status, 200, `${lang} ${path}`)
     }
   }
 })

@@ -16,10 +16,10 @@ const threeOfForty = /ทดสอบได้ 3 จาก 40 แถว ไม�
 type Line = {kind: string; state: {tone: string}; coverage: {tested: number; untested: object[]}}
 type Office = Awaited<ReturnType<typeof ledgerInFieldwork>>
 
-async function allTests({deps, auditor, address, read}: Office): Promise<Record<string, Line>> {
-  await auditor.client.post(`${address}/tests`)
+async function allTests({deps, auditor, address: path, read}: Office): Promise<Record<string, Line>> {
+  await auditor.client.post(`${path}/tests`)
   await runJobs(deps)
-  const lines = (await read(auditor, `${address}/tests`)).groups.flatMap(({tests}: {tests: Line[]}) => tests)
+  const lines = (await read(auditor, `${path}/tests`)).groups.flatMap(({tests}: {tests: Line[]}) => tests)
   return Object.fromEntries(lines.map((line: Line) => [line.kind, line]))
 }
 
@@ -69,7 +69,7 @@ test('a voucher line whose money could not be read is not tested for balance', a
 
 test('the result, its workbook, its working paper and its finding say the same', async (t) => {
   const rows = contracts.with(0, {...contracts[0]!, day: '2026-03-07'})
-  const {deps, auditor, address, read, run} = await ledgerInFieldwork(t, 'contracts', rows)
+  const {deps, auditor, address: path, read, run} = await ledgerInFieldwork(t, 'contracts', rows)
   const [clean, hit] = [await run('doubles'), await run('weekends')]
   for (const result of [clean, hit]) {
     t.regex(await wordsOf(auditor, result), threeOfForty)
@@ -77,7 +77,7 @@ test('the result, its workbook, its working paper and its finding say the same',
     const book = readBook(Buffer.from(await answer.arrayBuffer()))
     t.regex(utils.sheet_to_csv(Object.values(book.Sheets)[0] ?? {}), threeOfForty)
   }
-  const paper = (await auditor.client.post(`${address}/results/paper`, {paperId: 'new', results: clean.slice(-26)}))
+  const paper = (await auditor.client.post(`${path}/results/paper`, {paperId: 'new', results: clean.slice(-26)}))
     .location
   t.regex((await read(auditor, paper ?? '')).results[0].counts, threeOfForty)
   t.regex(await wordsOf(auditor, `${paper}/print`), threeOfForty)
@@ -91,15 +91,15 @@ test('the result, its workbook, its working paper and its finding say the same',
 
 test('a sample by money says which rows it could not draw', async (t) => {
   const rows = [100_00, 200_00, 0, null].map((amount) => ({day: '2026-03-02', amount}))
-  const {auditor, address, read} = await ledgerInFieldwork(t, 'payments', rows)
+  const {auditor, address: path, read} = await ledgerInFieldwork(t, 'payments', rows)
   const draw = async (kind: string) =>
-    read(auditor, (await auditor.client.post(`${address}/samples`, {kind, size: '2', bounds: '150'})).location ?? '')
+    read(auditor, (await auditor.client.post(`${path}/samples`, {kind, size: '2', bounds: '150'})).location ?? '')
   const monetary = await draw('monetary')
   t.like(monetary.coverage, {tested: 2, rows: 4, untested: [{reason: 'amount'}, {reason: 'zero'}]})
   t.notRegex(monetary.lead, /4 แถว/)
   t.is((await draw('random')).coverage.text, 'แถวที่มีโอกาสถูกสุ่ม 4 จาก 4 แถว')
   t.regex((await draw('strata')).remarks.join(), /มี 1 แถวที่ไม่ทราบจำนวนเงิน/)
-  t.regex(await wordsOf(auditor, `${address}/samples`), /แถวที่มีโอกาสถูกสุ่ม 2 จาก 4 แถว/)
+  t.regex(await wordsOf(auditor, `${path}/samples`), /แถวที่มีโอกาสถูกสุ่ม 2 จาก 4 แถว/)
 })
 
 test('a run whose rows were never counted is not green', async (t) => {

@@ -7,8 +7,8 @@ import {plantedLedger} from '../../../support/planted-ledger.ts'
 
 test('among 20,000 payments with 21 kinds of planted error, every test finds exactly its own', async (t) => {
   const {rows, planted} = plantedLedger()
-  const {deps, auditor, address, ledger, read} = await ledgerInFieldwork(t, 'payments', rows)
-  t.is((await auditor.client.post(`${address}/tests`)).status, 303)
+  const {deps, auditor, address: path, ledger, read} = await ledgerInFieldwork(t, 'payments', rows)
+  t.is((await auditor.client.post(`${path}/tests`)).status, 303)
   await runJobs(deps)
   const ids = (await resultsOf(deps.db, ledger.id)).map(({id}) => id)
   const results = await resultsById(deps.db, ids)
@@ -24,11 +24,11 @@ test('among 20,000 payments with 21 kinds of planted error, every test finds exa
       result.kind,
     )
     t.is(result.rowCount, own.flat().length, result.kind)
-    const page = await auditor.client.get(`${address}/results/${result.id}`)
+    const page = await auditor.client.get(`${path}/results/${result.id}`)
     t.is(page.status, 200, result.kind)
     t.notRegex(page.text, /\$t\(|\{\{|undefined|NaN/, result.kind)
   }
-  const digits = await read(auditor, `${address}/results/${results.find(({kind}) => kind === 'firstDigits')?.id}`)
+  const digits = await read(auditor, `${path}/results/${results.find(({kind}) => kind === 'firstDigits')?.id}`)
   t.regex(digits.remarks[0], /^ค่าเบี่ยงเบนสัมบูรณ์เฉลี่ย 0\.005\d จาก 19,994 แถว: สอดคล้องมาก/)
   t.is(digits.chart.bars.length, 9)
 })

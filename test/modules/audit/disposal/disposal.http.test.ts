@@ -80,11 +80,11 @@ test('an audit goes with all that was written in it, also what was deleted by ha
   t.deepEqual(await offered(), [])
 
   const notice = `/audits/${idIn(engagement)}`
-  for (const [who, address] of [
+  for (const [who, path] of [
     [auditor, engagement],
     [contact, notice],
   ] as const) {
-    const {text} = await who.client.get(address)
+    const {text} = await who.client.get(path)
     t.regex(text, gone)
     t.is(text.includes('หัวหน้าตรวจสอบ'), who === auditor, 'its history')
     t.deepEqual(await htmlProblems(text), [])
@@ -99,8 +99,8 @@ test('an audit goes with all that was written in it, also what was deleted by ha
   t.true(below.length > 150)
   for (const {path, methods} of below) {
     const id = String(path).includes('engagements') ? idIn(engagement) : (made.finding ?? '')
-    const address = String(path).replace(':paper/', 'report/').replace(/:\w+/g, id)
-    const {status} = await (methods.includes('GET') ? chief.client.get(address) : chief.client.post(address, {}))
+    const pagePath = String(path).replace(':paper/', 'report/').replace(/:\w+/g, id)
+    const {status} = await (methods.includes('GET') ? chief.client.get(pagePath) : chief.client.post(pagePath, {}))
     t.true([404, 409, 422].includes(status), `${methods} ${path} ${status}`)
   }
   const sent = {recipients: [], others: word, letter: 'ก', sentOn: runOut, way: 'letter'} as never
@@ -207,16 +207,16 @@ test('the Chief, who is audited, neither signs nor sees the lists and holds of a
   on(runOut)
   const list = await listed()
   const held = await hold(chief.client, 'record', {kind: 'audit', reference: '1/2570'})
-  for (const {address} of [list, held])
-    t.deepEqual([(await head.get(address)).status, (await governor.client.get(address)).status], [404, 200])
+  for (const {address: path} of [list, held])
+    t.deepEqual([(await head.get(path)).status, (await governor.client.get(path)).status], [404, 200])
   t.is(await list.sign(head, {outcome: 'agree'}), 404)
 })
 
 test('an audit stays until the one that holds its file as evidence is gone', async (t) => {
   const office = await auditedAgency(t)
-  const {deps, unit, agency, chief, contact, address, engagementId, bring} = office
+  const {deps, unit, agency, chief, contact, address: path, engagementId, bring} = office
   const {on, offered, destroyed} = await listsOf(t, office)
-  await send(t, chief, `${address}/requests`, {what: 'สัญญา', letter: 'ก', askedOn: today, dueOn: '30/1/2570'})
+  await send(t, chief, `${path}/requests`, {what: 'สัญญา', letter: 'ก', askedOn: today, dueOn: '30/1/2570'})
   const [asked] = (await read(contact, '/audits')).requests
   await contact.client.upload(`${asked.href}/delivery`, {note: ''}, sentFile('สัญญา.txt'))
   const later = await engagementAt(deps, unit, agency, 'fieldwork')

@@ -8,12 +8,12 @@ const amounts = {damage: '9,999', wronglyPaid: '8,888', toReturn: '7,777', retur
 
 test('every field of a finding that changes is in its history, with what stood there before', async (t) => {
   const {deps, auditor, agency, add} = await audited(t)
-  const address = await add()
-  const {list} = (await auditor.client.getJson(`${address}/edit`)).json().form
+  const path = await add()
+  const {list} = (await auditor.client.getJson(`${path}/edit`)).json().form
   const typed: string[] = list.map(({name}: {name: string}) => name).filter((name: string) => !apart.includes(name))
   const given: Record<string, string> = {severity: 'ต่ำ', seriousNotedOn: '', dueOn: '30/4/2570', ...amounts}
   const changed = Object.fromEntries(typed.map((name) => [name, given[name] ?? `${name} ใหม่`]))
-  t.is((await auditor.client.post(address, finding(agency, {...changed, version: '1'}))).status, 303)
+  t.is((await auditor.client.post(path, finding(agency, {...changed, version: '1'}))).status, 303)
   const {body} = await deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')

@@ -6,10 +6,10 @@ import {read, send} from '../../../support/audit-plans.ts'
 import {audited, finding, paperOf} from '../../../support/findings.ts'
 
 test('a draft finding may lack parts, which are shown; complete and issued it changes no more', async (t) => {
-  const {deps, auditor, chief, address, agency, add, rowOf, engagement} = await audited(t)
+  const {deps, auditor, chief, address: path, agency, add, rowOf, engagement} = await audited(t)
   const whole = await add()
   const part = await add({title: 'ยังไม่ครบ', cause: '', owner: '', dueOn: ''})
-  const list = await read(auditor, `${address}/findings`)
+  const list = await read(auditor, `${path}/findings`)
   t.deepEqual(
     list.items.map(({number, missing}: {number: number; missing: string | null}) => ({number, missing})),
     [
@@ -56,7 +56,7 @@ test('of two who change one finding, the second sees both texts and nothing type
 })
 
 test('everything wrong in a finding is told at once, at its field', async (t) => {
-  const {auditor, chief, address, agency, id, merge} = await audited(t)
+  const {auditor, chief, address: path, agency, id, merge} = await audited(t)
   const wrong = finding(agency, {
     title: '',
     severity: 'ไม่มีระดับนี้',
@@ -65,7 +65,7 @@ test('everything wrong in a finding is told at once, at its field', async (t) =>
     toReturn: '100',
     returned: '200',
   })
-  const answer = await auditor.client.post(`${address}/findings`, wrong)
+  const answer = await auditor.client.post(`${path}/findings`, wrong)
   t.is(answer.status, 422)
   for (const field of ['title', 'dueOn', 'damage', 'returned'])
     t.regex(answer.text, new RegExp(`f-${field}-error`), field)
@@ -75,7 +75,7 @@ test('everything wrong in a finding is told at once, at its field', async (t) =>
     papers: ['x'],
     seriousNotedOn: '1/1/2580',
   })
-  const second = await chief.client.post(`${address}/findings`, closed)
+  const second = await chief.client.post(`${path}/findings`, closed)
   t.is(second.status, 422)
   for (const field of ['agencyId', 'severity', 'seriousNotedOn'])
     t.regex(second.text, new RegExp(`f-${field}(-0)?-error`), field)
@@ -139,18 +139,18 @@ test('a finding cites working papers of its engagement, and no others', async (t
 })
 
 test('only the team drafts; findings belong to fieldwork, and consulting has none', async (t) => {
-  const {staff, id, address, agency, add, bring, auditor} = await audited(t)
+  const {staff, id, address: path, agency, add, bring, auditor} = await audited(t)
   const stranger = await staff('auditor', 'ผู้ตรวจอีกคน', {unitId: id('จังหวัดมุกดาหาร')})
   const made = await add()
-  const refused = await stranger.client.post(`${address}/findings`, finding(agency))
+  const refused = await stranger.client.post(`${path}/findings`, finding(agency))
   t.is(refused.status, 403)
   t.regex(refused.text, /ไม่ได้อยู่ในคณะผู้ตรวจสอบ/)
   t.is((await stranger.client.post(made, finding(agency, {version: '1'}))).status, 403)
   t.is((await stranger.client.get(made)).status, 200, 'the unit reads it')
   await bring({state: 'notified'})
-  t.is((await auditor.client.post(`${address}/findings`, finding(agency))).status, 409, 'not before fieldwork')
+  t.is((await auditor.client.post(`${path}/findings`, finding(agency))).status, 409, 'not before fieldwork')
   await bring({state: 'fieldwork', kind: 'consulting'})
-  t.is((await auditor.client.post(`${address}/findings`, finding(agency))).status, 409)
+  t.is((await auditor.client.post(`${path}/findings`, finding(agency))).status, 409)
 })
 
 test('a file belongs to a finding, and nobody else reads it', async (t) => {
@@ -169,7 +169,7 @@ test('a file belongs to a finding, and nobody else reads it', async (t) => {
 })
 
 test('what the audit unit drafts is nobody else’s: no page, no list, no trail, before issue and after', async (t) => {
-  const {deps, chief, governor, staff, id, add, address, engagement} = await audited(t)
+  const {deps, chief, governor, staff, id, add, address: path, engagement} = await audited(t)
   const made = await add({severity: 'ร้ายแรง'})
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const strangers = [
@@ -184,7 +184,7 @@ test('what the audit unit drafts is nobody else’s: no page, no list, no trail,
   const places = ['', '/print', '/urgent-report/print', '/edit', '/withdrawal', '/urgent-report', '/files/new'].map(
     (end) => made + end,
   )
-  const everywhere = [...places, `${address}/findings`, `${address}/findings/new`, '/audit/findings/urgent']
+  const everywhere = [...places, `${path}/findings`, `${path}/findings/new`, '/audit/findings/urgent']
   const tried = async (when: string) => {
     for (const {client} of strangers)
       for (const place of everywhere)

@@ -32,9 +32,9 @@ async function desk(t: ExecutionContext) {
     await runJobs(deps)
     return location ?? ''
   }
-  async function tie(address: string, fields: Record<string, string>) {
-    const version = String((await page(`${address}/confirmation`)).form.version)
-    return client.post(`${address}/confirmation`, {version, ...fields})
+  async function tie(path: string, fields: Record<string, string>) {
+    const version = String((await page(`${path}/confirmation`)).form.version)
+    return client.post(`${path}/confirmation`, {version, ...fields})
   }
   const stored = async () => (await deps.db.selectFrom('ledgerRow').select('line').execute()).length
   return {...office, ledgers, client, page, upload, send, tie, stored}
@@ -43,62 +43,62 @@ async function desk(t: ExecutionContext) {
 test.serial('a workbook becomes a ledger that is tied to its control total and then stays as it is', async (t) => {
   const {deps, client, page, send, tie, ledgers} = await desk(t)
   const bytes = fileIn(payments(2100), 'title', 'repeated', 'total')
-  const address = await send(bytes)
-  const read = await page(address)
+  const path = await send(bytes)
+  const read = await page(path)
   t.like(read, {state: 'read', rowCount: 2100, total: 220_605_000, tests: null, hashes: {file: hash('sha256', bytes)}})
   const lines = payments(2100).rows.map(([number, , party, baht]) => `${number}\t2026-10-05\t${party}\t${baht}00\n`)
   t.is(read.hashes.rows, hash('sha256', lines.join('')))
   t.is((await page(read.rows.pager.next)).rows.items[0].line, 51)
-  t.false((await client.get(address)).text.includes('<b>ร้าน'))
+  t.false((await client.get(path)).text.includes('<b>ร้าน'))
 
-  const differs = await tie(address, {controlTotal: '2,206,000'})
+  const differs = await tie(path, {controlTotal: '2,206,000'})
   t.is(differs.status, 422)
   t.regex(differs.text, /ต่างจากยอดคุม 50 บาท/)
   t.regex(differs.text, /ยอดคุมมาจากเอกสารใด/)
-  t.regex((await tie(address, {})).text, /เหตุใดจึงไม่มียอดคุม/)
+  t.regex((await tie(path, {})).text, /เหตุใดจึงไม่มียอดคุม/)
   const control = {controlTotal: '2,206,050', controlSource: 'งบทดลอง'}
-  t.regex((await tie(address, {...control, controlCount: '2099'})).text, /ไฟล์มี 2,100 รายการ/)
-  t.is((await tie(address, control)).location, address)
-  t.like(await page(address), {state: 'confirmed', badge: {tone: 'good'}, tests: `${address}/tests`, removal: null})
+  t.regex((await tie(path, {...control, controlCount: '2099'})).text, /ไฟล์มี 2,100 รายการ/)
+  t.is((await tie(path, control)).location, path)
+  t.like(await page(path), {state: 'confirmed', badge: {tone: 'good'}, tests: `${path}/tests`, removal: null})
   t.like((await page(ledgers)).items, [{name: 'รายการจ่าย', count: 2100}])
 
-  t.is((await client.post(`${address}/removal`, {})).status, 409)
+  t.is((await client.post(`${path}/removal`, {})).status, 409)
   t.is((await client.post(read.reading.action, {version: String(read.reading.form.version)})).status, 409)
   t.deepEqual(await deps.db.selectFrom('file').select('expiresAt').execute(), [{expiresAt: null}])
 })
 
 test.serial('a ledger waits for its answers, is read again with them, and can be deleted whole', async (t) => {
   const {deps, client, page, send, stored} = await desk(t)
-  const address = await send(fileIn(reworded(payments(3), {จำนวนเงิน: 'ที่จ่ายไป'})))
-  t.like(await page(address), {state: 'reading', tie: null, progress: null})
+  const path = await send(fileIn(reworded(payments(3), {จำนวนเงิน: 'ที่จ่ายไป'})))
+  t.like(await page(path), {state: 'reading', tie: null, progress: null})
   t.is(await stored(), 0)
-  t.is((await answerAt(client, address, {ที่จ่ายไป: 'amount'})).location, address)
-  t.is((await client.post(`${address}/removal`, {})).status, 409)
+  t.is((await answerAt(client, path, {ที่จ่ายไป: 'amount'})).location, path)
+  t.is((await client.post(`${path}/removal`, {})).status, 409)
   await runJobs(deps)
-  t.like(await page(address), {state: 'read', total: 600})
+  t.like(await page(path), {state: 'read', total: 600})
 
-  const seen = String((await page(`${address}/confirmation`)).form.version)
-  const {action, form, columns} = (await page(address)).reading
+  const seen = String((await page(`${path}/confirmation`)).form.version)
+  const {action, form, columns} = (await page(path)).reading
   await client.post(`${action}/draft`, {version: String(form.version), [columns[2].field.name]: 'description'})
-  const early = await client.post(`${address}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
+  const early = await client.post(`${path}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
   t.regex(early.text, /ยังไม่ได้ใช้/)
-  await answerAt(client, address, {ผู้รับเงิน: 'description'})
+  await answerAt(client, path, {ผู้รับเงิน: 'description'})
   await runJobs(deps)
   t.is(await stored(), 3)
-  const late = await client.post(`${address}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
+  const late = await client.post(`${path}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
   t.regex(late.text, /ถูกอ่านใหม่/)
 
-  t.is((await client.post(`${address}/removal`, {})).status, 303)
-  t.is((await client.get(address)).status, 404)
+  t.is((await client.post(`${path}/removal`, {})).status, 303)
+  t.is((await client.get(path)).status, 404)
   t.deepEqual([await stored(), await deps.db.selectFrom('file').select('id').execute()], [0, []])
 })
 
 once('a ledger that does not agree is confirmed with its reason, and says so', async (t) => {
   const {page, send, tie} = await desk(t)
   const {headings, rows} = payments(3)
-  const address = await send(fileIn({headings, rows: [...rows, ['ฎ.4', 'ต.ค.', 'ร้าน', 4]]}))
-  await tie(address, {controlTotal: '12', controlSource: 'งบทดลอง', differenceReason: 'รายการปรับปรุงอยู่นอกไฟล์'})
-  const {badge, facts, rows: unread} = await page(`${address}?unread=yes`)
+  const path = await send(fileIn({headings, rows: [...rows, ['ฎ.4', 'ต.ค.', 'ร้าน', 4]]}))
+  await tie(path, {controlTotal: '12', controlSource: 'งบทดลอง', differenceReason: 'รายการปรับปรุงอยู่นอกไฟล์'})
+  const {badge, facts, rows: unread} = await page(`${path}?unread=yes`)
   t.is(badge.tone, 'attention')
   t.true(facts.some(({value}: {value: string}) => value === '-2 บาท'))
   t.like(unread.items, [{line: 4, cells: [{text: '5'}, {text: 'ฎ.4'}, {text: 'อ่านไม่ได้: ต.ค.'}]}])
@@ -116,18 +116,16 @@ once('what is no ledger is refused with its reason', async (t) => {
 
 once('a peer reads the ledgers of his engagement only, and nobody sends one after fieldwork', async (t) => {
   const {deps, unit, id, engagementId, client, send, upload} = await desk(t)
-  const address = await send(fileIn(payments(3)))
-  const file = `/files/${address.split('/').at(-1)}`
+  const path = await send(fileIn(payments(3)))
+  const file = `/files/${path.split('/').at(-1)}`
   const other = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   const statuses = async (of: string) => {
     const {client: his} = await peer(deps, of, client)
-    return [await his.get(address), await his.get(file), await his.post(`${address}/removal`, {})].map(
-      (it) => it.status,
-    )
+    return [await his.get(path), await his.get(file), await his.post(`${path}/removal`, {})].map((it) => it.status)
   }
   t.deepEqual(await statuses(engagementId), [200, 200, 403])
   t.deepEqual(await statuses(other), [404, 404, 404])
-  t.is((await client.get(address.replace(engagementId, other))).status, 404)
+  t.is((await client.get(path.replace(engagementId, other))).status, 404)
   await comeTo(deps, engagementId, 'follow-up')
   t.is((await upload(fileIn(payments(3)))).status, 409)
 })

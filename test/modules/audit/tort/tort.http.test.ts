@@ -126,10 +126,10 @@ test('an auditor with a relative at the agency neither begins its case nor is gi
 test('a step that cannot be right is refused with all its faults, and leaves nothing', async (t) => {
   const {auditor, deps, tort, take} = await damaged(t)
   const wrong = async (kind: string, form: Record<string, string>) => {
-    const address = `${tort}/steps/new/${kind}`
-    const sent = await auditor.client.postJson(address, {
+    const path = `${tort}/steps/new/${kind}`
+    const sent = await auditor.client.postJson(path, {
       letter: 'ก',
-      version: await versionAt(auditor, address),
+      version: await versionAt(auditor, path),
       ...form,
     })
     return Object.keys(sent.json().error.fields).sort()

@@ -13,8 +13,8 @@ async function opened(t: ExecutionContext, items?: object[]) {
   const year = await office.year('openness')
   const {hr, deps, province} = office
   async function publish(code: string, met: string[] = []) {
-    const {address, version} = await year.item(code)
-    return hr.postJson(`${address}/disclosure/pages`, {version, met})
+    const {address: path, version} = await year.item(code)
+    return hr.postJson(`${path}/disclosure/pages`, {version, met})
   }
   async function withdrawal(code: string): Promise<string> {
     const {otherWays} = (await hr.getJson((await year.item(code)).address)).json()
@@ -46,8 +46,8 @@ test('all that is ready is published in one step, and anybody reads it', async (
   t.regex((await nobody.get('/sign-in')).text, /href="\/open"/)
   t.like((await hr.getJson((await open.item('O18')).address)).json(), {state: 'done', evidence: [{form: 'page'}]})
   t.like(await facts(), {disclosureItemsUnpublished: 17})
-  for (const address of ['/open/2569', '/open/x', '/open/2570/O3', '/open/2570/ก'])
-    t.is((await nobody.get(address)).status, 404, address)
+  for (const path of ['/open/2569', '/open/x', '/open/2570/O3', '/open/2570/ก'])
+    t.is((await nobody.get(path)).status, 404, path)
 })
 
 test('the public reads a kept copy until a new edition replaces it at the same address', async (t) => {
@@ -68,10 +68,10 @@ test('the public reads a kept copy until a new edition replaces it at the same a
 
 test('nothing goes out that the preview did not show', async (t) => {
   const {hr, nobody, open} = await opened(t)
-  const {address, version} = await open.item('O23')
+  const {address: path, version} = await open.item('O23')
   const seenIn = ({text}: Answer) => /name="seen" value="([^"]+)"/.exec(text)?.[1] ?? ''
   await addMeasure(hr)
-  const forms = [`${address}/disclosure/pages`, `${open.address}/publication`]
+  const forms = [`${path}/disclosure/pages`, `${open.address}/publication`]
   const send = (form: string, seen: string, items = ['O1', 'O23']) =>
     hr.post(form, {version: `${version}`, seen, items})
   for (const [at, form] of forms.entries()) {
@@ -93,11 +93,11 @@ test('what is withdrawn leaves the public page at once, also in a closed year; e
   const {hr, head, nobody, open, publish, withdrawal, facts, year} = await opened(t, items)
   await publishReady(hr, (await year('openness', 2569)).address, ['O17'])
   await publishReady(hr, open.address)
-  const address = await withdrawal('A')
-  t.is((await head.postJson(address, {reason: 'ผิด'})).status, 403)
-  t.deepEqual(refusedAt(await hr.postJson(address)), ['reason'])
-  t.like((await hr.postJson(address, {reason: 'ที่อยู่ผิด'})).json(), {state: 'open'})
-  t.is((await hr.postJson(address, {reason: 'อีกครั้ง'})).status, 409)
+  const path = await withdrawal('A')
+  t.is((await head.postJson(path, {reason: 'ผิด'})).status, 403)
+  t.deepEqual(refusedAt(await hr.postJson(path)), ['reason'])
+  t.like((await hr.postJson(path, {reason: 'ที่อยู่ผิด'})).json(), {state: 'open'})
+  t.is((await hr.postJson(path, {reason: 'อีกครั้ง'})).status, 409)
   t.is((await nobody.get('/open/2570/A')).status, 404)
   t.like(await facts(), {disclosureItemsUnpublished: 1, disclosureClosesOn: '2027-04-30'})
   await publish('A')
@@ -110,23 +110,20 @@ test('what is withdrawn leaves the public page at once, also in a closed year; e
 
 test('a link is published with its picture, which stays inside', async (t) => {
   const {hr, nobody, open} = await opened(t)
-  const {address, version} = await open.item('O3')
-  t.deepEqual(refusedAt(await hr.postJson(`${address}/disclosure/link`, {version, url: 'javascript:x'})), [
-    'url',
-    'files',
-  ])
-  t.is((await hr.get(`${address}/disclosure/pages`)).status, 404)
-  t.is(await publishLinkOf(hr, address), 200)
-  const {state, evidence} = (await hr.getJson(address)).json()
+  const {address: path, version} = await open.item('O3')
+  t.deepEqual(refusedAt(await hr.postJson(`${path}/disclosure/link`, {version, url: 'javascript:x'})), ['url', 'files'])
+  t.is((await hr.get(`${path}/disclosure/pages`)).status, 404)
+  t.is(await publishLinkOf(hr, path), 200)
+  const {state, evidence} = (await hr.getJson(path)).json()
   t.deepEqual([state, evidence.length, evidence[0].files.length], ['done', 1, 1])
   const page = (await nobody.get('/open/2570/O3')).text
   t.true(page.includes('href="https://www.example.org/about"') && !page.includes('/files/'))
   const again = async (url: string) =>
-    hr.postJson(`${address}/disclosure/link`, {url, version: (await open.item('O3')).version})
+    hr.postJson(`${path}/disclosure/link`, {url, version: (await open.item('O3')).version})
   t.deepEqual(refusedAt(await again('https://www.example.org/other')), ['files'])
   t.is((await again('https://www.example.org/about')).status, 200)
   await hr.postJson(evidence[0].withdraw, {reason: 'ภาพผิดหน้า'})
-  t.regex((await hr.get(address)).text, /ยังแสดงต่อสาธารณะ/)
+  t.regex((await hr.get(path)).text, /ยังแสดงต่อสาธารณะ/)
 })
 
 test('the report of gifts counts as published while its item stands', async (t) => {
@@ -161,7 +158,7 @@ test('more published items take no more queries', async (t) => {
   async function asked() {
     await client.get(open.address)
     queries.reset()
-    for (const address of [open.address, `${open.address}/disclosures`, '/open']) await client.get(address)
+    for (const path of [open.address, `${open.address}/disclosures`, '/open']) await client.get(path)
     return queries.count()
   }
   await publishReady(hr, open.address, ['O1'])

@@ -51,7 +51,7 @@ test('a result on which the screening committee differs is told only when that w
   const {deps, hr, head, official, colleague, governor} = office
   const round = await openRound(t, office)
   const {committeeId, meetingId, secretary, member, name} = await screeningCommittee(t, office)
-  const address = await scored(t, office, official.id, '4')
+  const path = await scored(t, office, official.id, '4')
   await scored(t, office, colleague.id, '5')
   const query = `?round=${idOf(round)}`
   t.is((await member.get(`/appraisal/scores${query}`)).status, 404, 'before the round was given to it')
@@ -67,7 +67,7 @@ test('a result on which the screening committee differs is told only when that w
     ],
   )
   const opinions = `${round}/opinions`
-  const about = {meetingId, form: idOf(address)}
+  const about = {meetingId, form: idOf(path)}
   t.is((await member.post(opinions, {...about, agrees: 'yes'})).status, 403)
   t.is((await secretary.post(opinions, {...about, agrees: 'no'})).status, 422, 'who differs says why')
   await send(t, secretary, opinions, {...about, agrees: 'no', opinion: 'ผลงานโครงการเร่งด่วนควรได้มากกว่านี้'})
@@ -87,7 +87,7 @@ test('a result on which the screening committee differs is told only when that w
   const again = Object.fromEntries(sent.list.map((field: {name: string; value: string}) => [field.name, field.value]))
   t.is(again.result1, '4', 'what was given stays to be looked at again')
   await sendNow(t, head.client, `${share()}/scores`, {...again, result1: '5', finished: 'yes'})
-  await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
+  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
   await send(t, hr, `${round}/results`)
   t.like((await formOf(deps, official.id)).form, {state: 'told', score: 8840})
   t.like((await verifyTrail(deps.db)) as object, {problems: []})

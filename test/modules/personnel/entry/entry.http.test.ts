@@ -54,21 +54,21 @@ test('a change of name names the official today, and his former name is found by
 test('an entry is corrected with a reason, ended, and taken out; what stood there stays to be read', async (t) => {
   const {as, base} = await register(t)
   const hr = await as('hr-head')
-  const address = `${base}/entries/licence`
-  await hr.post(address, {licence: 'ใบอนุญาตผู้สอบบัญชี', licenceNumber: '1', validFrom: '1/1/2565'})
-  const one = async () => (await hr.getJson(address)).json()
+  const path = `${base}/entries/licence`
+  await hr.post(path, {licence: 'ใบอนุญาตผู้สอบบัญชี', licenceNumber: '1', validFrom: '1/1/2565'})
+  const one = async () => (await hr.getJson(path)).json()
   const {id} = (await one()).items[0]
-  t.is((await hr.post(`${address}/${id}/correction`, {licence: 'ใบ', version: '1'})).status, 422, 'no reason')
+  t.is((await hr.post(`${path}/${id}/correction`, {licence: 'ใบ', version: '1'})).status, 422, 'no reason')
   const right = {licence: 'ใบอนุญาตผู้สอบบัญชี', licenceNumber: '12', validFrom: '1/1/2565', reason: 'พิมพ์ผิด'}
-  t.is((await hr.post(`${address}/${id}/correction`, {...right, version: '1'})).status, 303)
-  t.is((await hr.post(`${address}/${id}/correction`, {...right, licenceNumber: '3', version: '1'})).status, 409)
-  t.is((await hr.post(`${address}/${id}/end`, {validTo: '31/12/2564', reason: 'ก', version: '2'})).status, 422)
-  t.is((await hr.post(`${address}/${id}/end`, {validTo: '31/12/2568', reason: 'หมดอายุ', version: '2'})).status, 303)
+  t.is((await hr.post(`${path}/${id}/correction`, {...right, version: '1'})).status, 303)
+  t.is((await hr.post(`${path}/${id}/correction`, {...right, licenceNumber: '3', version: '1'})).status, 409)
+  t.is((await hr.post(`${path}/${id}/end`, {validTo: '31/12/2564', reason: 'ก', version: '2'})).status, 422)
+  t.is((await hr.post(`${path}/${id}/end`, {validTo: '31/12/2568', reason: 'หมดอายุ', version: '2'})).status, 303)
   const page = await one()
   t.like(page.items[0], {from: '2022-01-01', to: '2025-12-31'})
   t.is(page.items[0].earlier.length, 2)
-  t.deepEqual(await htmlProblems((await hr.get(address)).text), [])
-  await hr.post(`${address}/${id}/removal`, {reason: 'เป็นของผู้อื่น', version: '3'})
+  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  await hr.post(`${path}/${id}/removal`, {reason: 'เป็นของผู้อื่น', version: '3'})
   const gone = await one()
   t.is(gone.total, 0)
   t.is(gone.removed[0].reason, 'เป็นของผู้อื่น')
@@ -87,10 +87,10 @@ test('contracts are for government employees, follow one another and never overl
     positionType: '',
     positionLevel: '',
   })
-  const address = `/personnel/officials/${employee.id}/entries/contract`
-  t.is((await hr.post(address, contract)).status, 303)
-  t.is((await hr.post(address, {...contract, validFrom: '30/9/2571', validTo: '30/9/2573'})).status, 422)
-  t.is((await hr.post(address, {...contract, validTo: '1/10/2566'})).status, 422, 'backward')
+  const path = `/personnel/officials/${employee.id}/entries/contract`
+  t.is((await hr.post(path, contract)).status, 303)
+  t.is((await hr.post(path, {...contract, validFrom: '30/9/2571', validTo: '30/9/2573'})).status, 422)
+  t.is((await hr.post(path, {...contract, validTo: '1/10/2566'})).status, 422, 'backward')
 })
 
 /** The kinds without pay, appraisals and penalties. */

@@ -49,8 +49,8 @@ once('a session at the gate opens no page and changes no factor; it signs out, o
   const who = await owner(['administrator', 'governor'])
   const atGate = await signIn(who)
   for (const {path, methods} of (await routesOf(deps)).stack.filter((it) => it.path !== '/health')) {
-    const address = String(path).replace(/:\w+/g, newId())
-    t.is((await (methods.includes('GET') ? atGate.getJson(address) : atGate.postJson(address))).status, 401, address)
+    const pagePath = String(path).replace(/:\w+/g, newId())
+    t.is((await (methods.includes('GET') ? atGate.getJson(pagePath) : atGate.postJson(pagePath))).status, 401, pagePath)
   }
   for (const step of ['app', 'passkey']) {
     t.is((await atGate.get(`/sign-in/factor/${step}`)).location, '/sign-in/factor')
@@ -180,7 +180,7 @@ once('passkeys are offered only at addresses where browsers have them, and each 
   const session = {id: 'a', accountId: 'b', createdAt: '', awaitsSecond: 0, provenAt: null, appVersion: null}
   const at = (address: string, changes = {}) => askingAt(address, keys, {...session, ...changes})
   for (const address of ['http://mukda.go.th', 'https://10.0.0.5', 'https://[::1]', 'http://']) t.is(at(address), null)
-  const address = 'https://mukda.go.th:8443'
-  t.like(at(address), {rpID: 'mukda.go.th', origin: address})
-  t.is(new Set([{}, {id: 'c'}, {provenAt: '2027'}].map((changes) => at(address, changes)?.challenge)).size, 3)
+  const url = 'https://mukda.go.th:8443'
+  t.like(at(url), {rpID: 'mukda.go.th', origin: url})
+  t.is(new Set([{}, {id: 'c'}, {provenAt: '2027'}].map((changes) => at(url, changes)?.challenge)).size, 3)
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {transact} from '#core'
 import {resetFactor} from '#services/accounts'
-import {tokensAddress} from '#services/api/token.ts'
+import {tokensPath} from '#services/api/token.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {factorOffice, holding, isIn} from '../../../support/factor.ts'
 import {person} from '../../../support/people.ts'
@@ -14,13 +14,13 @@ test('the administrator resets a factor, and its owner is told before he goes on
   const smtp = await withMail(t, deps)
   const who = await owner()
   await giveAddress(deps, who.accountId, 'owner@example.go.th')
-  const address = `/accounts/${who.accountId}/factor-reset`
-  t.true((await asAdmin.get(`/accounts/${who.accountId}`)).text.includes(address))
-  t.is((await nobody.as((await person(deps, {roles: ['governor']})).cookie).post(address, {reason})).status, 404)
-  t.is((await who.client.post(address, {reason})).status, 403)
-  t.is((await asAdmin.post(address)).status, 422)
-  t.is((await asAdmin.post(address, {reason})).status, 303)
-  t.is((await asAdmin.post(address, {reason})).status, 409)
+  const path = `/accounts/${who.accountId}/factor-reset`
+  t.true((await asAdmin.get(`/accounts/${who.accountId}`)).text.includes(path))
+  t.is((await nobody.as((await person(deps, {roles: ['governor']})).cookie).post(path, {reason})).status, 404)
+  t.is((await who.client.post(path, {reason})).status, 403)
+  t.is((await asAdmin.post(path)).status, 422)
+  t.is((await asAdmin.post(path, {reason})).status, 303)
+  t.is((await asAdmin.post(path, {reason})).status, 409)
   t.false(await isIn(who.client))
   t.regex((await smtp.deliver())[0]?.subject ?? '', /ถูกล้างเมื่อ/)
 
@@ -81,7 +81,7 @@ test('a token or a feed is made only once a factor that is due was given, and th
   const who = await person(deps, {roles: ['hr-head']})
   const client = nobody.as(who.cookie)
   const make = () =>
-    client.postJson(tokensAddress, {name: 'ตาราง', areas: ['personnel'], access: 'read', lastDay: '1/3/2570'})
+    client.postJson(tokensPath, {name: 'ตาราง', areas: ['personnel'], access: 'read', lastDay: '1/3/2570'})
   await demand(['hr-head'])
   t.deepEqual([(await make()).status, (await client.postJson('/account/calendar')).status], [409, 409])
   await addApp(client)

@@ -5,18 +5,18 @@ import {type Ctx, changing, type FieldDefinition, formRoute, type Given, type Ro
 import {readForm} from '#web/fields'
 import {findingStepPage} from '../finding.page.ts'
 import {findingOf} from '../finding.routes.ts'
-import {findingAddress, findingsAddress} from '../finding.ts'
+import {findingPath, findingsPath} from '../finding.ts'
 import {responsesOf} from '../follow-up/follow-up.store.ts'
 import {replyToAnswer} from './answer.actions.ts'
 import {shownAnswer} from './answer.page.ts'
 import {answerFiles, isConfirmed, replyGiven} from './answer.ts'
 
-const change = changing(findingOf, findingAddress)
+const change = changing(findingOf, findingPath)
 
 /** The auditors' reply to the answer of an agency. */
 export function replyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${findingsAddress}/:id/reply`,
+    path: `${findingsPath}/:id/reply`,
     show: (ctx, given) => showReply(ctx, deps, given),
     submit: (ctx) =>
       change(ctx, deps, 'answer.said.replied', (tx, id) => replyToAnswer(tx, id, readForm(replyGiven, ctx.state.body))),

@@ -1,13 +1,13 @@
 // The board of findings, as programs are told of it.
 import {z} from 'zod'
 import {badge, type DescribedList, day, href, id, maybeText, text} from '#services/api'
-import {findingsAddress} from '../finding.ts'
+import {findingsPath} from '../finding.ts'
 import {boardStates, orders, whats} from './board.ts'
 
 const inWords = maybeText.describe('In words.')
 
 export const lists: Record<string, DescribedList> = {
-  [findingsAddress]: {
+  [findingsPath]: {
     summary: 'Issued findings: the open ones, unless a state is asked for',
     query: {
       what: z.enum(whats).describe('What they wait for.'),

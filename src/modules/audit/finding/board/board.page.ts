@@ -3,8 +3,8 @@ import {daysBetween, grouped} from '#thai'
 import {filtersPage, optionsOf} from '#web'
 import {type Agency, agencyOptions} from '../../agencies.ts'
 import type {PageReader} from '../../reader.ts'
-import {tortsAddress} from '../../tort/tort.ts'
-import {findingAddress, findingsAddress, stateBadge} from '../finding.ts'
+import {tortsPath} from '../../tort/tort.ts'
+import {findingPath, findingsPath, stateBadge} from '../finding.ts'
 import {awaitsVerification, isFollowedUp} from '../follow-up/follow-up.ts'
 import {replyStanding} from '../others/others.ts'
 import {severityBadge} from '../severity.ts'
@@ -13,8 +13,8 @@ import {moneyLine, type Owed, tortLine} from './board.owed.ts'
 import {type BoardRow, boardPageSize} from './board.store.ts'
 import {
   type BoardFilter,
-  boardAddress,
   boardFields,
+  boardPath,
   boardStates,
   cursorOf,
   orders,
@@ -71,7 +71,7 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
   const day = last && (filter.order === 'age' ? last.issuedOn : last.dueOn)
   const next =
     rows.length > boardPageSize && last
-      ? boardAddress([...fields, ['after', cursorOf({rank: last.place, day: day ?? null, id: last.id})]])
+      ? boardPath([...fields, ['after', cursorOf({rank: last.place, day: day ?? null, id: last.id})]])
       : null
   const narrowed = fields.some(([key]) => key !== 'order')
   const title = t('followUp.board.title')
@@ -82,23 +82,23 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
     tiles: tilesOf(read, t),
     orders: orders.map((order) => ({
       label: t(`followUp.order.${order}`),
-      href: boardAddress(boardFields({...filter, order})),
+      href: boardPath(boardFields({...filter, order})),
       current: order === filter.order,
     })),
-    filters: {href: boardAddress(fields, '/filters'), count: Object.keys(chosenOf(filter)).length},
+    filters: {href: boardPath(fields, '/filters'), count: Object.keys(chosenOf(filter)).length},
     chips: chipsOf(read, t),
-    clear: findingsAddress,
+    clear: findingsPath,
     items: shown.map((row) => itemOf(row, read, today, t)),
     next,
     total: narrowed ? null : counts.all,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : boardAddress(fields), next},
-    export: shown.length > 0 ? {href: boardAddress(fields, '/export.xlsx'), count: narrowed ? null : counts.all} : null,
-    print: boardAddress([], '/report'),
-    register: unit && can(ability, 'draft', 'Finding', {unitId: unit.id}) ? `${findingsAddress}/others/new` : null,
+    pager: {more: next !== null || !onFirst, first: onFirst ? null : boardPath(fields), next},
+    export: shown.length > 0 ? {href: boardPath(fields, '/export.xlsx'), count: narrowed ? null : counts.all} : null,
+    print: boardPath([], '/report'),
+    register: unit && can(ability, 'draft', 'Finding', {unitId: unit.id}) ? `${findingsPath}/others/new` : null,
     empty: {
       why: t(narrowed ? 'followUp.board.noneFound' : 'followUp.board.none'),
       todo: null,
-      action: narrowed ? {label: t('list.clear'), href: findingsAddress} : null,
+      action: narrowed ? {label: t('list.clear'), href: findingsPath} : null,
     },
   }
 }
@@ -114,12 +114,12 @@ function tilesOf({counts, replies, torts}: BoardRead, t: Translate) {
   const late = replies.late > 0 ? t('others.board.late', {count: replies.late}) : null
   return [
     ...whats.map((what) => {
-      const [label, href] = [`followUp.what.${what}`, boardAddress([['what', what]])]
+      const [label, href] = [`followUp.what.${what}`, boardPath([['what', what]])]
       return what === 'reply'
         ? tile(label, replies.all, href, late ? 'attention' : 'info', late)
         : tile(label, counts[what], href, tones[what])
     }),
-    tile('tort.many', torts, tortsAddress, 'info'),
+    tile('tort.many', torts, tortsPath, 'info'),
   ]
 }
 
@@ -128,7 +128,7 @@ function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: s
   const {reply, tort} = owed(row.id)
   return {
     id: row.id,
-    href: findingAddress(row.id),
+    href: findingPath(row.id),
     title: row.title,
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     letter: row.sourceLetter,
@@ -159,8 +159,8 @@ export function boardFiltersPage(
   const chosen = chosenOf(filter)
   const place = {
     list: t('followUp.board.title'),
-    action: findingsAddress,
-    back: boardAddress(boardFields(filter)),
+    action: findingsPath,
+    back: boardPath(boardFields(filter)),
     chosen,
     count: Object.keys(chosen).length,
     keep: boardFields(filter)
@@ -191,7 +191,5 @@ function chipsOf({filter, agencies}: BoardRead, t: Translate) {
     ['state', state ? t(`finding.state.${state}`) : null],
     ['origin', origin ? t(`followUp.origin.${origin}`) : null],
   ]
-  return words.flatMap(([key, label]) =>
-    label === null ? [] : [{label, href: boardAddress(boardFields(filter, key))}],
-  )
+  return words.flatMap(([key, label]) => (label === null ? [] : [{label, href: boardPath(boardFields(filter, key))}]))
 }

@@ -5,7 +5,7 @@ import {type Ctx, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
 import {agencies, agenciesById} from '../../agencies.ts'
 import {readerOf} from '../../reader.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
-import {findingsAddress} from '../finding.ts'
+import {findingsPath} from '../finding.ts'
 import {countReplies} from '../others/others.store.ts'
 import {severitiesOn} from '../severity.ts'
 import {findingCounts} from './board.counts.store.ts'
@@ -20,10 +20,10 @@ import {exportFindingsJob, readBoardFilter, readCursor} from './board.ts'
  * too.
  */
 export function boardRoutes(router: Routes, deps: Deps): void {
-  router.get(findingsAddress, (ctx) => showBoard(ctx as Ctx, deps))
-  router.get(`${findingsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(findingsPath, (ctx) => showBoard(ctx as Ctx, deps))
+  router.get(`${findingsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
   exportRoutes(router, deps, {
-    list: findingsAddress,
+    list: findingsPath,
     title: 'followUp.board.title',
     forms: ['xlsx'],
     job: exportFindingsJob,

@@ -3,13 +3,13 @@ import {can, canSome, type Module} from '#core'
 import {type Tile, tilesOf} from '#services/tasks'
 import {agenciesById} from '../../agencies.ts'
 import {agencyCounts} from '../../auditee/notice.store.ts'
-import {noticesAddress} from '../../auditee/notice.ts'
+import {noticesPath} from '../../auditee/notice.ts'
 import {countOwed, longestOwed} from '../../request/document-request.store.ts'
-import {requestsAddress} from '../../request/document-request.ts'
+import {requestsPath} from '../../request/document-request.ts'
 import {countReplies} from '../others/others.store.ts'
 import {findingCounts} from './board.counts.store.ts'
 import {unitsInspected} from './board.store.ts'
-import {type BoardFilter, boardAddress, boardFields} from './board.ts'
+import {type BoardFilter, boardFields, boardPath} from './board.ts'
 
 type Tiles = NonNullable<Module['tiles']>
 
@@ -30,11 +30,11 @@ const agencyTiles: Tiles = async ({db, clock}, {ability, actor}) => {
     countOwed(db, ability, 'deliver', null),
     agencyCounts(db, ability, clock.today(), canSome(ability, 'confirm', 'Finding')),
   ])
-  const findings = `${noticesAddress}#findings`
+  const findings = `${noticesPath}#findings`
   const tile = (name: string, count: number, href: string, notice: 'none' | 'decide') =>
     counted(`auditee.tile.${name}`, count, href, 'due').map((it) => ({...it, notice}))
   return [
-    ...tile('requests', owed, `${noticesAddress}#requests`, 'none'),
+    ...tile('requests', owed, `${noticesPath}#requests`, 'none'),
     ...tile('toAnswer', counts.toAnswer, findings, 'none'),
     ...tile('toConfirm', counts.toConfirm, findings, 'decide'),
     ...tile('doneToConfirm', counts.doneToConfirm, findings, 'decide'),
@@ -53,7 +53,7 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
     countOwed(db, ability, 'ask', today),
     longestOwed(db, ability, today),
   ])
-  const board = (more: Omit<BoardFilter, 'order'>) => boardAddress(boardFields({order: 'due', ...more}))
+  const board = (more: Omit<BoardFilter, 'order'>) => boardPath(boardFields({order: 'due', ...more}))
   const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
   if (!works) {
     const agencies = await agenciesById(db, ability)
@@ -71,7 +71,7 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
       : []),
     ...counted('followUp.tile.closure', counts.closure, board({what: 'closure'}), 'due'),
     ...counted('followUp.tile.answered', counts.answered, board({state: 'responded'}), 'info'),
-    ...counted('followUp.tile.requestsLate', late, first ? requestsAddress(first) : boardAddress([]), 'due'),
+    ...counted('followUp.tile.requestsLate', late, first ? requestsPath(first) : boardPath([]), 'due'),
     ...counted('followUp.tile.overdue', counts.overdue, board({what: 'overdue'}), 'due'),
   ]
 }

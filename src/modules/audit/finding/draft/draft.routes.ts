@@ -15,14 +15,14 @@ import {
 import {readForm} from '#web/fields'
 import {agencies, agencyOptions} from '../../agencies.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
-import {engagementAddress, engagementsAddress, isConsulting} from '../../engagement/engagement.ts'
+import {engagementPath, engagementsPath, isConsulting} from '../../engagement/engagement.ts'
 import {readerOf} from '../../reader.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {inspectedEngagement} from '../../team/inspected.ts'
 import {findingStepPage} from '../finding.page.ts'
 import {findingOf} from '../finding.routes.ts'
 import {type FindingRow, inspectedFindingsOf} from '../finding.store.ts'
-import {findingAddress, findingInput, findingsAddress, findingsOfAddress, takesDrafts, withdrawal} from '../finding.ts'
+import {findingInput, findingPath, findingsOfPath, findingsPath, takesDrafts, withdrawal} from '../finding.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
 import {citedBy, papersToCite} from '../finding-reference.store.ts'
 import {severitiesOn} from '../severity.ts'
@@ -30,11 +30,11 @@ import {addFinding, changeFinding, withdrawFinding} from './draft.actions.ts'
 import {findingForm} from './draft.page.ts'
 import {attachToFinding, removeFromFinding} from './files.actions.ts'
 
-const ofEngagement = `${engagementsAddress}/:id/findings`
-const one = `${findingsAddress}/:id`
+const ofEngagement = `${engagementsPath}/:id/findings`
+const one = `${findingsPath}/:id`
 
 /** Runs a change on the record named by the address. */
-const change = changing(findingOf, findingAddress)
+const change = changing(findingOf, findingPath)
 
 /** The findings of an engagement, and what its team does with the drafts. */
 export function draftRoutes(router: Routes, deps: Deps): void {
@@ -110,17 +110,17 @@ async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | Findi
   const row = isFinding(of) ? of : null
   const engagement = isFinding(of) ? await visibleEngagement(db, ability, of.engagementId ?? '') : of
   if (!engagement) throw notFound()
-  const list = findingsOfAddress(engagement.id)
+  const list = findingsOfPath(engagement.id)
   const model = findingForm(
     {
       place: {
         above: [
-          {label: t('finding.engagements'), href: engagementsAddress},
-          {label: engagement.title, href: engagementAddress(engagement.id)},
+          {label: t('finding.engagements'), href: engagementsPath},
+          {label: engagement.title, href: engagementPath(engagement.id)},
           {label: t('finding.many'), href: list},
         ],
-        action: row ? findingAddress(row.id) : list,
-        back: row ? findingAddress(row.id) : list,
+        action: row ? findingPath(row.id) : list,
+        back: row ? findingPath(row.id) : list,
         engagementTitle: engagement.title,
       },
       row,
@@ -140,7 +140,7 @@ async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | Findi
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await inspectedEngagement(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    findingAddress(await addFinding(tx, id, readForm(findingInput, ctx.state.body))),
+    findingPath(await addFinding(tx, id, readForm(findingInput, ctx.state.body))),
   )
   return {location, said: {key: 'finding.said.drafted'}, created: true}
 }

@@ -4,7 +4,7 @@ import type {EngagementTable} from '../../tables.ts'
 import {valuesOf} from '../draft/draft.page.ts'
 import {crumbsToFinding} from '../finding.page.ts'
 import type {FindingRow} from '../finding.store.ts'
-import {findingAddress, longParts} from '../finding.ts'
+import {findingPath, longParts} from '../finding.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import {amounts, type Content, needsGovernor} from './edition.ts'
 
@@ -15,8 +15,8 @@ const placeOf = ({finding, engagement}: Of, kind: FindingEditionTable['kind'], t
   lead: t(needsGovernor(engagement) ? 'edition.form.leadDecided' : 'edition.form.lead'),
   verb: t('edition.form.submit'),
   above: crumbsToFinding(finding, t),
-  action: `${findingAddress(finding.id)}/editions/${kind}`,
-  back: findingAddress(finding.id),
+  action: `${findingPath(finding.id)}/editions/${kind}`,
+  back: findingPath(finding.id),
   version: finding.version,
 })
 

@@ -6,7 +6,7 @@ import {addresseeOf, partiesOf} from '../../engagement/notice.page.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
 import {editionById} from './edition.store.ts'
-import {contentOf, editionAddress} from './edition.ts'
+import {contentOf, editionPath} from './edition.ts'
 import {editionBlocks} from './edition.words.ts'
 
 /** An edition with its finding, and how papers call the two. For a document, so without checking who reads. */
@@ -40,7 +40,7 @@ export const editionLetter: PaperForm = {
     const title = `แจ้งการ${act} ${finding.engagementTitle}`
     const to = await addresseeOf(deps, db, finding)
     const sheet = memo({title, to, letter: edition.letter, document, day: edition.endedOn ?? '', from})
-    const model = {...sheet, signer: postOf('unit-head', names), back: editionAddress(id)}
+    const model = {...sheet, signer: postOf('unit-head', names), back: editionPath(id)}
     return {model, named: await partiesOf(deps, db, finding)}
   },
   unkept: unkeptIn('finding-edition', 'findingEdition', 'endedOn', {state: 'issued'}),

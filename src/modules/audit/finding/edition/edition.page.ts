@@ -8,9 +8,9 @@ import type {PaperRef} from '../../paper-refs.ts'
 import {type ReviewAsked, reviewWays, wayOf} from '../../programme/review-way.ts'
 import type {PageReader} from '../../reader.ts'
 import type {EngagementTable} from '../../tables.ts'
-import {findingAddress} from '../finding.ts'
+import {findingPath} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
-import {amendable, contentOf, editionAddress, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
+import {amendable, contentOf, editionPath, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
 import {changesInWords, partInWords} from './edition.words.ts'
 
 type Words = Pick<PageReader, 'lang' | 't'>
@@ -51,14 +51,14 @@ export function editionsOfFinding(
   const why = whyNoEdition(finding, engagement)
   const drafts = can(ability, 'draft', 'Finding', finding)
   const proposes = drafts && why === null && !waiting
-  const address = `${findingAddress(finding.id)}/editions`
+  const path = `${findingPath(finding.id)}/editions`
   return {
-    amend: proposes ? `${address}/amendment` : null,
-    withdraw: proposes ? `${address}/withdrawal` : null,
+    amend: proposes ? `${path}/amendment` : null,
+    withdraw: proposes ? `${path}/withdrawal` : null,
     why: drafts && why?.key === 'edition.problem.reportOnItsWay' ? t(why.key) : null,
-    waiting: waiting ? {text: t(`edition.waiting.${waiting.kind}`), href: editionAddress(waiting.id)} : null,
+    waiting: waiting ? {text: t(`edition.waiting.${waiting.kind}`), href: editionPath(waiting.id)} : null,
     items: rows.toReversed().map((row) => ({
-      href: editionAddress(row.id),
+      href: editionPath(row.id),
       name: editionName(row, t),
       badge: badgeOf(row, t),
       onDay: row.endedOn ?? row.proposedOn,
@@ -81,7 +81,7 @@ export type EditionRead = {
 export function editionPage(read: EditionRead, given: Given, reader: PageReader) {
   const {edition, finding, engagement, asked} = read
   const {ability, t} = reader
-  const address = editionAddress(edition.id)
+  const path = editionPath(edition.id)
   const drafts = can(ability, 'draft', 'Finding', finding) && !isOver(engagement)
   const acts = drafts && edition.state === 'proposed'
   const governor = needsGovernor(engagement)
@@ -102,19 +102,19 @@ export function editionPage(read: EditionRead, given: Given, reader: PageReader)
     facts: factsOf(edition, t),
     issue: issues
       ? {
-          action: `${address}/issue`,
+          action: `${path}/issue`,
           follows: t(`edition.follows.${edition.kind}`, {days: edition.answerDays ?? 0}),
           form: formModel(form, given.values ?? {}, given.problems, t),
         }
       : null,
-    propose: acts && governor && can(ability, 'propose', 'Engagement', engagement) ? `${address}/proposal` : null,
-    drop: acts ? `${address}/drop` : null,
+    propose: acts && governor && can(ability, 'propose', 'Engagement', engagement) ? `${path}/proposal` : null,
+    drop: acts ? `${path}/drop` : null,
     again:
       again && whyNoEdition(finding, engagement) === null
-        ? `${findingAddress(finding.id)}/editions/amendment?from=${edition.id}`
+        ? `${findingPath(finding.id)}/editions/amendment?from=${edition.id}`
         : null,
-    numbering: drafts && lacksLetter(edition, finding) ? `${address}/letter` : null,
-    print: edition.state === 'issued' ? `${address}/print` : null,
+    numbering: drafts && lacksLetter(edition, finding) ? `${path}/letter` : null,
+    print: edition.state === 'issued' ? `${path}/print` : null,
     papers: read.papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})),
   }
 }

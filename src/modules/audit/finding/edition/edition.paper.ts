@@ -8,7 +8,7 @@ import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import {editionEnded} from './edition.actions.ts'
 import {editionLetter, editionToWrite} from './edition.letter.ts'
-import {contentOf, editionAddress, editionSubject} from './edition.ts'
+import {contentOf, editionPath, editionSubject} from './edition.ts'
 import {editionBlocks} from './edition.words.ts'
 
 /** No order names its finding, so the governor is shown all that he gave this agency. */
@@ -26,7 +26,7 @@ export const editionPaper: PaperKind = {
   label: 'edition.one',
   subject: editionSubject,
   routes: [toGovernor, throughDeputy],
-  href: editionAddress,
+  href: editionPath,
   async draw(db, id, names) {
     const read = await editionToWrite(db, id)
     if (!read) return null

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
-import {decisionAddress, proposal} from '#services/approvals'
+import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {
@@ -22,7 +22,7 @@ import {readerOf} from '../../reader.ts'
 import {crumbsToFinding} from '../finding.page.ts'
 import {findingOf} from '../finding.routes.ts'
 import {inspectedFinding} from '../finding.store.ts'
-import {findingsAddress, withdrawal} from '../finding.ts'
+import {findingsPath, withdrawal} from '../finding.ts'
 import {severitiesOn} from '../severity.ts'
 import {
   dropEdition,
@@ -40,9 +40,9 @@ import {editionById, editionsOf} from './edition.store.ts'
 import {
   amendment,
   contentOf,
-  editionAddress,
   editionDrop,
   editionIssue,
+  editionPath,
   editionSubject,
   isProposed,
   isWaiting,
@@ -52,8 +52,8 @@ import {
 } from './edition.ts'
 import {amendmentForm, withdrawalForm} from './edition-form.page.ts'
 
-const ofFinding = `${findingsAddress}/:id/editions`
-const one = editionAddress(':id')
+const ofFinding = `${findingsPath}/:id/editions`
+const one = editionPath(':id')
 
 /** Amending and withdrawing a finding that the agency has. */
 export function editionRoutes(router: Routes, deps: Deps): void {
@@ -75,7 +75,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     submit: (ctx) =>
       change(ctx, deps, 'edition.said.issued', async (tx, id) => {
         await issueEdition(tx, deps, id, readForm(editionIssue, ctx.state.body))
-        return editionAddress(id)
+        return editionPath(id)
       }),
   })
   formRoute(router, {
@@ -84,7 +84,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     submit: (ctx) =>
       change(ctx, deps, 'edition.said.dropped', async (tx, id) => {
         await dropEdition(tx, id, readForm(editionDrop, ctx.state.body))
-        return editionAddress(id)
+        return editionPath(id)
       }),
   })
   formRoute(router, {
@@ -92,7 +92,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     show: (ctx, given) => showProposal(ctx, deps, given),
     submit: (ctx) =>
       change(ctx, deps, 'edition.said.sentUp', async (tx, id) =>
-        decisionAddress(await sendEditionUp(tx, deps, id, readForm(proposal, ctx.state.body))),
+        decisionPath(await sendEditionUp(tx, deps, id, readForm(proposal, ctx.state.body))),
       ),
   })
   formRoute(router, {
@@ -101,7 +101,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     submit: (ctx) =>
       change(ctx, deps, 'edition.said.numbered', async (tx, id) => {
         await numberLetter(tx, deps, id, readForm(letterNumber, ctx.state.body))
-        return editionAddress(id)
+        return editionPath(id)
       }),
   })
   router.get(`${one}/print`, async (ctx) =>
@@ -144,7 +144,7 @@ type Act = (tx: Tx, id: string) => Promise<string>
 
 async function submitNew(ctx: Ctx, deps: Deps, add: Act): Promise<Done> {
   const {id} = await findingOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => editionAddress(await add(tx, id)))
+  const location = await transact(deps, callerOf(ctx), async (tx) => editionPath(await add(tx, id)))
   return {location, said: {key: 'edition.said.proposed'}, created: true}
 }
 
@@ -175,7 +175,7 @@ async function placeBelow(
   const {edition, finding, engagement, above} = await editionOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
   if (values === null && !fits(edition, finding)) throw conflict('edition.problem.notProposed')
-  const [name, back] = [editionName(edition, wordsFor(ctx)), editionAddress(edition.id)]
+  const [name, back] = [editionName(edition, wordsFor(ctx)), editionPath(edition.id)]
   return {name, back, above: [...above, {label: name, href: back}], version: edition.version}
 }
 

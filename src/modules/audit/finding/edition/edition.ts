@@ -3,13 +3,13 @@ import {z} from 'zod'
 import type {Message} from '#lib'
 import {optionalBaht, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
 import type {EngagementTable} from '../../tables.ts'
-import {each, findingsAddress, longParts} from '../finding.ts'
+import {each, findingsPath, longParts} from '../finding.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 
 export const editionMatter = 'finding-edition'
 export const editionSubject = 'FindingEdition'
-export const editionAddress = (id: string): string => `${findingsAddress}/editions/${id}`
+export const editionPath = (id: string): string => `${findingsPath}/editions/${id}`
 
 /** What was repaid is a figure of the follow-up, and no part of an edition. */
 export const amounts = ['damage', 'wronglyPaid', 'toReturn'] as const

@@ -6,7 +6,7 @@ import {formatBaht, formatDay, type Lang} from '#thai'
 import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
-import {type Amendable, amendable, contentOf, editionAddress, type Wording} from './edition.ts'
+import {type Amendable, amendable, contentOf, editionPath, type Wording} from './edition.ts'
 
 export function partInWords(wording: Wording, part: Amendable, lang: Lang): string | null {
   const value = wording[part]
@@ -30,7 +30,7 @@ export function changesInWords(edition: FindingEditionTable, lang: Lang) {
 /** Stands beside a paper that went out before the edition. */
 export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Translate) => ({
   text: t(`edition.since.${kind}`, {number, day: endedOn ?? ''}),
-  href: editionAddress(id),
+  href: editionPath(id),
 })
 
 /** The reason and all that changes. */

@@ -9,10 +9,10 @@ import {alsoBetween, problemAt, thaiDate, zodProblems} from '#web/fields'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
-import {engagementAddress} from '../../engagement/engagement.ts'
+import {engagementPath} from '../../engagement/engagement.ts'
 import {readerOf} from '../../reader.ts'
 import {unitsInspected} from '../board/board.store.ts'
-import {findingsAddress} from '../finding.ts'
+import {findingsPath} from '../finding.ts'
 import {followUpReport, followUpReportTitle} from './follow-up-report.paper.ts'
 import {findingsReported} from './follow-up-report.store.ts'
 
@@ -25,8 +25,8 @@ const period = alsoBetween(z.object({from: thaiDate(), to: thaiDate()}), ({from,
  * would match these addresses too.
  */
 export function followUpReportRoutes(router: Routes, deps: Deps): void {
-  router.get(`${findingsAddress}/report`, (ctx) => showPeriod(ctx as Ctx, deps))
-  router.get(`${engagementAddress(':id')}/follow-up/print`, (ctx) => showEngagement(ctx as Ctx, deps))
+  router.get(`${findingsPath}/report`, (ctx) => showPeriod(ctx as Ctx, deps))
+  router.get(`${engagementPath(':id')}/follow-up/print`, (ctx) => showEngagement(ctx as Ctx, deps))
 }
 
 async function sheetOf(deps: Deps, unitId: string, make: (unitName: string) => {title: string; document: object}) {
@@ -53,7 +53,7 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
     const of = {unitName, day: deps.clock.today(), engagement: row.title}
     return {title: followUpReportTitle(of), document: followUpReport(found, of)}
   })
-  await showDocument(ctx, deps, 'audit/print', {...sheet, back: engagementAddress(id)})
+  await showDocument(ctx, deps, 'audit/print', {...sheet, back: engagementPath(id)})
 }
 
 /** Shows a form for the period, or the report itself once the period is given. */
@@ -71,7 +71,7 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
       const of = {unitName, day: today, gap, ...read.data}
       return {title: followUpReportTitle(of), document: followUpReport(found, of)}
     })
-    return showDocument(ctx, deps, 'audit/print', {...sheet, back: findingsAddress})
+    return showDocument(ctx, deps, 'audit/print', {...sheet, back: findingsPath})
   }
   const fields = [
     {name: 'from', kind: 'date', label: 'followUp.report.from'},
@@ -84,13 +84,13 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const model = {
     title,
     crumbs: [
-      {label: t('followUp.board.title'), href: findingsAddress},
+      {label: t('followUp.board.title'), href: findingsPath},
       {label: title, href: null},
     ],
     lead: t('followUp.report.lead'),
-    action: `${findingsAddress}/report`,
+    action: `${findingsPath}/report`,
     verb: t('followUp.report.submit'),
-    back: findingsAddress,
+    back: findingsPath,
     form: formModel({fields, submission: null}, values, problems, t),
   }
   show(ctx, deps, 'audit/follow-up/report', model, problems.length > 0 ? 422 : 200)

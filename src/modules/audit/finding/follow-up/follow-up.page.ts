@@ -7,7 +7,7 @@ import type {PageReader} from '../../reader.ts'
 import {shownAnswer} from '../answer/answer.page.ts'
 import {answerFiles, isConfirmed, mayReply} from '../answer/answer.ts'
 import {dueWords, standingBadge} from '../board/board.page.ts'
-import {findingAddress} from '../finding.ts'
+import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
 import {agencyFiles, auditorFiles, isFollowedUp, notHeard} from './follow-up.ts'
@@ -21,10 +21,10 @@ type Read = {
 
 /** The agency's answer, the history of the follow-up, and what this reader can do next. */
 export function followUpPanel({finding, responses, steps, files}: Read, {ability, lang, today, t}: PageReader) {
-  const address = findingAddress(finding.id)
+  const path = findingPath(finding.id)
   const open = isFollowedUp(finding)
   const way = (action: Action<'Finding'>, end: string, holds: boolean) =>
-    holds && can(ability, action, 'Finding', finding) ? `${address}/${end}` : null
+    holds && can(ability, action, 'Finding', finding) ? `${path}/${end}` : null
   const waiting = notHeard(finding, today)
   const due = dueWords(finding, today, t)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
@@ -57,7 +57,7 @@ export function followUpPanel({finding, responses, steps, files}: Read, {ability
       .toReversed()
       .map((row) => shownAnswer(row, {finding, files}, t)),
     reply: replies
-      ? {href: `${address}/reply`, label: t(response.reply === null ? 'finding.reply.title' : 'answer.changeReply')}
+      ? {href: `${path}/reply`, label: t(response.reply === null ? 'finding.reply.title' : 'answer.changeReply')}
       : null,
     extensionAsked: asked?.newDueOn
       ? {text: t('followUp.extensionAsked', {day: formatDay(asked.newDueOn, lang, 'long')}), words: asked.words}

@@ -1,9 +1,9 @@
 import {canSome, type RecordKind} from '#core'
-import {agencyFindingAddress} from '../../auditee/notice.ts'
+import {agencyFindingPath} from '../../auditee/notice.ts'
 import {readableAnswerIds} from '../answer/answer.store.ts'
 import {answerFiles} from '../answer/answer.ts'
 import {inspectedEditionIds} from '../edition/edition.store.ts'
-import {editionAddress, editionSubject} from '../edition/edition.ts'
+import {editionPath, editionSubject} from '../edition/edition.ts'
 import {findings} from '../finding.store.ts'
 import {replyIds} from '../others/others.store.ts'
 import {replyFiles} from '../others/others.ts'
@@ -18,13 +18,13 @@ export const followUpRecords: Record<string, RecordKind> = {
   [agencyFinding]: {
     label: 'followUp.record.finding',
     readable: (db, ability) => (canSome(ability, 'answer', 'Finding') ? answeredFindingIds(db, ability) : null),
-    href: agencyFindingAddress,
+    href: agencyFindingPath,
     names: findings.names,
   },
   [editionSubject]: {
     label: 'edition.one',
     readable: (db, ability) => (canSome(ability, 'inspect', 'Finding') ? inspectedEditionIds(db, ability) : null),
-    href: editionAddress,
+    href: editionPath,
   },
   [answerFiles]: {
     label: 'answer.files',

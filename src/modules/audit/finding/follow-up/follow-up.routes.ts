@@ -16,7 +16,7 @@ import {
 import {readForm} from '#web/fields'
 import {evidenceField} from '../../auditee/finding-form.page.ts'
 import {type PageReader, readerOf} from '../../reader.ts'
-import {findingAddress, findingsAddress} from '../finding.ts'
+import {findingPath, findingsPath} from '../finding.ts'
 import {closeFinding, decideExtension, recordFollowUp, reopenFinding, verifyFinding} from './follow-up.actions.ts'
 import {type FindingRow, findingFor, followUpsOf, hasEvidence} from './follow-up.store.ts'
 import {closure, extensionDecision, followedUp, isFollowedUp, notHeard, reopening, verification} from './follow-up.ts'
@@ -122,7 +122,7 @@ const ways: Way[] = [
 export function followUpRoutes(router: Routes, deps: Deps): void {
   for (const way of ways)
     formRoute(router, {
-      path: `${findingsAddress}/:id/${way.end}`,
+      path: `${findingsPath}/:id/${way.end}`,
       show: (ctx, given) => showWay(ctx, deps, way, given),
       submit: (ctx) => submitWay(ctx, deps, way),
     })
@@ -142,7 +142,7 @@ async function showWay(ctx: Ctx, deps: Deps, way: Way, given: Given): Promise<vo
   const blocked = given.values === null ? way.blocked(finding, reader.today) : null
   if (blocked) throw new Refusal('conflict', blocked)
   const {lang, t, today} = reader
-  const back = findingAddress(finding.id)
+  const back = findingPath(finding.id)
   const steps = await followUpsOf(deps.db, finding.id)
   const asked = steps.findLast(({kind}) => kind === 'extension-asked')
   const page = formPage(
@@ -151,7 +151,7 @@ async function showWay(ctx: Ctx, deps: Deps, way: Way, given: Given): Promise<vo
       lead: t(`followUp.form.${way.end}.lead`, {title: finding.title, agency: finding.agencyName}),
       verb: t(`followUp.form.${way.end}.submit`),
       above: [
-        {label: t('followUp.board.title'), href: findingsAddress},
+        {label: t('followUp.board.title'), href: findingsPath},
         {label: finding.title, href: back},
       ],
       action: `${back}/${way.end}`,
@@ -173,7 +173,7 @@ async function submitWay(ctx: Ctx, deps: Deps, way: Way): Promise<Done> {
   const {id} = await findingOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await way.act(tx, id, ctx)
-    return findingAddress(id)
+    return findingPath(id)
   })
   return {location, said: {key: `followUp.form.${way.end}.said`}}
 }

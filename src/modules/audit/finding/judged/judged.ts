@@ -1,5 +1,5 @@
 import type {JudgedSubject, Subject} from '#core/rules'
-import {findingAddress} from '../finding.ts'
+import {findingPath} from '../finding.ts'
 import {type FindingFacts, findingFacts, followUpsOf, standingOf, standingThen} from './judged.store.ts'
 
 const auditFinding: Subject = {
@@ -58,7 +58,7 @@ export const judgedFinding: JudgedSubject = {
       },
     }))
   },
-  mend: findingAddress,
+  mend: findingPath,
 }
 
 /** An agency that had not answered yet has its time anew from the day of an amendment. */

@@ -3,9 +3,9 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {type FieldDefinition, formPage, type Given, type Option} from '#web'
 import type {PageReader} from '../../reader.ts'
 import {numeric, theirsOf, valuesOf} from '../draft/draft.page.ts'
-import {findingAddress, findingsAddress} from '../finding.ts'
+import {findingPath, findingsPath} from '../finding.ts'
 import type {FindingTable} from '../tables.ts'
-import {otherSources, othersAddress} from './others.ts'
+import {otherSources, othersPath} from './others.ts'
 
 export type OtherFindingChoices = {agencies: Option[]; subjects: Option[]; severities: readonly string[]}
 
@@ -29,7 +29,7 @@ const letterValues = (row: FindingTable) => ({
   auditableId: row.auditableId ?? '',
 })
 
-const board = (t: Translate) => ({label: t('followUp.board.title'), href: findingsAddress})
+const board = (t: Translate) => ({label: t('followUp.board.title'), href: findingsPath})
 
 /** `before`: a finding of the same letter, which need not be typed again. */
 export const newOtherFindingPage = (
@@ -44,8 +44,8 @@ export const newOtherFindingPage = (
       lead: t('followUp.otherForm.lead'),
       verb: t('followUp.otherForm.submit'),
       above: [board(t)],
-      action: othersAddress,
-      back: findingsAddress,
+      action: othersPath,
+      back: findingsPath,
     },
     fieldsOf(choices, t, [scanField]),
     given,
@@ -57,7 +57,7 @@ export const newOtherFindingPage = (
  * The form for correcting a finding, which requires a reason. What another person saved meanwhile is shown beside it.
  */
 export function correctionPage(row: FindingTable, choices: OtherFindingChoices, given: Given, {lang, t}: PageReader) {
-  const back = findingAddress(row.id)
+  const back = findingPath(row.id)
   const severities = choices.severities.includes(row.severity)
     ? choices.severities
     : [...choices.severities, row.severity]

@@ -3,11 +3,11 @@ import {can, translator} from '#core'
 import {filesForMany} from '#services/files'
 import {daysBetween, formatDay} from '#thai'
 import type {PanelsFor} from '#web'
-import {auditableAddress} from '../../universe/auditable.ts'
+import {auditablePath} from '../../universe/auditable.ts'
 import {findings} from '../finding.store.ts'
-import {findingAddress} from '../finding.ts'
+import {findingPath} from '../finding.ts'
 import {ofSameLetter, repliesTo, subjectOf} from './others.store.ts'
-import {lastReply, othersAddress, replyFiles, replyStanding} from './others.ts'
+import {lastReply, othersPath, replyFiles, replyStanding} from './others.ts'
 
 export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, lang) => {
   const {db, clock} = deps
@@ -38,9 +38,9 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
       fact('followUp.otherForm.letter', row.sourceLetter),
       fact('followUp.otherForm.issuedOn', day(row.issuedOn)),
       fact('finding.field.receivedOn', day(row.receivedOn)),
-      fact('finding.field.auditableId', about?.name ?? null, about ? auditableAddress(about.id) : null),
+      fact('finding.field.auditableId', about?.name ?? null, about ? auditablePath(about.id) : null),
     ],
-    same: (await ofSameLetter(db, row)).map((other) => ({title: other.title, href: findingAddress(other.id)})),
+    same: (await ofSameLetter(db, row)).map((other) => ({title: other.title, href: findingPath(other.id)})),
     replies: sent.toReversed().map((reply) => ({
       letter: reply.letter,
       sentOn: reply.sentOn,
@@ -53,9 +53,9 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
       withdrawnReason: reply.withdrawnReason,
       files: files.get(reply.id) ?? [],
     })),
-    reply: works ? `${findingAddress(id)}/source-reply` : null,
-    withdraw: works && last ? `${findingAddress(id)}/source-reply/withdrawal` : null,
-    another: works ? `${othersAddress}/new?letterOf=${id}` : null,
+    reply: works ? `${findingPath(id)}/source-reply` : null,
+    withdraw: works && last ? `${findingPath(id)}/source-reply/withdrawal` : null,
+    another: works ? `${othersPath}/new?letterOf=${id}` : null,
   }
   return [{view: 'audit/follow-up/_letter', model}]
 }

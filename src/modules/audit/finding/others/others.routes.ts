@@ -9,18 +9,18 @@ import {ownAuditUnit} from '../../own-unit.ts'
 import {readerOf} from '../../reader.ts'
 import {findingOf} from '../finding.routes.ts'
 import {findings} from '../finding.store.ts'
-import {findingAddress, findingsAddress} from '../finding.ts'
+import {findingPath, findingsPath} from '../finding.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {correctOtherFinding, registerFinding} from './others.actions.ts'
 import {correctionPage, newOtherFindingPage, type OtherFindingChoices} from './others.page.ts'
 import {subjectOf, subjectsSince} from './others.store.ts'
-import {otherFinding, otherFindingCorrection, othersAddress} from './others.ts'
+import {otherFinding, otherFindingCorrection, othersPath} from './others.ts'
 import {replyRoutes} from './reply.routes.ts'
 
 /** Runs a change on the record named by the address. */
-const change = changing(findingOf, findingAddress, 'followUp.said.')
+const change = changing(findingOf, findingPath, 'followUp.said.')
 
 /**
  * Findings of other bodies. Register before the routes of a single finding, whose `:id` would match these addresses
@@ -28,13 +28,13 @@ const change = changing(findingOf, findingAddress, 'followUp.said.')
  */
 export function otherFindingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${othersAddress}/new`,
-    action: othersAddress,
+    path: `${othersPath}/new`,
+    action: othersPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
-    path: `${findingsAddress}/:id/correction`,
+    path: `${findingsPath}/:id/correction`,
     show: (ctx, given) => showCorrection(ctx, deps, given),
     submit: (ctx) =>
       change(ctx, deps, 'corrected', (tx, id) =>
@@ -86,7 +86,7 @@ async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void>
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Finding')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    findingAddress(
+    findingPath(
       await registerFinding(tx, unit.id, readForm(otherFinding, ctx.state.body), uploadsOf(ctx.state.uploads)),
     ),
   )

@@ -13,10 +13,10 @@ import {
   requiredText,
   thaiDate,
 } from '#web/fields'
-import {findingsAddress} from '../finding.ts'
+import {findingsPath} from '../finding.ts'
 import type {FindingTable, SourceReplyTable} from '../tables.ts'
 
-export const othersAddress = `${findingsAddress}/others`
+export const othersPath = `${findingsPath}/others`
 
 /** The files of a reply. */
 export const replyFiles = 'SourceReply'

@@ -14,18 +14,18 @@ import {
 } from '#web'
 import {alsoBetween, readForm} from '#web/fields'
 import {findingOf} from '../finding.routes.ts'
-import {findingAddress, findingsAddress} from '../finding.ts'
+import {findingPath, findingsPath} from '../finding.ts'
 import type {FindingTable} from '../tables.ts'
 import {recordReply, withdrawReply} from './others.actions.ts'
 import {scanField} from './others.page.ts'
 import {ofSameLetter, repliesTo} from './others.store.ts'
 import {lastReply, reply, replyProblems, replyWithdrawal} from './others.ts'
 
-const change = changing(findingOf, findingAddress, 'others.said.')
+const change = changing(findingOf, findingPath, 'others.said.')
 
 export function replyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${findingsAddress}/:id/source-reply`,
+    path: `${findingsPath}/:id/source-reply`,
     show: (ctx, given) => showReply(ctx, deps, given),
     submit: async (ctx) => {
       const row = await ofOthers(ctx, deps)
@@ -36,7 +36,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
     },
   })
   formRoute(router, {
-    path: `${findingsAddress}/:id/source-reply/withdrawal`,
+    path: `${findingsPath}/:id/source-reply/withdrawal`,
     show: (ctx, given) => showWithdrawal(ctx, deps, given),
     submit: (ctx) =>
       change(ctx, deps, 'withdrawn', (tx, id) => withdrawReply(tx, id, readForm(replyWithdrawal, ctx.state.body))),
@@ -54,9 +54,9 @@ type Form = {title: string; lead: string; end: string; fields: FieldDefinition[]
 
 function showForm(ctx: Ctx, deps: Deps, row: FindingTable, {title, lead, end, fields, values}: Form, given: Given) {
   const t = wordsFor(ctx)
-  const back = findingAddress(row.id)
+  const back = findingPath(row.id)
   const above = [
-    {label: t('followUp.board.title'), href: findingsAddress},
+    {label: t('followUp.board.title'), href: findingsPath},
     {label: row.title, href: back},
   ]
   const place = {title, lead, verb: title, above, action: `${back}/${end}`, back, version: row.version}

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {formatDay, type Lang} from '#thai'
 import type {PageReader} from '../../reader.ts'
 import type {FindingRow} from '../finding.store.ts'
-import {findingAddress, findingsAddress} from '../finding.ts'
+import {findingPath, findingsPath} from '../finding.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {type UrgentClock, type UrgentStanding, urgentStanding} from './urgent.ts'
@@ -38,7 +38,7 @@ export function urgentPage({rows, severities, clock}: Urgent, {lang, today, t}: 
     const standing = urgentStanding(row, clock, today)
     return {
       id: row.id,
-      href: findingAddress(row.id),
+      href: findingPath(row.id),
       title: row.title,
       agency: row.agencyName,
       engagement: row.engagementTitle,
@@ -49,7 +49,7 @@ export function urgentPage({rows, severities, clock}: Urgent, {lang, today, t}: 
   return {
     title: t('finding.urgent.title'),
     crumbs: [
-      {label: t('finding.many'), href: findingsAddress},
+      {label: t('finding.many'), href: findingsPath},
       {label: t('finding.urgent.title'), href: null},
     ],
     lead: t('finding.urgent.lead', {count: clock.workingDays}),

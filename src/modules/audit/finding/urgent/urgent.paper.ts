@@ -5,7 +5,7 @@ import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {memoToGovernor} from '../../memorandum.ts'
 import {longDay, moneyBlocks, partBlocks} from '../finding.paper.ts'
 import {type FindingRow, findingById} from '../finding.store.ts'
-import {findingAddress} from '../finding.ts'
+import {findingPath} from '../finding.ts'
 
 /** รายงานด่วน: informs the governor of what is known so far, before the audit is finished. */
 const urgentMemo = (row: FindingRow, unitName: string): {title: string; document: PaperDocument} => ({
@@ -29,7 +29,7 @@ export const urgentLetter: PaperForm = {
       deps,
       db,
       {...urgentMemo(row, unitName), unitId: row.unitId},
-      {day, back: findingAddress(id), letter: row.seriousLetter},
+      {day, back: findingPath(id), letter: row.seriousLetter},
     )
   },
   unkept: unkeptIn('serious-finding', 'finding', 'seriousReportedOn'),

@@ -11,24 +11,24 @@ import {editionNote} from '../edition/edition.words.ts'
 import {findingStepPage} from '../finding.page.ts'
 import {findingOf} from '../finding.routes.ts'
 import {urgentFindings} from '../finding.store.ts'
-import {findingAddress, findingsAddress} from '../finding.ts'
+import {findingPath, findingsPath} from '../finding.ts'
 import {severitiesOn} from '../severity.ts'
 import {reportUrgently} from './urgent.actions.ts'
 import {urgentPage} from './urgent.page.ts'
 import {urgentLetter} from './urgent.paper.ts'
-import {urgentAddress, urgentClock, urgentReport} from './urgent.ts'
+import {urgentClock, urgentPath, urgentReport} from './urgent.ts'
 
-const report = `${findingsAddress}/:id/urgent-report`
+const report = `${findingsPath}/:id/urgent-report`
 
 /** Runs a change on the record named by the address. */
-const change = changing(findingOf, findingAddress)
+const change = changing(findingOf, findingPath)
 
 /**
  * Findings the governor must be informed of, and the letter about one. Register before the routes of a single finding,
  * whose `:id` would match the list too.
  */
 export function urgentRoutes(router: Routes, deps: Deps): void {
-  router.get(urgentAddress, (ctx) => showUrgent(ctx as Ctx, deps))
+  router.get(urgentPath, (ctx) => showUrgent(ctx as Ctx, deps))
   router.get(`${report}/print`, (ctx) => showLetter(ctx as Ctx, deps))
   formRoute(router, {
     path: report,

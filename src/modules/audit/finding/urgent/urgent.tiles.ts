@@ -1,7 +1,7 @@
 // A tile for the head of the audit unit: serious findings the governor must be informed of.
 import {canSome, type Module} from '#core'
 import {countUrgent} from '../finding.store.ts'
-import {urgentAddress, urgentClock, urgentStanding} from './urgent.ts'
+import {urgentClock, urgentPath, urgentStanding} from './urgent.ts'
 
 export const findingTiles: NonNullable<Module['tiles']> = async (deps, {ability}) => {
   if (!canSome(ability, 'issue', 'Finding')) return []
@@ -10,5 +10,5 @@ export const findingTiles: NonNullable<Module['tiles']> = async (deps, {ability}
   const today = deps.clock.today()
   const clock = await urgentClock(deps, deps.db, today)
   const late = urgentStanding({seriousNotedOn: since, seriousReportedOn: null}, clock, today)?.late ?? false
-  return [{label: {key: 'finding.urgent.tile'}, count, href: urgentAddress, tone: late ? 'breached' : 'due'}]
+  return [{label: {key: 'finding.urgent.tile'}, count, href: urgentPath, tone: late ? 'breached' : 'due'}]
 }

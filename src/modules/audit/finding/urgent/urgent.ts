@@ -7,9 +7,9 @@ import {holidayCalendar} from '#services/settings'
 import {addWorkingDays, type Calendar, type Day, daysBetween} from '#thai'
 import {requiredText, thaiDate} from '#web/fields'
 import type {FindingTable} from '../../tables.ts'
-import {findingsAddress} from '../finding.ts'
+import {findingsPath} from '../finding.ts'
 
-export const urgentAddress = `${findingsAddress}/urgent`
+export const urgentPath = `${findingsPath}/urgent`
 
 /**
  * The law says 'at once' (IA-08). One working day is our reading of it, and the office can change the number in this

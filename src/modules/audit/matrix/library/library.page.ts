@@ -2,13 +2,13 @@ import {can, canSome, type Translate} from '#core'
 import {confirmButton, formPage, type Given} from '#web'
 import {workTabs} from '../../engagement/work-tabs.ts'
 import type {PageReader} from '../../reader.ts'
-import {addressWith} from '../../universe/auditable.ts'
+import {pathWith} from '../../universe/auditable.ts'
 import {wordsShown} from '../matrix-words.ts'
 import {valuesOf, wordFields} from '../row-fields.ts'
 import type {MatrixTemplateTable, RowWords} from '../tables.ts'
-import {type LibraryRow, libraryAddress, type libraryFrom, templateAddress} from './library.ts'
+import {type LibraryRow, type libraryFrom, libraryPath, templatePath} from './library.ts'
 
-const subjectAddress = (subject: string): string => addressWith(libraryAddress, [['subject', subject]])
+const subjectPath = (subject: string): string => pathWith(libraryPath, [['subject', subject]])
 
 /** The subjects, and the rows of one of them: by default the first. */
 export function libraryPage(library: ReturnType<typeof libraryFrom>, asked: string | undefined, reader: PageReader) {
@@ -21,12 +21,12 @@ export function libraryPage(library: ReturnType<typeof libraryFrom>, asked: stri
     title: t('matrix.library.title'),
     ...workTabs('matrixLibrary', ability, t),
     lead: t('matrix.library.lead', {count: inUse.length}),
-    add: keeps ? addressWith(`${libraryAddress}/new`, [['subject', subject]]) : null,
+    add: keeps ? pathWith(`${libraryPath}/new`, [['subject', subject]]) : null,
     subject,
     subjects: [...bySubject].map(([name, some]) => ({
       label: name,
       note: t('matrix.library.rows', {count: some.filter(({own}) => own?.withdrawn !== 1).length}),
-      href: subjectAddress(name),
+      href: subjectPath(name),
       current: name === subject,
     })),
     items: (bySubject.get(subject) ?? []).map((row) => itemOf(row, keeps, reader)),
@@ -42,7 +42,7 @@ function itemOf(row: LibraryRow, keepsAny: boolean, {ability, t}: PageReader) {
     id,
     ...wordsShown(row, t),
     origin: {label: t(`matrix.library.${origin}`), tone: origin === 'own' ? 'info' : 'neutral'},
-    edit: keeps ? (own ? `${templateAddress(id)}/edit` : `${libraryAddress}/new?like=${id}`) : null,
+    edit: keeps ? (own ? `${templatePath(id)}/edit` : `${libraryPath}/new?like=${id}`) : null,
     turn: keeps && own ? turn(own, t) : null,
   }
 }
@@ -50,7 +50,7 @@ function itemOf(row: LibraryRow, keepsAny: boolean, {ability, t}: PageReader) {
 function turn({id, risk, withdrawn}: MatrixTemplateTable, t: Translate) {
   const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
   const words = {label: t(`programme.${verb}.label`), what: t(`programme.${verb}.what`, {subject: risk})}
-  return confirmButton({action: `${templateAddress(id)}/${verb}`, ...words}, t)
+  return confirmButton({action: `${templatePath(id)}/${verb}`, ...words}, t)
 }
 
 /** `own`: the row to change; `like`: a starting row of which the unit writes its own. */
@@ -63,9 +63,9 @@ export function templatePage({own, like, subject = '', subjects}: Asked, given: 
     title: t(`matrix.form.${key}.title`),
     lead: t(`matrix.form.${key}.lead`),
     verb: t(`matrix.form.${key}.submit`),
-    above: [{label: t('matrix.library.title'), href: libraryAddress}],
-    action: own ? templateAddress(own.id) : libraryAddress,
-    back: subjectAddress(from?.subject ?? subject),
+    above: [{label: t('matrix.library.title'), href: libraryPath}],
+    action: own ? templatePath(own.id) : libraryPath,
+    back: subjectPath(from?.subject ?? subject),
     ...(own && {version: own.version}),
   }
   return formPage(place, wordFields({subjects, objectives: []}, t), given, t, from ? valuesOf(from) : {subject})

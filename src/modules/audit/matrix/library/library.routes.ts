@@ -20,16 +20,16 @@ import {templateForm} from '../matrix.ts'
 import {addTemplate, changeTemplate, withdrawTemplate} from './library.actions.ts'
 import {libraryPage, templatePage} from './library.page.ts'
 import {libraryOf, templates} from './library.store.ts'
-import {libraryAddress, startingRows, templateAddress} from './library.ts'
+import {libraryPath, startingRows, templatePath} from './library.ts'
 
-const one = `${libraryAddress}/:id`
+const one = `${libraryPath}/:id`
 
 /** The library of risks and controls, by subject. */
 export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
-  router.get(libraryAddress, (ctx) => showLibrary(ctx as Ctx, deps))
+  router.get(libraryPath, (ctx) => showLibrary(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${libraryAddress}/new`,
-    action: libraryAddress,
+    path: `${libraryPath}/new`,
+    action: libraryPath,
     show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -49,7 +49,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-const change = changing(templateOf, templateAddress, 'programme.said.')
+const change = changing(templateOf, templatePath, 'programme.said.')
 
 /** The unit's row named by the address, if this reader may see it. */
 async function templateOf(ctx: Ctx, deps: Deps) {
@@ -82,7 +82,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'MatrixTemplate')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    templateAddress(await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))),
+    templatePath(await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))),
   )
   return {location, said: {key: 'programme.said.templateAdded'}, created: true}
 }

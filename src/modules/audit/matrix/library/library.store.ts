@@ -1,5 +1,5 @@
 import {type Ability, entity, namesFrom, type Reader} from '#core'
-import {libraryFrom, templateAddress} from './library.ts'
+import {libraryFrom, templatePath} from './library.ts'
 
 export const templates = entity('matrixTemplate', {
   subject: 'MatrixTemplate',
@@ -8,7 +8,7 @@ export const templates = entity('matrixTemplate', {
   page: {
     label: 'matrix.library.one',
     words: 'matrix',
-    href: templateAddress,
+    href: templatePath,
     abilities({allow, units}) {
       allow('read', 'MatrixTemplate', {unitId: {$in: units('governor', 'chief-auditor', 'auditor')}})
       allow('keep', 'MatrixTemplate', {unitId: {$in: units('chief-auditor', 'auditor')}})

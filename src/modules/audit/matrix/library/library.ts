@@ -5,8 +5,8 @@ import {inThaiOrder} from '#thai'
 import {sameRisk} from '../matrix.ts'
 import type {MatrixTemplateTable, RowWords} from '../tables.ts'
 
-export const libraryAddress = '/audit/matrix-library'
-export const templateAddress = (id: string): string => `${libraryAddress}/${id}`
+export const libraryPath = '/audit/matrix-library'
+export const templatePath = (id: string): string => `${libraryPath}/${id}`
 
 export const mostTemplates = 1000
 

@@ -1,20 +1,20 @@
 import type {Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {dutiesAddress} from '../../duty.ts'
+import {dutiesPath} from '../../duty.ts'
 import {
   type Measure,
-  measureAddress,
-  measuresAddress,
+  measurePath,
   measuresOfYear,
+  measuresPath,
   plans,
   points,
   type Result,
-  resultAddress,
   resultParts,
+  resultPath,
 } from './measure.ts'
 
 export const crumbsOf = (year: number, t: Translate) => [
-  {label: t('duty.many'), href: dutiesAddress},
+  {label: t('duty.many'), href: dutiesPath},
   {label: t('measure.title', {year}), href: measuresOfYear(year)},
 ]
 
@@ -43,16 +43,16 @@ export function measuresPage({year, rows, result, mayKeep, today}: Read, t: Tran
     plans: plans.map((plan) => ({
       name: plan,
       title: t(`measure.plan.${plan}`),
-      add: mayKeep ? `${measuresAddress}/new?year=${year}&plan=${plan}` : null,
+      add: mayKeep ? `${measuresPath}/new?year=${year}&plan=${plan}` : null,
       rows: rows
         .filter((row) => row.plan === plan)
-        .map((row) => ({...row, href: mayKeep ? measureAddress(row.id) : null, badge: badgeOf(row, today, t)})),
+        .map((row) => ({...row, href: mayKeep ? measurePath(row.id) : null, badge: badgeOf(row, today, t)})),
     })),
     result: {
       title: t('measure.resultOf', {year: year - 1}),
       facts: result ? resultFacts(result, t) : null,
       analysis: result?.analysis ?? null,
-      edit: mayKeep ? resultAddress(year - 1) : null,
+      edit: mayKeep ? resultPath(year - 1) : null,
     },
   }
 }

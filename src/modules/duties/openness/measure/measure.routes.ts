@@ -23,23 +23,23 @@ import {recordResult} from './measure.actions.ts'
 import {crumbsOf, measuresPage} from './measure.page.ts'
 import {
   type Measure,
-  measureAddress,
+  measurePath,
   measureSubject,
   measures,
-  measuresAddress,
   measuresOf,
   measuresOfYear,
+  measuresPath,
   plans,
   points,
-  resultAddress,
   resultOf,
   resultParts,
+  resultPath,
 } from './measure.ts'
 
 export function measureRoutes(router: Routes, deps: Deps): void {
-  router.get(measuresAddress, (ctx) => showYear(ctx as Ctx, deps))
+  router.get(measuresPath, (ctx) => showYear(ctx as Ctx, deps))
   formRoute(router, {
-    path: `${measuresAddress}/result`,
+    path: `${measuresPath}/result`,
     show: (ctx, given) => showResult(ctx, deps, given),
     async submit(ctx) {
       const {unitId, year} = await askedIn(ctx, deps, 'keep', 0)
@@ -49,7 +49,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     },
   })
   formRoute(router, {
-    path: `${measuresAddress}/new`,
+    path: `${measuresPath}/new`,
     show: (ctx, given) => showForm(ctx, deps, given, null),
     async submit(ctx) {
       const {unitId, year} = await askedIn(ctx, deps, 'keep')
@@ -62,7 +62,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     },
   })
   formRoute(router, {
-    path: `${measuresAddress}/:id`,
+    path: `${measuresPath}/:id`,
     async show(ctx, given) {
       const row = await measureIn(ctx, deps)
       if (can(ctx.state.caller.ability, 'keep', measureSubject, row)) return showForm(ctx, deps, given, row)
@@ -78,7 +78,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
       return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.saved'}}
     },
   })
-  actionRoute(router, `${measuresAddress}/:id/remove`, async (ctx) => {
+  actionRoute(router, `${measuresPath}/:id/remove`, async (ctx) => {
     const {id, fiscalYear} = await measureIn(ctx, deps)
     await transact(deps, callerOf(ctx), async (tx) =>
       measures.remove(tx, await measures.held(tx, id, 'keep', Number(ctx.state.body.version))),
@@ -167,12 +167,12 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given, row: Measure | null)
     above: crumbsOf(year, t),
     lead: t('measure.formLead'),
     verb: t('measure.save'),
-    action: row ? measureAddress(row.id) : `${measuresAddress}/new?year=${year}`,
+    action: row ? measurePath(row.id) : `${measuresPath}/new?year=${year}`,
     back: measuresOfYear(year),
     ...(row && {version: row.version}),
   }
   const removal = row && {
-    action: `${measureAddress(row.id)}/remove`,
+    action: `${measurePath(row.id)}/remove`,
     label: t('measure.remove'),
     what: t('measure.removeWhat', {title: row.title}),
     version: row.version,
@@ -209,7 +209,7 @@ async function showResult(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     above: crumbsOf(year + 1, t),
     lead: t('measure.resultLead'),
     verb: t('measure.save'),
-    action: resultAddress(year),
+    action: resultPath(year),
     back: measuresOfYear(year + 1),
     version: row?.version ?? 0,
   }

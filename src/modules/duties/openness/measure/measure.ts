@@ -51,10 +51,10 @@ export type Result = OfYear & Record<(typeof resultParts)[number], number> & {an
 export const measureSubject = 'IntegrityMeasure'
 export const resultSubject = 'ItaResult'
 
-export const measuresAddress = '/duties/measures'
-export const measuresOfYear = (year: number): string => `${measuresAddress}?year=${year}`
-export const measureAddress = (id: string): string => `${measuresAddress}/${id}`
-export const resultAddress = (year: number): string => `${measuresAddress}/result?year=${year}`
+export const measuresPath = '/duties/measures'
+export const measuresOfYear = (year: number): string => `${measuresPath}?year=${year}`
+export const measurePath = (id: string): string => `${measuresPath}/${id}`
+export const resultPath = (year: number): string => `${measuresPath}/result?year=${year}`
 
 export const points = (hundredths: number): string => (hundredths / 100).toFixed(2)
 
@@ -66,7 +66,7 @@ export const measures = entity('integrityMeasure', {
   page: {
     label: 'measure.one',
     words: 'measure',
-    href: measureAddress,
+    href: measurePath,
     abilities({allow, provinces}) {
       for (const subject of [measureSubject, resultSubject] as const) {
         allow('read', subject, {unitId: {$in: provinces(...insiders)}})
@@ -110,7 +110,7 @@ export async function measureTasks({db, clock}: Deps, {ability}: Caller): Promis
   return due.map(({id, title, dueOn}) => ({
     label: {key: 'measure.task'},
     about: {key: 'measure.about', values: {title}},
-    href: measureAddress(id),
+    href: measurePath(id),
     dueOn,
   }))
 }

@@ -2,10 +2,10 @@ import type {Ability, Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {formModel} from '#web'
 import {stateBadge} from '../docket.page.ts'
-import {complaintsAddress, docketAddress} from '../docket.ts'
+import {complaintsPath, docketPath} from '../docket.ts'
 import {docketTabs, mayEnter} from '../tabs.ts'
 import type {Listed} from './list.store.ts'
-import {type Asked, fieldsOf, listAddress, listStates, lists, usualState} from './list.ts'
+import {type Asked, fieldsOf, listPath, listStates, lists, usualState} from './list.ts'
 
 const yearsOffered = 12
 
@@ -21,7 +21,7 @@ function filtersOf(asked: Asked, today: Day, t: Translate) {
     {name: 'state', kind: 'radios', label: 'docket.field.state', options: states},
     {name: 'year', kind: 'select', label: 'dockets.year', options, blank: 'dockets.anyYear'},
   ] as const
-  const without = (changes: Partial<Asked>) => listAddress({...asked, after: null, ...changes})
+  const without = (changes: Partial<Asked>) => listPath({...asked, after: null, ...changes})
   const usual = usualState(asked)
   const chips = [
     ...(state === usual ? [] : [{label: t(`dockets.state.${state}`), href: without({state: usual})}]),
@@ -38,7 +38,7 @@ function filtersOf(asked: Asked, today: Day, t: Translate) {
 /** The same whether there are none, or none that he may know of. */
 function emptyOf(asked: Asked, t: Translate) {
   const other = asked.list === 'cases' ? 'complaints' : 'cases'
-  const elsewhere = {label: t(`dockets.searchIn.${other}`), href: listAddress({...asked, list: other, after: null})}
+  const elsewhere = {label: t(`dockets.searchIn.${other}`), href: listPath({...asked, list: other, after: null})}
   return asked.q === ''
     ? {why: t('dockets.none'), todo: t('dockets.onlyOwn'), action: null}
     : {why: t('dockets.notFound', {q: asked.q}), todo: t('dockets.onlyOwn'), action: elsewhere}
@@ -48,12 +48,12 @@ export function listPage({rows, more}: Listed, asked: Asked, ability: Ability, t
   const {list, q, state, after} = asked
   const title = t(`docket.${list}`)
   const last = rows.at(-1)
-  const next = more && last ? listAddress({...asked, after: {day: last.receivedOn, id: last.id}}) : null
+  const next = more && last ? listPath({...asked, after: {day: last.receivedOn, id: last.id}}) : null
   return {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(`dockets.lead.${state}`, {what: t(`dockets.what.${list}`)}),
-    add: mayEnter(ability) ? {complaint: `${complaintsAddress}/new`, grievance: '/integrity/grievances/new'} : null,
+    add: mayEnter(ability) ? {complaint: `${complaintsPath}/new`, grievance: '/integrity/grievances/new'} : null,
     ...docketTabs(ability, lists[list], t),
     search: {
       action: lists[list],
@@ -65,7 +65,7 @@ export function listPage({rows, more}: Listed, asked: Asked, ability: Ability, t
     ...filtersOf(asked, today, t),
     items: rows.map(({id, reference, kind, title, against, category, receivedOn, state, accused}) => ({
       id,
-      href: docketAddress(id),
+      href: docketPath(id),
       reference,
       title,
       accused: accused?.replace(/, */g, ', ') ?? against?.slice(0, 120) ?? null,
@@ -75,7 +75,7 @@ export function listPage({rows, more}: Listed, asked: Asked, ability: Ability, t
       badge: stateBadge(state, t),
     })),
     next,
-    pager: {more: after !== null || next !== null, first: after && listAddress({...asked, after: null}), next},
+    pager: {more: after !== null || next !== null, first: after && listPath({...asked, after: null}), next},
     empty: emptyOf(asked, t),
   }
 }

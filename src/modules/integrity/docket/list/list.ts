@@ -1,8 +1,8 @@
 // The two lists of dockets: complaints, and those that became cases.
 import {cleanText, type Day, isDay} from '#thai'
-import {casesAddress, complaintsAddress} from '../docket.ts'
+import {casesPath, complaintsPath} from '../docket.ts'
 
-export const lists = {complaints: complaintsAddress, cases: casesAddress} as const
+export const lists = {complaints: complaintsPath, cases: casesPath} as const
 export type ListName = keyof typeof lists
 
 export const listStates = ['open', 'ended', 'all'] as const
@@ -43,7 +43,7 @@ export function fieldsOf({q, year, state, after}: Asked): [string, string][] {
   return Object.entries(fields).filter(([, value]) => value !== '')
 }
 
-export function listAddress(asked: Asked): string {
+export function listPath(asked: Asked): string {
   const query = String(new URLSearchParams(fieldsOf(asked)))
   return query === '' ? lists[asked.list] : `${lists[asked.list]}?${query}`
 }

@@ -8,14 +8,14 @@ import {accusation, correction, mayRemove, outsider, ownAdmission, removal, take
 import {barring, isAccused, lifting, recusal} from './bar.actions.ts'
 import {admission, assignment, ending, isLapsed, reader} from './duty.actions.ts'
 import {accountsOf, dutiesToAdmit} from './people.store.ts'
-import {formAddress, type PeopleForm} from './people.ts'
+import {formPath, type PeopleForm} from './people.ts'
 
 /** The link to a form, if there is a reason for it and the reader may use it. */
 const waysOf =
   ({opened: {docket, allowed}, t}: Reading) =>
   (form: PeopleForm, when: unknown, row?: string) =>
     when && (form.by === 'read' || allowed[form.by])
-      ? [{form: form.name, label: t(`dockets.${form.name}.title`), href: formAddress(form, docket.id, row)}]
+      ? [{form: form.name, label: t(`dockets.${form.name}.title`), href: formPath(form, docket.id, row)}]
       : []
 
 /** An accused is asked about his account only after service: the question would tell him of the docket. */

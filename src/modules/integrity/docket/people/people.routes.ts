@@ -5,19 +5,19 @@ import {fieldOf, readAsks} from '../../step/step-form.ts'
 import {atWork} from '../../step/step-write.ts'
 import {changeDocket} from '../changing.ts'
 import {docketCrumbs} from '../docket.page.ts'
-import {docketAddress} from '../docket.ts'
+import {docketPath} from '../docket.ts'
 import {holdDocket, openDocket} from '../held.ts'
 import {accusation, correction, outsider, ownAdmission, removal} from './accused.actions.ts'
 import {barring, lifting, recusal} from './bar.actions.ts'
 import {admission, assignment, ending, reader} from './duty.actions.ts'
-import {formAddress, type PeopleForm, refuseAll} from './people.ts'
+import {formPath, type PeopleForm, refuseAll} from './people.ts'
 
 const ofAccused = [accusation, outsider, removal, ownAdmission, correction]
 
 export function peopleRoutes(router: Routes, deps: Deps): void {
   for (const form of [...ofAccused, assignment, reader, ending, admission, barring, recusal, lifting, memberAdmission])
     formRoute(router, {
-      path: formAddress(form, ':id'),
+      path: formPath(form, ':id'),
       show: (ctx, given) => showForm(ctx, deps, form, given),
       submit: (ctx) =>
         changeDocket(ctx, deps, `dockets.${form.name}.said`, (tx, id) => submit(ctx, deps, form, tx, id)),
@@ -45,8 +45,8 @@ async function showForm(ctx: Ctx, deps: Deps, form: PeopleForm, given: Given): P
     above: docketCrumbs(docket, t),
     lead: t(`${words}.lead`, {name: form.about?.(at) ?? ''}),
     verb: t(`${words}.title`),
-    action: formAddress(form, docket.id, row),
-    back: docketAddress(docket.id),
+    action: formPath(form, docket.id, row),
+    back: docketPath(docket.id),
     ...(form.versioned && {version: docket.version}),
   }
   const fields = asks.map(([name, each]) => fieldOf(name, each.field.label ?? `${words}.${name}`, each, t))

@@ -5,7 +5,7 @@ import {invalid, type Message, notFound, type Problem} from '#lib'
 import type {Answers, Asks} from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
 import type {Action} from '../access.store.ts'
-import {docketAddress} from '../docket.ts'
+import {docketPath} from '../docket.ts'
 
 /** `row`: the id of the accused, duty or bar that the address names. */
 export type AtRow = At & {row: string}
@@ -28,8 +28,8 @@ export type PeopleForm<A extends Asks = Asks> = {
 
 export const peopleForm = <A extends Asks>(form: PeopleForm<A>) => form as unknown as PeopleForm
 
-export const formAddress = ({path}: PeopleForm, docketId: string, row = ':row'): string =>
-  `${docketAddress(docketId)}/${path.replace(':row', row)}`
+export const formPath = ({path}: PeopleForm, docketId: string, row = ':row'): string =>
+  `${docketPath(docketId)}/${path.replace(':row', row)}`
 
 export const problem = (field: string, name: string, values?: Message['values']): Problem => ({
   field,

@@ -5,13 +5,13 @@ import {formPage, type Given} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import type {PageReader} from '../../reader.ts'
 import type {RoundRow} from '../../round/round.store.ts'
-import {appraisalsAddress, bandsOf, roundAddress, roundName, roundSubject, schemeOf} from '../../round/round.ts'
-import {addressWith, type Directory, honoursAddress, officeNamed, tabsOf} from '../calibration.ts'
+import {appraisalsPath, bandsOf, roundName, roundPath, roundSubject, schemeOf} from '../../round/round.ts'
+import {type Directory, honoursPath, officeNamed, pathWith, tabsOf} from '../calibration.ts'
 import {knowsScores, type Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 import type {HonouredRow} from './honours.store.ts'
-import {honoursPaper, percentField, percentsOf, publicationAddress, publishedGrades} from './honours.ts'
+import {honoursPaper, percentField, percentsOf, publicationPath, publishedGrades} from './honours.ts'
 
 export const pageSize = 50
 
@@ -40,20 +40,18 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
   const keeps = can(ability, 'keep', roundSubject, round) && round.toldOn !== null
   const shown = rows.slice(0, pageSize)
   const next =
-    rows.length > pageSize
-      ? addressWith(honoursAddress, {round: round.id, grade, after: shown.at(-1)?.id ?? null})
-      : null
+    rows.length > pageSize ? pathWith(honoursPath, {round: round.id, grade, after: shown.at(-1)?.id ?? null}) : null
   return {
     title,
     crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
-      {label: roundName(round, reader), href: roundAddress(round.id)},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
+      {label: roundName(round, reader), href: roundPath(round.id)},
       {label: title, href: null},
     ],
-    ...tabsOf(honoursAddress, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
+    ...tabsOf(honoursPath, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
-      href: addressWith(honoursAddress, {round: each.id}),
+      href: pathWith(honoursPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: honours
@@ -67,7 +65,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
           count: [...counts.values()].reduce((sum, count) => sum + count, 0),
         }),
     publish: keeps
-      ? {href: publicationAddress(round.id), label: t(`calibration.honours.${honours ? 'correct' : 'publish'}`)}
+      ? {href: publicationPath(round.id), label: t(`calibration.honours.${honours ? 'correct' : 'publish'}`)}
       : null,
     print: honours ? honoursPaper(round.id) : null,
     percents: honours
@@ -81,7 +79,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
     grades: honours
       ? publishedGrades.map((each) => ({
           label: t('calibration.honours.grade', {grade: each, count: counts.get(each) ?? 0}),
-          href: addressWith(honoursAddress, {round: round.id, grade: each}),
+          href: pathWith(honoursPath, {round: round.id, grade: each}),
           current: each === grade,
         }))
       : [],
@@ -91,7 +89,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
     total: honours ? (counts.get(grade) ?? 0) : 0,
     pager: {
       more: asked.after !== null || next !== null,
-      first: asked.after === null ? null : addressWith(honoursAddress, {round: round.id, grade}),
+      first: asked.after === null ? null : pathWith(honoursPath, {round: round.id, grade}),
       next,
     },
   }
@@ -111,13 +109,13 @@ export function publicationPage(
     {
       title,
       above: [
-        {label: t('appraisalRound.many'), href: appraisalsAddress},
-        {label: t('calibration.honours.title'), href: addressWith(honoursAddress, {round: round.id})},
+        {label: t('appraisalRound.many'), href: appraisalsPath},
+        {label: t('calibration.honours.title'), href: pathWith(honoursPath, {round: round.id})},
       ],
       lead: t('calibration.honours.formLead', {grades: publishedGrades.join(' '), round: roundName(round, reader)}),
       verb: title,
-      action: publicationAddress(round.id),
-      back: addressWith(honoursAddress, {round: round.id}),
+      action: publicationPath(round.id),
+      back: pathWith(honoursPath, {round: round.id}),
       version: honours?.version ?? 0,
     },
     [
@@ -158,7 +156,7 @@ export function honoursSheet(
   return {
     title: thai('calibration.paper.title', {about, round: roundName(round, reader)}),
     crumbs: [],
-    back: addressWith(honoursAddress, {round: round.id}),
+    back: pathWith(honoursPath, {round: round.id}),
     announcement: thai('calibration.paper.announcement', {number: honours.number, day: honours.publishedOn}),
     percents: percentsOf(honours).map(({grade, percent}) =>
       thai('calibration.paper.percent', {grade, percent: formatWeight(percent)}),

@@ -6,27 +6,27 @@ import {type Ctx, callerOf, formRoute, type Given, type Routes, show} from '#web
 import {readForm} from '#web/fields'
 import {readerOf} from '../../reader.ts'
 import {roundSubject} from '../../round/round.ts'
-import {addressWith, honoursAddress} from '../calibration.ts'
+import {honoursPath, pathWith} from '../calibration.ts'
 import {followedRound, noRoundPage, readingOf} from '../round-read.ts'
 import {publishHonours} from './honours.actions.ts'
 import {honoursPage, pageSize, publicationPage} from './honours.page.ts'
 import {honoursList} from './honours.paper.ts'
 import {honouredCounts, honouredNames, honoursOf, placeOfName} from './honours.store.ts'
-import {honoursPaper, publicationAddress, publishedGrades} from './honours.ts'
+import {honoursPaper, publicationPath, publishedGrades} from './honours.ts'
 
 /** The published names. Register these routes before those of the rounds, which would take their addresses. */
 export function honoursRoutes(router: Routes, deps: Deps): void {
-  router.get(honoursAddress, (ctx) => showHonours(ctx as Ctx, deps))
+  router.get(honoursPath, (ctx) => showHonours(ctx as Ctx, deps))
   router.get(honoursPaper(':id'), (ctx) => printHonours(ctx as Ctx, deps))
   formRoute(router, {
-    path: publicationAddress(':id'),
+    path: publicationPath(':id'),
     show: (ctx, given) => showPublication(ctx, deps, given),
     submit: async (ctx) => {
       const {id} = await followedRound(ctx, deps)
       await transact(deps, callerOf(ctx), (tx) =>
         publishHonours(tx, deps, id, (form) => readForm(form, ctx.state.body)),
       )
-      return {location: addressWith(honoursAddress, {round: id}), said: {key: 'calibration.said.honours'}}
+      return {location: pathWith(honoursPath, {round: id}), said: {key: 'calibration.said.honours'}}
     },
   })
 }

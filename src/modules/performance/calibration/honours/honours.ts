@@ -4,14 +4,14 @@ import {z} from 'zod'
 import {alsoBetween, problemAt, requiredText, thaiDate} from '#web/fields'
 import {weightPlaces, wholeWeight} from '../../decimal.ts'
 import {optionalDecimal} from '../../decimal-field.ts'
-import {roundAddress} from '../../round/round.ts'
+import {roundPath} from '../../round/round.ts'
 import type {Band} from '../../round/scheme.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 
 export const publishedGrades = ['ดีเด่น', 'ดีมาก'] as const
 
-export const publicationAddress = (roundId: string): string => `${roundAddress(roundId)}/honours`
-export const honoursPaper = (roundId: string): string => `${publicationAddress(roundId)}/print`
+export const publicationPath = (roundId: string): string => `${roundPath(roundId)}/honours`
+export const honoursPaper = (roundId: string): string => `${publicationPath(roundId)}/print`
 
 export const percentField = (at: number): string => `percent${at}`
 

@@ -1,8 +1,8 @@
 import {can} from '#core'
 import {daysBetween, grouped} from '#thai'
 import {confirmButton} from '#web'
-import {appraisalsAddress, roundAddress, roundName, roundSubject} from '../../round/round.ts'
-import {addressWith, type Directory, progressAddress, tabsOf, waitingAddress} from '../calibration.ts'
+import {appraisalsPath, roundName, roundPath, roundSubject} from '../../round/round.ts'
+import {type Directory, pathWith, progressPath, tabsOf, waitingPath} from '../calibration.ts'
 import {knowsScores, type Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import {dueOn, isLate, remindable, type Step, stepOf, steps} from '../step.ts'
@@ -47,18 +47,18 @@ export function progressPage(read: ProgressRead, reading: Reading) {
       return own ? [{id, name: label, tally: tallyOf(own)}] : []
     })
     .sort((a, b) => behind(b.tally) - behind(a.tally))
-  const waitingAt = (step: Step, unit: string | null) => addressWith(waitingAddress, {round: round.id, step, unit})
+  const waitingAt = (step: Step, unit: string | null) => pathWith(waitingPath, {round: round.id, step, unit})
   return {
     title,
     crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
-      {label: roundName(round, reader), href: roundAddress(round.id)},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
+      {label: roundName(round, reader), href: roundPath(round.id)},
       {label: title, href: null},
     ],
-    ...tabsOf(progressAddress, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
+    ...tabsOf(progressPath, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
-      href: addressWith(progressAddress, {round: each.id}),
+      href: pathWith(progressPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: t('calibration.progress.lead', {
@@ -111,7 +111,7 @@ function remindersOf({round, reminded}: ProgressRead, {waiting}: Tally, {reader:
         last: last === undefined ? null : t('calibration.remind.last', {day: last}),
         button: confirmButton(
           {
-            action: `${roundAddress(round.id)}/reminders/${step}`,
+            action: `${roundPath(round.id)}/reminders/${step}`,
             label: t(`calibration.remind.step.${step}`),
             what: t('calibration.remind.what', {count: waiting[step]}),
             follows: [t('calibration.remind.follows')],

@@ -2,8 +2,8 @@ import {type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {actionRoute, type Ctx, callerOf, type Routes, show} from '#web'
-import {roundAddress} from '../../round/round.ts'
-import {addressWith, progressAddress} from '../calibration.ts'
+import {roundPath} from '../../round/round.ts'
+import {pathWith, progressPath} from '../calibration.ts'
 import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
 import {remindable} from '../step.ts'
 import {progressPage} from './progress.page.ts'
@@ -13,14 +13,14 @@ import {lastReminders} from './reminder.store.ts'
 
 /** How far a round is. Register these routes before those of the rounds, which would take their addresses. */
 export function progressRoutes(router: Routes, deps: Deps): void {
-  router.get(progressAddress, (ctx) => showProgress(ctx as Ctx, deps))
-  actionRoute(router, `${roundAddress(':id')}/reminders/:step`, async (ctx) => {
+  router.get(progressPath, (ctx) => showProgress(ctx as Ctx, deps))
+  actionRoute(router, `${roundPath(':id')}/reminders/:step`, async (ctx) => {
     const {id = '', step: given = ''} = ctx.params
     const step = remindable.find((each) => each === given)
     if (!idPattern.test(id) || !step) throw notFound()
     const count = await transact(deps, callerOf(ctx), (tx) => remind(tx, id, step))
     return {
-      location: addressWith(progressAddress, {round: id}),
+      location: pathWith(progressPath, {round: id}),
       said: {key: 'calibration.remind.said', values: {count}},
     }
   })

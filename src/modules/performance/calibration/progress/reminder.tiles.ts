@@ -1,6 +1,6 @@
 import {canSome, type Module} from '#core'
 import {addDays} from '#thai'
-import {appraisalsAddress} from '../../round/round.ts'
+import {appraisalsPath} from '../../round/round.ts'
 import {formsReminded, remindedSince, sharesReminded} from './reminder.store.ts'
 
 /** Reminders older than this no longer show. */
@@ -15,5 +15,5 @@ export const reminderTiles: NonNullable<Module['tiles']> = async ({db, clock}, {
     canSome(ability, 'acknowledge', 'Appraisal') ? formsReminded(db, ability, 'acknowledge') : 0,
   ])
   const count = counts.reduce((sum, each) => sum + each, 0)
-  return count === 0 ? [] : [{label: {key: 'calibration.remind.tile'}, count, href: appraisalsAddress, tone: 'due'}]
+  return count === 0 ? [] : [{label: {key: 'calibration.remind.tile'}, count, href: appraisalsPath, tone: 'due'}]
 }

@@ -8,7 +8,7 @@ import {takeSheet} from '#services/exports'
 import {fullName} from '#thai'
 import {type Ctx, type Routes, sendWorkbook} from '#web'
 import {roundOf} from '../../round/round.routes.ts'
-import {roundSubject, salaryAnnexAddress} from '../../round/round.ts'
+import {roundSubject, salaryAnnexPath} from '../../round/round.ts'
 import {officeNamed} from '../calibration.ts'
 import {sheetOfRound} from '../round-sheet.ts'
 import {toldWithPay} from './salary-annex.store.ts'
@@ -20,7 +20,7 @@ import {toldWithPay} from './salary-annex.store.ts'
 const headings = ['ชื่อและนามสกุล', 'ตำแหน่ง', 'หน่วยงาน', 'คะแนน', 'ระดับผลการประเมิน', 'เงินเดือนปัจจุบัน', 'เงินเดือนใหม่']
 
 export function salaryAnnexRoutes(router: Routes, deps: Deps): void {
-  router.get(salaryAnnexAddress(':id'), (ctx) => sendAnnex(ctx as Ctx, deps))
+  router.get(salaryAnnexPath(':id'), (ctx) => sendAnnex(ctx as Ctx, deps))
 }
 
 /** Sends the workbook with the new pay left empty: how much each official gets is not decided here. */

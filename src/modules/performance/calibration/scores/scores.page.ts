@@ -1,8 +1,8 @@
 import {postName} from '#modules/personnel'
 import {fullName} from '#thai'
-import {formAddress} from '../../appraisal/appraisal.ts'
-import {appraisalsAddress, bandsOf, roundAddress, roundName} from '../../round/round.ts'
-import {addressWith, type Directory, officeNamed, scoresAddress, tabsOf} from '../calibration.ts'
+import {formPath} from '../../appraisal/appraisal.ts'
+import {appraisalsPath, bandsOf, roundName, roundPath} from '../../round/round.ts'
+import {type Directory, officeNamed, pathWith, scoresPath, tabsOf} from '../calibration.ts'
 import type {Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import {type OpinionRow, underScreening} from '../screening/index.ts'
@@ -40,33 +40,33 @@ export function scoresPage(read: ScoresRead, {asked, reader}: Reading) {
   const fields = {round: round.id, unit, grade}
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
-  const next = rows.length > pageSize && last ? addressWith(scoresAddress, {...fields, after: cursorOf(last)}) : null
+  const next = rows.length > pageSize && last ? pathWith(scoresPath, {...fields, after: cursorOf(last)}) : null
   const title = t('calibration.scores.title')
   const office = officeNamed(directory, unit)
   const said = new Map(opinions.flatMap((each) => (each.appraisalId === null ? [] : [[each.appraisalId, each]])))
   return {
     title,
     crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
-      {label: roundName(round, reader), href: roundAddress(round.id)},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
+      {label: roundName(round, reader), href: roundPath(round.id)},
       {label: title, href: null},
     ],
-    ...tabsOf(scoresAddress, round.id, ability, {scores: true, honours: true}, t),
+    ...tabsOf(scoresPath, round.id, ability, {scores: true, honours: true}, t),
     lead: t('calibration.scores.lead', {round: roundName(round, reader)}),
     grades: bandsOf(round).map((band) => ({
       label: band.grade,
-      href: addressWith(scoresAddress, {...fields, grade: band.grade}),
+      href: pathWith(scoresPath, {...fields, grade: band.grade}),
     })),
     chips: [
-      ...(office === null ? [] : [{label: office, href: addressWith(scoresAddress, {...fields, unit: null})}]),
-      ...(grade === null ? [] : [{label: grade, href: addressWith(scoresAddress, {...fields, grade: null})}]),
+      ...(office === null ? [] : [{label: office, href: pathWith(scoresPath, {...fields, unit: null})}]),
+      ...(grade === null ? [] : [{label: grade, href: pathWith(scoresPath, {...fields, grade: null})}]),
     ],
-    clear: addressWith(scoresAddress, {round: round.id}),
+    clear: pathWith(scoresPath, {round: round.id}),
     items: shown.map((row) => {
       const opinion = said.get(row.id)
       return {
         id: row.id,
-        href: readable.has(row.id) ? formAddress(row.id) : null,
+        href: readable.has(row.id) ? formPath(row.id) : null,
         name: fullName(row),
         position: postName(row),
         unit: officeNamed(directory, row.unitId) ?? '',
@@ -77,14 +77,14 @@ export function scoresPage(read: ScoresRead, {asked, reader}: Reading) {
         opinion: opinion ? t(`calibration.opinion.${opinion.agrees === 1 ? 'agrees' : 'differs'}`) : null,
         opine:
           opines && !opinion && underScreening.includes(row.state)
-            ? `${roundAddress(round.id)}/opinions?form=${row.id}`
+            ? `${roundPath(round.id)}/opinions?form=${row.id}`
             : null,
       }
     }),
     next,
     total: null,
-    pager: {more: !onFirst || next !== null, first: onFirst ? null : addressWith(scoresAddress, fields), next},
-    export: shown.length > 0 ? {href: addressWith(`${scoresAddress}/export.xlsx`, fields), count: null} : null,
+    pager: {more: !onFirst || next !== null, first: onFirst ? null : pathWith(scoresPath, fields), next},
+    export: shown.length > 0 ? {href: pathWith(`${scoresPath}/export.xlsx`, fields), count: null} : null,
     empty: {why: t('calibration.scores.none'), todo: null, action: null},
   }
 }

@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {directoryFor} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {type Ctx, queryOf, type Routes, show} from '#web'
-import {exportScoresJob, scoresAddress, screeningSubject, unitsOfOffice} from '../calibration.ts'
+import {exportScoresJob, scoresPath, screeningSubject, unitsOfOffice} from '../calibration.ts'
 import {noRoundPage, readingOfScores} from '../round-read.ts'
 import {opinionsOf, visibleScreening} from '../screening/index.ts'
 import {scoresWithin} from '../spread/index.ts'
@@ -12,9 +12,9 @@ import {scoresSheet} from './scores-sheet.ts'
 
 /** The scores of a round. Register these routes before those of the rounds, which would take their addresses. */
 export function scoresRoutes(router: Routes, deps: Deps): void {
-  router.get(scoresAddress, (ctx) => showScores(ctx as Ctx, deps))
+  router.get(scoresPath, (ctx) => showScores(ctx as Ctx, deps))
   exportRoutes(router, deps, {
-    list: scoresAddress,
+    list: scoresPath,
     title: 'calibration.scores.title',
     forms: ['xlsx'],
     job: exportScoresJob,

@@ -2,12 +2,12 @@ import {can} from '#core'
 import {formatDay, fullName} from '#thai'
 import {formPage, type Given} from '#web'
 import type {PageReader} from '../../reader.ts'
-import {appraisalsAddress, roundName, roundSubject} from '../../round/round.ts'
-import {addressWith, type Directory, officeNamed, screeningSubject, spreadAddress} from '../calibration.ts'
+import {appraisalsPath, roundName, roundSubject} from '../../round/round.ts'
+import {type Directory, officeNamed, pathWith, screeningSubject, spreadPath} from '../calibration.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
 import type {OpinionRow} from './screening.store.ts'
-import {answerAddress, answers, opinionsAddress, screeningAddress} from './screening.ts'
+import {answerPath, answers, opinionsPath, screeningPath} from './screening.ts'
 
 type Read = {
   round: FollowedRound
@@ -30,10 +30,10 @@ export function screeningShown({round, screening, committee, opinions, directory
   const keeps = can(ability, 'keep', roundSubject, round)
   return {
     committee,
-    name: keeps && round.state === 'open' && opinions.length === 0 ? screeningAddress(round.id) : null,
+    name: keeps && round.state === 'open' && opinions.length === 0 ? screeningPath(round.id) : null,
     opine:
       round.state === 'open' && screening && can(ability, 'opine', screeningSubject, screening)
-        ? opinionsAddress(round.id)
+        ? opinionsPath(round.id)
         : null,
     opinions: opinions.map((row) => ({
       id: row.id,
@@ -51,7 +51,7 @@ export function screeningShown({round, screening, committee, opinions, directory
               day: row.answeredOn ?? '',
               reason: row.answerReason ?? '',
             }),
-      answer: keeps && row.agrees === 0 && row.answer === null ? answerAddress(round.id, row.id) : null,
+      answer: keeps && row.agrees === 0 && row.answer === null ? answerPath(round.id, row.id) : null,
     })),
   }
 }
@@ -59,10 +59,10 @@ export type ScreeningShown = ReturnType<typeof screeningShown>
 
 const placeOf = (round: FollowedRound, reader: PageReader) => ({
   above: [
-    {label: reader.t('appraisalRound.many'), href: appraisalsAddress},
-    {label: reader.t('calibration.spread.title'), href: addressWith(spreadAddress, {round: round.id})},
+    {label: reader.t('appraisalRound.many'), href: appraisalsPath},
+    {label: reader.t('calibration.spread.title'), href: pathWith(spreadPath, {round: round.id})},
   ],
-  back: addressWith(spreadAddress, {round: round.id}),
+  back: pathWith(spreadPath, {round: round.id}),
   lead: roundName(round, reader),
 })
 
@@ -83,7 +83,7 @@ export function committeePage(
       title: t('calibration.committee.title'),
       lead: t(committees.length === 0 ? 'calibration.committee.none' : 'calibration.committee.lead'),
       verb: t('calibration.committee.submit'),
-      action: screeningAddress(round.id),
+      action: screeningPath(round.id),
       version: screening?.version ?? 0,
     },
     [{name: 'committeeId', kind: 'select', label: 'calibration.field.committeeId', options}],
@@ -116,7 +116,7 @@ export function opinionPage(
         about: about ?? t('calibration.opinion.all'),
       }),
       verb: t('calibration.opine.submit'),
-      action: opinionsAddress(round.id),
+      action: opinionsPath(round.id),
       hidden: [
         {name: 'form', value: form ?? ''},
         {name: 'unit', value: unit ?? ''},
@@ -157,7 +157,7 @@ export function answerPage(round: FollowedRound, row: AppraisalOpinionTable, giv
       title: t('calibration.answer.title'),
       lead: row.opinion ?? '',
       verb: t('calibration.answer.submit'),
-      action: answerAddress(round.id, row.id),
+      action: answerPath(round.id, row.id),
       version: row.version,
     },
     [

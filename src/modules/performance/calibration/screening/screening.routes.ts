@@ -6,36 +6,36 @@ import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Rout
 import {readForm} from '#web/fields'
 import {readerOf} from '../../reader.ts'
 import {roundSubject} from '../../round/round.ts'
-import {addressWith, officeNamed, screeningSubject, spreadAddress} from '../calibration.ts'
+import {officeNamed, pathWith, screeningSubject, spreadPath} from '../calibration.ts'
 import {followedRound} from '../round-read.ts'
 import {answerOpinion, nameCommittee, recordOpinion} from './screening.actions.ts'
 import {answerPage, committeePage, opinionPage} from './screening.page.ts'
 import {nameOnForm, opinionsOf, visibleScreening} from './screening.store.ts'
 import {
-  answerAddress,
   answerForm,
+  answerPath,
   opinionForm,
-  opinionsAddress,
-  screeningAddress,
+  opinionsPath,
   screeningForm,
   screeningKind,
+  screeningPath,
 } from './screening.ts'
 
 export function screeningRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: screeningAddress(':id'),
+    path: screeningPath(':id'),
     show: (ctx, given) => showCommittee(ctx, deps, given),
     submit: (ctx) =>
       changing(ctx, deps, 'committee', (tx, id) => nameCommittee(tx, id, readForm(screeningForm, ctx.state.body))),
   })
   formRoute(router, {
-    path: opinionsAddress(':id'),
+    path: opinionsPath(':id'),
     show: (ctx, given) => showOpinion(ctx, deps, given),
     submit: (ctx) =>
       changing(ctx, deps, 'opinion', (tx, id) => recordOpinion(tx, id, readForm(opinionForm, ctx.state.body))),
   })
   formRoute(router, {
-    path: answerAddress(':id', ':opinion'),
+    path: answerPath(':id', ':opinion'),
     show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: (ctx) =>
       changing(ctx, deps, 'answer', (tx, id) =>
@@ -49,7 +49,7 @@ type Act = (tx: Tx, roundId: string) => Promise<unknown>
 async function changing(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
   const {id} = await followedRound(ctx, deps)
   await transact(deps, callerOf(ctx), (tx) => act(tx, id))
-  return {location: addressWith(spreadAddress, {round: id}), said: {key: `calibration.said.${said}`}}
+  return {location: pathWith(spreadPath, {round: id}), said: {key: `calibration.said.${said}`}}
 }
 
 async function showCommittee(ctx: Ctx, deps: Deps, given: Given): Promise<void> {

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {alsoBetween, answer, choice, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
 import type {AppraisalState} from '../../appraisal/tables.ts'
-import {roundAddress} from '../../round/round.ts'
+import {roundPath} from '../../round/round.ts'
 
 /** Forms that are scored but not told. */
 export const underScreening: readonly AppraisalState[] = ['scored', 'forwarded', 'reviewed']
@@ -10,9 +10,9 @@ export const underScreening: readonly AppraisalState[] = ['scored', 'forwarded',
 /** The kind's name in `rules/parameters/committee-kinds.json`. */
 export const screeningKind = 'screening'
 
-export const screeningAddress = (roundId: string): string => `${roundAddress(roundId)}/screening`
-export const opinionsAddress = (roundId: string): string => `${roundAddress(roundId)}/opinions`
-export const answerAddress = (roundId: string, id: string): string => `${opinionsAddress(roundId)}/${id}/answer`
+export const screeningPath = (roundId: string): string => `${roundPath(roundId)}/screening`
+export const opinionsPath = (roundId: string): string => `${roundPath(roundId)}/opinions`
+export const answerPath = (roundId: string, id: string): string => `${opinionsPath(roundId)}/${id}/answer`
 
 const version = z.coerce.number().int().catch(0)
 

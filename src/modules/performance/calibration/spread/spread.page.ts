@@ -1,16 +1,8 @@
 import {formatDecimal} from '../../decimal.ts'
 import type {PageReader} from '../../reader.ts'
-import {appraisalsAddress, bandsOf, roundAddress, roundName, schemeOf} from '../../round/round.ts'
+import {appraisalsPath, bandsOf, roundName, roundPath, schemeOf} from '../../round/round.ts'
 import type {Band} from '../../round/scheme.ts'
-import {
-  addressWith,
-  type Directory,
-  type Grouping,
-  groupings,
-  scoresAddress,
-  spreadAddress,
-  tabsOf,
-} from '../calibration.ts'
+import {type Directory, type Grouping, groupings, pathWith, scoresPath, spreadPath, tabsOf} from '../calibration.ts'
 import type {Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {ScreeningShown} from '../screening/index.ts'
@@ -45,7 +37,7 @@ function unitGroups({counts, directory, round}: Grouped, bands: readonly Band[])
   return [...directory.values()].flatMap(({id, label}) => {
     const own = byOffice.get(id)
     return own
-      ? [{id, name: label, href: addressWith(scoresAddress, {round: round.id, unit: id}), ...spreadOf(own, bands)}]
+      ? [{id, name: label, href: pathWith(scoresPath, {round: round.id, unit: id}), ...spreadOf(own, bands)}]
       : []
   })
 }
@@ -92,14 +84,14 @@ export function spreadPage(read: SpreadRead, {asked, reader, rounds}: Reading) {
   return {
     title,
     crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
-      {label: roundName(round, reader), href: roundAddress(round.id)},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
+      {label: roundName(round, reader), href: roundPath(round.id)},
       {label: title, href: null},
     ],
-    ...tabsOf(spreadAddress, round.id, ability, {scores: true, honours: true}, t),
+    ...tabsOf(spreadPath, round.id, ability, {scores: true, honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
-      href: addressWith(spreadAddress, {round: each.id}),
+      href: pathWith(spreadPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: t(all.count === 0 ? 'calibration.spread.leadNone' : 'calibration.spread.lead', {
@@ -121,11 +113,11 @@ export function spreadPage(read: SpreadRead, {asked, reader, rounds}: Reading) {
       count: all.grades[at] ?? 0,
       percent:
         all.count === 0 ? '0' : formatDecimal(Math.round(((all.grades[at] ?? 0) * 1000) / all.count), 1, {least: 1}),
-      href: addressWith(scoresAddress, {round: round.id, grade}),
+      href: pathWith(scoresPath, {round: round.id, grade}),
     })),
     by: groupings.map((by) => ({
       label: t(`calibration.spread.by.${by}`),
-      href: addressWith(spreadAddress, {round: round.id, by}),
+      href: pathWith(spreadPath, {round: round.id, by}),
       current: by === asked.by,
     })),
     byLabel: t('calibration.spread.byLabel'),
@@ -144,7 +136,7 @@ export function spreadPage(read: SpreadRead, {asked, reader, rounds}: Reading) {
       asked.by === 'assessor' && groups.length === mostAssessors
         ? t('calibration.spread.most', {count: mostAssessors})
         : null,
-    export: {href: addressWith(`${spreadAddress}/export.xlsx`, {round: round.id, by: asked.by}), count: null},
+    export: {href: pathWith(`${spreadPath}/export.xlsx`, {round: round.id, by: asked.by}), count: null},
     next: null,
     total: groups.length,
     screening: read.screening,

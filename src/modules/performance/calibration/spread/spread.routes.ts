@@ -4,7 +4,7 @@ import {exportRoutes} from '#services/exports'
 import {type Ctx, type Routes, show} from '#web'
 import {namesOf} from '../../appraisal/appraisal.store.ts'
 import {bandsOf} from '../../round/round.ts'
-import {exportSpreadJob, spreadAddress} from '../calibration.ts'
+import {exportSpreadJob, spreadPath} from '../calibration.ts'
 import {noRoundPage, readingOfScores} from '../round-read.ts'
 import {readScreening} from '../screening/index.ts'
 import {assessorGroups, mostAssessors, spreadPage} from './spread.page.ts'
@@ -13,9 +13,9 @@ import {spreadSheet} from './spread-sheet.ts'
 
 /** How scores are spread. Register these routes before those of the rounds, which would take their addresses. */
 export function spreadRoutes(router: Routes, deps: Deps): void {
-  router.get(spreadAddress, (ctx) => showSpread(ctx as Ctx, deps))
+  router.get(spreadPath, (ctx) => showSpread(ctx as Ctx, deps))
   exportRoutes(router, deps, {
-    list: spreadAddress,
+    list: spreadPath,
     title: 'calibration.spread.title',
     forms: ['xlsx'],
     job: exportSpreadJob,

@@ -1,7 +1,7 @@
 import {formatDay, fullName} from '#thai'
 import {formPage, type Given} from '#web'
-import {appraisalsAddress} from '../../round/round.ts'
-import {addressWith, signedAddress, waitingAddress} from '../calibration.ts'
+import {appraisalsPath} from '../../round/round.ts'
+import {pathWith, signedPath, waitingPath} from '../calibration.ts'
 import type {Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {SignedStep} from '../step.ts'
@@ -21,17 +21,17 @@ export function signedFormsPage(
   const {lang, today, t} = reader
   const fields = {round: round.id, step, unit: asked.unit}
   const title = t(`calibration.signed.${step}.title`)
-  const back = addressWith(waitingAddress, fields)
+  const back = pathWith(waitingPath, fields)
   return formPage(
     {
       title,
       lead: t(`calibration.signed.${step}.lead`),
       verb: t('calibration.signed.submit'),
       above: [
-        {label: t('appraisalRound.many'), href: appraisalsAddress},
+        {label: t('appraisalRound.many'), href: appraisalsPath},
         {label: t(`calibration.progress.step.${step}`), href: back},
       ],
-      action: addressWith(signedAddress, {...fields, after: asked.after}),
+      action: pathWith(signedPath, {...fields, after: asked.after}),
       back,
     },
     [

@@ -7,7 +7,7 @@ import {type Ctx, callerOf, formRoute, type Given, type Routes, show} from '#web
 import {readForm, thaiDate, ticked} from '#web/fields'
 import {recordReviewOnPaper, recordToldOnPaper} from '../../appraisal/appraisal.actions.ts'
 import {appraisalSubject, seenForms} from '../../appraisal/appraisal.ts'
-import {addressWith, signedAddress, unitsOfOffice, waitingAddress} from '../calibration.ts'
+import {pathWith, signedPath, unitsOfOffice, waitingPath} from '../calibration.ts'
 import {followsForms, noRoundPage, type Reading, readingOf} from '../round-read.ts'
 import {recordedBy, type SignedStep} from '../step.ts'
 import {signedFormsPage} from './signed-forms.page.ts'
@@ -18,7 +18,7 @@ const signedForms = z.object({on: thaiDate(), forms: ticked()})
 
 export function signedFormsRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: signedAddress,
+    path: signedPath,
     show: (ctx, given) => showSigned(ctx, deps, given),
     submit: async (ctx) => {
       const {round, step} = await readingToSign(ctx, deps)
@@ -31,7 +31,7 @@ export function signedFormsRoutes(router: Routes, deps: Deps): void {
           else await recordToldOnPaper(tx, id, {signed: true, on, witness: null, reason: null, version})
       })
       return {
-        location: addressWith(waitingAddress, {round: round.id, step}),
+        location: pathWith(waitingPath, {round: round.id, step}),
         said: {key: 'calibration.signed.said', values: {count: seen.length}},
       }
     },

@@ -1,15 +1,8 @@
 import {can} from '#core'
 import {fullName} from '#thai'
-import {appraisalSubject, formAddress} from '../../appraisal/appraisal.ts'
-import {appraisalsAddress, roundName} from '../../round/round.ts'
-import {
-  addressWith,
-  type Directory,
-  officeNamed,
-  progressAddress,
-  signedAddress,
-  waitingAddress,
-} from '../calibration.ts'
+import {appraisalSubject, formPath} from '../../appraisal/appraisal.ts'
+import {appraisalsPath, roundName} from '../../round/round.ts'
+import {type Directory, officeNamed, pathWith, progressPath, signedPath, waitingPath} from '../calibration.ts'
 import type {Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import {dueOn, isLate, recordedBy, steps} from '../step.ts'
@@ -39,15 +32,15 @@ export function waitingPage({round, rows, directory, readable, withAccount}: Wai
   const shown = rows.slice(0, pageSize)
   const isWithoutAccount = (officialId: string | null) => officialId !== null && !withAccount.has(officialId)
   const fields = {round: round.id, step, unit}
-  const next = rows.length > pageSize ? addressWith(waitingAddress, {...fields, after: shown.at(-1)?.id ?? null}) : null
+  const next = rows.length > pageSize ? pathWith(waitingPath, {...fields, after: shown.at(-1)?.id ?? null}) : null
   const office = officeNamed(directory, unit)
   const title = t(`calibration.progress.step.${step}`)
   const late = isLate(step, round, today)
   return {
     title,
     crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsAddress},
-      {label: t('calibration.progress.title'), href: addressWith(progressAddress, {round: round.id})},
+      {label: t('appraisalRound.many'), href: appraisalsPath},
+      {label: t('calibration.progress.title'), href: pathWith(progressPath, {round: round.id})},
       {label: title, href: null},
     ],
     lead: t(late ? 'calibration.waiting.late' : 'calibration.waiting.lead', {
@@ -57,14 +50,14 @@ export function waitingPage({round, rows, directory, readable, withAccount}: Wai
     tabsLabel: t('calibration.waiting.steps'),
     tabs: steps.map((each) => ({
       label: t(`calibration.progress.column.${each}`),
-      href: addressWith(waitingAddress, {...fields, step: each}),
+      href: pathWith(waitingPath, {...fields, step: each}),
       current: each === step,
     })),
-    chips: office === null ? [] : [{label: office, href: addressWith(waitingAddress, {...fields, unit: null})}],
-    clear: addressWith(waitingAddress, {...fields, unit: null}),
+    chips: office === null ? [] : [{label: office, href: pathWith(waitingPath, {...fields, unit: null})}],
+    clear: pathWith(waitingPath, {...fields, unit: null}),
     items: shown.map((row) => ({
       id: row.id,
-      href: readable.has(row.id) ? formAddress(row.id) : null,
+      href: readable.has(row.id) ? formPath(row.id) : null,
       name: fullName(row),
       position: row.positionTitle,
       unit: officeNamed(directory, row.unitId) ?? '',
@@ -74,16 +67,16 @@ export function waitingPage({round, rows, directory, readable, withAccount}: Wai
     signed:
       (step === 'review' || step === 'acknowledge') &&
       shown.some((row) => can(ability, recordedBy[step], appraisalSubject, row))
-        ? {href: addressWith(signedAddress, {...fields, after}), label: t(`calibration.signed.${step}.title`)}
+        ? {href: pathWith(signedPath, {...fields, after}), label: t(`calibration.signed.${step}.title`)}
         : null,
     next,
     total: null,
     pager: {
       more: after !== null || next !== null,
-      first: after === null ? null : addressWith(waitingAddress, fields),
+      first: after === null ? null : pathWith(waitingPath, fields),
       next,
     },
-    export: shown.length > 0 ? {href: addressWith(`${waitingAddress}/export.xlsx`, fields), count: null} : null,
+    export: shown.length > 0 ? {href: pathWith(`${waitingPath}/export.xlsx`, fields), count: null} : null,
     empty: {why: t('calibration.waiting.none'), todo: null, action: null},
   }
 }

@@ -4,7 +4,7 @@ import {directoryFor} from '#modules/personnel'
 import {officialsWithAccount} from '#services/accounts'
 import {exportRoutes} from '#services/exports'
 import {type Ctx, type Routes, show} from '#web'
-import {exportWaitingJob, unitsOfOffice, waitingAddress} from '../calibration.ts'
+import {exportWaitingJob, unitsOfOffice, waitingPath} from '../calibration.ts'
 import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
 import {readableForms} from '../scores/index.ts'
 import {pageSize, waitingPage} from './waiting.page.ts'
@@ -14,9 +14,9 @@ import {waitingSheet} from './waiting-sheet.ts'
 
 /** Whom a round waits for. Register these routes before those of the rounds, which would take their addresses. */
 export function waitingRoutes(router: Routes, deps: Deps): void {
-  router.get(waitingAddress, (ctx) => showWaiting(ctx as Ctx, deps))
+  router.get(waitingPath, (ctx) => showWaiting(ctx as Ctx, deps))
   exportRoutes(router, deps, {
-    list: waitingAddress,
+    list: waitingPath,
     title: 'calibration.waiting.title',
     forms: ['xlsx'],
     job: exportWaitingJob,

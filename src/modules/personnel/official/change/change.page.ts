@@ -7,7 +7,7 @@ import {formatBaht, formatDay, fullName, isDay, type Lang} from '#thai'
 import {type FieldDefinition, type FormValues, formModel, type Given} from '#web'
 import {type Asks, answering} from '../../asks.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {civilServant, officialAddress, officialsAddress} from '../official.ts'
+import {civilServant, officialPath, officialsPath} from '../official.ts'
 import {toldFields} from '../official-correction.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {atWork} from '../official-status.ts'
@@ -35,12 +35,12 @@ export function newOfficialPage(context: FormContext, given: Given) {
   return {
     title,
     crumbs: [
-      {label: t('official.many'), href: officialsAddress},
+      {label: t('official.many'), href: officialsPath},
       {label: title, href: null},
     ],
     lead: t('official.new.lead'),
-    action: officialsAddress,
-    back: officialsAddress,
+    action: officialsPath,
+    back: officialsPath,
     submit: t('official.new.submit'),
     refused: noticeOf(given, t),
     difference: null,
@@ -59,18 +59,18 @@ export function correctionPage(
   const t = translator(lang)
   const title = t('official.correction.title')
   const name = fullName(row)
-  const address = officialAddress(row.id)
+  const path = officialPath(row.id)
   const isConflict = given.refused !== null && given.values !== null
   return {
     title,
     crumbs: [
-      {label: t('official.many'), href: officialsAddress},
-      {label: name, href: address},
+      {label: t('official.many'), href: officialsPath},
+      {label: name, href: path},
       {label: title, href: null},
     ],
     lead: [asks?.said, t('official.correction.lead', {name, id: maskedId ?? '-'})].filter(Boolean).join(' '),
-    action: asks ? answering(`${address}/correction`, asks.requestId) : `${address}/correction`,
-    back: address,
+    action: asks ? answering(`${path}/correction`, asks.requestId) : `${path}/correction`,
+    back: path,
     submit: t('official.correction.submit'),
     refused: isConflict ? null : noticeOf(given, t),
     difference: isConflict ? differenceOf(row, given, context, t) : null,

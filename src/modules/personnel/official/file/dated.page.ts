@@ -5,7 +5,7 @@ import {formatBaht, formatDay, formatInstant, type Lang} from '#thai'
 import {confirmButton} from '#web'
 import type {Dated} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {officialAddress, postName} from '../official.ts'
+import {officialPath, postName} from '../official.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
 import type {OfficialSaid} from './read-file.ts'
 
@@ -70,7 +70,7 @@ function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: Dated, {t
   const day = validFrom === null ? '' : formatDay(validFrom, lang, 'long')
   return confirmButton(
     {
-      action: `${officialAddress(officialId)}/forthcoming/${id}/withdrawal`,
+      action: `${officialPath(officialId)}/forthcoming/${id}/withdrawal`,
       label: t('official.dated.withdraw'),
       what: t('official.dated.withdrawWhat', {day, at: formatInstant(recordedAt, lang)}),
       follows: [t('official.dated.withdrawFollows')],

@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {confirmButton, type FieldDefinition, formModel, type Given} from '#web'
-import {officialAddress} from '../official.ts'
+import {officialPath} from '../official.ts'
 import type {OfficialFile} from './read-file.ts'
 
 const paper: FieldDefinition = {
@@ -17,7 +17,7 @@ const paper: FieldDefinition = {
 
 export function documentsOf({row, documents}: OfficialFile, keeps: boolean, given: Given | undefined, t: Translate) {
   if (!documents) return null
-  const action = `${officialAddress(row.id)}/documents`
+  const action = `${officialPath(row.id)}/documents`
   return {
     files: documents.map((file) => ({
       ...file,

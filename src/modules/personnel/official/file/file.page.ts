@@ -6,12 +6,12 @@ import {entriesOn, type Moment} from '../../entry/entry.ts'
 import {entryCards, entryMenu} from '../../entry/entry-cards.page.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
-import {addressOf} from '../../position/position-list.ts'
+import {pathOf} from '../../position/position-list.ts'
 import {mayPrintRecord} from '../../record/official-record.ts'
-import {unitsAddress} from '../../unit/unit.ts'
+import {unitsPath} from '../../unit/unit.ts'
 import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
 import {type MomentAsked, momentFields, momentPage} from '../moment/moment.page.ts'
-import {levelName, officialAddress, officialsAddress, postName} from '../official.ts'
+import {levelName, officialPath, officialsPath, postName} from '../official.ts'
 import {toldFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
 import {atWork, leftService} from '../official-status.ts'
@@ -51,7 +51,7 @@ function sharedOf(
   const t = translator(lang)
   const {row, may} = at
   const name = fullName(row)
-  const address = officialAddress(row.id)
+  const path = officialPath(row.id)
   const words = {t, lang}
   const moment = then ?? {asOf: today, knownOn: null}
   const cards = {
@@ -66,19 +66,19 @@ function sharedOf(
   return {
     title: name,
     crumbs: [
-      {label: t('official.many'), href: officialsAddress},
+      {label: t('official.many'), href: officialsPath},
       {label: name, href: null},
     ],
     id: row.id,
-    href: address,
-    moment: momentPage(asked, {action: address, back: address}, t),
+    href: path,
+    moment: momentPage(asked, {action: path, back: path}, t),
     state: row.status ? stateOf(row.status) : null,
     lead: [postName(row), at.directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
     post: postFacts(at, may, words.t),
     entries: entryCards(cards, words),
     entryMenu: entryMenu(cards, words),
-    print: mayPrintRecord(may) ? addressOf(`${address}/record`, momentFields(then)) : null,
+    print: mayPrintRecord(may) ? pathOf(`${path}/record`, momentFields(then)) : null,
     timeline: story.slice(0, openYears),
     earlier: story.length > openYears ? {years: story.slice(openYears)} : null,
   }
@@ -96,21 +96,21 @@ function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revea
     correct: can(ability, 'correct', 'Official', row),
     reveal: file.maskedId !== null && can(ability, 'reveal', 'Official', row),
   }
-  const address = officialAddress(row.id)
+  const path = officialPath(row.id)
   return {
     values: valuesOfToday(file, may),
     notices: noticesOf(file, may, today, t),
     person: personFacts(file, may, t),
     followUp: followedUp(row, may, {lang, t}),
     identity: may('nationalId') ? {masked: file.maskedId, revealed: revealed ?? null} : null,
-    reveal: allowed.reveal && revealed === undefined ? revealOf(address, t) : null,
+    reveal: allowed.reveal && revealed === undefined ? revealOf(path, t) : null,
     days: daysOf(row, file.rows.status, may, {lang, t, today}),
     dated: datedTablesOf(file, {t, lang, may, keeps: allowed.correct}),
-    owner: row.id === caller.actor.officialId ? `${address}/owner` : null,
+    owner: row.id === caller.actor.officialId ? `${path}/owner` : null,
     history: {events: file.history.events, all: file.history.all},
     panels: file.panels,
     documents: documentsOf(file, allowed.correct, upload, t),
-    correction: allowed.correct ? `${address}/correction` : null,
+    correction: allowed.correct ? `${path}/correction` : null,
     can: allowed,
   }
 }
@@ -172,7 +172,7 @@ function postFacts({row, directory}: OfficialSaid, may: May, t: Translate): Fact
     fact(t, 'positionNumber', row.positionNumber),
     {
       ...fact(t, 'unitId', directory.get(row.unitId)?.label ?? null),
-      href: row.unitId ? `${unitsAddress}/${row.unitId}` : null,
+      href: row.unitId ? `${unitsPath}/${row.unitId}` : null,
     },
     ...(may('salary') ? [fact(t, 'salary', salary)] : []),
   ]
@@ -198,10 +198,10 @@ function noticesOf({row, postShared, entries}: OfficialFile, may: May, today: Da
   return texts.map((text) => ({tone: 'attention', title: null, text, items: []}))
 }
 
-const revealOf = (address: string, t: Translate) =>
+const revealOf = (path: string, t: Translate) =>
   confirmButton(
     {
-      action: `${address}/revelation`,
+      action: `${path}/revelation`,
       label: t('official.reveal.label'),
       what: t('official.reveal.what'),
       follows: [t('official.reveal.follows')],

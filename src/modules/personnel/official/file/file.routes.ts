@@ -10,7 +10,7 @@ import {correctionPage, newOfficialPage} from '../change/index.ts'
 import {withdraw} from '../forthcoming/index.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {correctOfficial, createOfficial, requireCorrect, revealNationalId} from '../official.actions.ts'
-import {officialAddress, officialsAddress} from '../official.ts'
+import {officialPath, officialsPath} from '../official.ts'
 import {visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {attachDocument, removeDocument} from './documents.actions.ts'
@@ -18,13 +18,13 @@ import {officialPage, officialPageThen, type Shown} from './file.page.ts'
 import {maskedIdOf, readOfficialFile, readOfficialSaid} from './read-file.ts'
 import {noteFileViewed} from './viewing.actions.ts'
 
-const one = `${officialsAddress}/:id`
+const one = `${officialsPath}/:id`
 
 /** The pages of one official. Register them after those of the list, because `:id` matches any word. */
 export function officialFileRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
-    path: `${officialsAddress}/new`,
-    action: officialsAddress,
+    path: `${officialsPath}/new`,
+    action: officialsPath,
     show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -83,7 +83,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
-    officialAddress(await createOfficial(tx, deps.keys, ctx.state.body)),
+    officialPath(await createOfficial(tx, deps.keys, ctx.state.body)),
   )
   return {location, said: {key: 'official.said.created'}, created: true}
 }
@@ -117,7 +117,7 @@ async function change(ctx: Ctx, deps: Deps, said: string, act: Change): Promise<
   const row = await officialOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, row.id)
-    return officialAddress(row.id)
+    return officialPath(row.id)
   })
   return {location, said: {key: said}}
 }
@@ -131,7 +131,7 @@ async function reveal(ctx: Ctx, deps: Deps): Promise<null> {
   let revealed: string | undefined
   await transact(deps, callerOf(ctx), async (tx) => {
     revealed = await revealNationalId(tx, deps.keys, row.id)
-    return officialAddress(row.id)
+    return officialPath(row.id)
   })
   if (revealed !== undefined) await showFile(ctx, deps, row, {revealed})
   return null

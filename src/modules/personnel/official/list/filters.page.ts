@@ -4,9 +4,9 @@ import type {Moment} from '../../entry/entry.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {momentFields} from '../moment/moment.page.ts'
-import {officialsAddress, personnelTypes} from '../official.ts'
+import {officialsPath, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
-import {addressOf, fieldsOf} from './list.page.ts'
+import {fieldsOf, pathOf} from './list.page.ts'
 import {type Filter, filterNames, type Scope} from './list.ts'
 
 const chosen = (values: readonly string[]) => values.map((value) => ({value, label: value}))
@@ -35,8 +35,8 @@ export function officialFiltersPage(
   ]
   const place = {
     list: t('personnel.official.list.title'),
-    action: officialsAddress,
-    back: addressOf(officialsAddress, [...fieldsOf(filter), ...momentFields(moment)]),
+    action: officialsPath,
+    back: pathOf(officialsPath, [...fieldsOf(filter), ...momentFields(moment)]),
     chosen: Object.fromEntries(fieldsOf(filter)),
     count: fieldsOf(filter, ['q']).length,
     keep: [...(filter.text === '' ? [] : [['q', filter.text]]), ...momentFields(moment)].map(

@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
 import {keptFor} from '#lib'
 import type {Moment} from '../../entry/entry.ts'
-import {importsAddress} from '../../import/import.ts'
+import {importsPath} from '../../import/import.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {type MomentAsked, momentFields, momentPage} from '../moment/moment.page.ts'
-import {levelName, officialsAddress} from '../official.ts'
+import {levelName, officialsPath} from '../official.ts'
 import {atWork} from '../official-status.ts'
 import type {Kind, OfficialListRow} from '../search/index.ts'
 import type {OfficialsRead} from './list.read.ts'
@@ -13,7 +13,7 @@ import {cursorOf, type Filter, filterNames, pageSize} from './list.ts'
 /** One official in a list. It never has more than the `basic` fields. */
 export const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then = '') => ({
   id: row.id,
-  href: `${officialsAddress}/${row.id}${then}`,
+  href: `${officialsPath}/${row.id}${then}`,
   name: row.name,
   position: row.positionTitle,
   level: levelName(row.positionType, row.positionLevel),
@@ -37,7 +37,7 @@ export function fieldsOf({text, unit, only}: Filter, without: string[] = []): [s
   return all.filter(([name, value]) => value !== '' && !without.includes(name))
 }
 
-export const addressOf = (path: string, fields: [string, string][]): string =>
+export const pathOf = (path: string, fields: [string, string][]): string =>
   fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`
 
 /** What a page shows of its filter. It is the same for everybody with the same filter. */
@@ -62,12 +62,12 @@ function makeFrame(filter: Filter, directory: Directory): Frame {
   return {
     query: String(new URLSearchParams(fields)),
     search: {q: filter.text, keep: narrowed.map(([name, value]) => ({name, value}))},
-    filters: {href: addressOf(`${officialsAddress}/filters`, fields), count: narrowed.length},
+    filters: {href: pathOf(`${officialsPath}/filters`, fields), count: narrowed.length},
     chips: narrowed.map(([name, value]) => ({
       label: name === 'unit' ? (directory.get(value)?.label ?? value) : value,
-      href: addressOf(officialsAddress, fieldsOf(filter, [name])),
+      href: pathOf(officialsPath, fieldsOf(filter, [name])),
     })),
-    clear: addressOf(officialsAddress, filter.text === '' ? [] : [['q', filter.text]]),
+    clear: pathOf(officialsPath, filter.text === '' ? [] : [['q', filter.text]]),
   }
 }
 
@@ -110,8 +110,8 @@ export function officialsPage(read: OfficialsRead & {asked: MomentAsked}, can: C
     moment: momentPage(
       asked,
       {
-        action: officialsAddress,
-        back: addressOf(officialsAddress, fieldsOf(filter)),
+        action: officialsPath,
+        back: pathOf(officialsPath, fieldsOf(filter)),
         keep: fieldsOf(filter).map(([name, value]) => ({name, value})),
       },
       t,
@@ -128,12 +128,12 @@ export function officialsPage(read: OfficialsRead & {asked: MomentAsked}, can: C
 }
 
 const placeOn = (query: string, direction: 'before' | 'after', row: Pick<OfficialListRow, 'sortKey' | 'id'>): string =>
-  `${officialsAddress}?${query}${query === '' ? '' : '&'}${direction}=${cursorOf(row)}`
+  `${officialsPath}?${query}${query === '' ? '' : '&'}${direction}=${cursorOf(row)}`
 
 /** `count` is null during a search by text, because the number is known only when all rows are read. */
 const exportOf = (query: string, count: number | null, t: Translate) =>
   (['xlsx', 'csv'] as const).map((form) => ({
-    href: `${officialsAddress}/export.${form}${query === '' ? '' : `?${query}`}`,
+    href: `${officialsPath}/export.${form}${query === '' ? '' : `?${query}`}`,
     label:
       count === null ? t(`personnel.official.export.${form}`) : t(`personnel.official.export.${form}Count`, {count}),
   }))
@@ -160,11 +160,11 @@ function emptyOf(filter: Filter, can: Can, t: Translate) {
     return {
       why: t('personnel.official.list.noneFound'),
       todo: t('personnel.official.list.searchOtherwise'),
-      action: {label: t('list.clear'), href: officialsAddress},
+      action: {label: t('list.clear'), href: officialsPath},
     }
   return {
     why: t('personnel.official.list.noneYet'),
     todo: can.create ? t('personnel.official.list.addFirst') : null,
-    action: can.create ? {label: t('import.nav'), href: importsAddress} : null,
+    action: can.create ? {label: t('import.nav'), href: importsPath} : null,
   }
 }

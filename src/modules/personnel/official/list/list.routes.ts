@@ -5,7 +5,7 @@ import {type Ctx, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {readMoment} from '../moment/moment.page.ts'
-import {officialAddress, officialsAddress, ownAddress} from '../official.ts'
+import {officialPath, officialsPath, ownPath} from '../official.ts'
 import {officialFiltersPage} from './filters.page.ts'
 import {exportForms, officialsSheet} from './list.export.ts'
 import {officialsPage} from './list.page.ts'
@@ -13,16 +13,16 @@ import {countToExport, readOfficials, readOfficialsOn} from './list.read.ts'
 import {readFilter, scopeOf} from './list.ts'
 
 export function officialRoutes(router: Routes, deps: Deps): void {
-  router.get(officialsAddress, (ctx) => showOfficials(ctx as Ctx, deps))
-  router.get(`${officialsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(ownAddress, (ctx) => {
+  router.get(officialsPath, (ctx) => showOfficials(ctx as Ctx, deps))
+  router.get(`${officialsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(ownPath, (ctx) => {
     const {officialId} = (ctx as Ctx).state.caller.actor
     if (officialId === null) throw notFound()
     ctx.status = 303
-    ctx.redirect(officialAddress(officialId))
+    ctx.redirect(officialPath(officialId))
   })
   exportRoutes(router, deps, {
-    list: officialsAddress,
+    list: officialsPath,
     title: 'personnel.official.list.title',
     forms: exportForms,
     job: exportOfficialsJob,

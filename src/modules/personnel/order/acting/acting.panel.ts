@@ -1,13 +1,6 @@
 // The panel on the page of a unit or an official: who decides in place of a unit's head, today, soon and before.
 import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
-import {
-  lastDayOf,
-  type MandateRow,
-  type MandateState,
-  mandateAddress,
-  mandateState,
-  mandatesOf,
-} from '#services/mandates'
+import {lastDayOf, type MandateRow, type MandateState, mandatePath, mandateState, mandatesOf} from '#services/mandates'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import {secretOrders} from '../list/list.store.ts'
@@ -56,7 +49,7 @@ function itemOf({row, readable, state}: Known, of: Of, unitName: (id: string) =>
     state,
     name:
       'unitId' in of ? row.accountOwner : `${capacity}${t('order.standIn.of', {office, unit: unitName(row.unitId)})}`,
-    href: readable ? mandateAddress(row.id) : null,
+    href: readable ? mandatePath(row.id) : null,
     note: 'unitId' in of ? [row.position, capacity, office].join(' ') : row.position,
     period:
       to === null ? t('order.standIn.since', {from: row.fromDay}) : t('order.standIn.period', {from: row.fromDay, to}),

@@ -20,7 +20,7 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {
   type AnnexRow,
   annexColumns,
-  annexesAddress,
+  annexesPath,
   annexHeadings,
   atCell,
   atOrderCell,
@@ -132,12 +132,12 @@ export async function annexIntake(
   if (order.state !== 'draft') throw conflict('order.problem.notADraft')
   return {
     office: await officeOfSender(db, actor),
-    from: {label: 'annex.title', href: annexesAddress(orderId)},
+    from: {label: 'annex.title', href: annexesPath(orderId)},
     keptWith: () => ({subject: annexSubject, subjectId: orderId, unitId: order.unitId}),
     form: await formOf(db, order),
     async take(tx, {id}) {
       await draftOf(tx, orderId)
-      return {location: `${annexesAddress(orderId)}/${id}`, said: {key: 'annex.said.read'}}
+      return {location: `${annexesPath(orderId)}/${id}`, said: {key: 'annex.said.read'}}
     },
   }
 }

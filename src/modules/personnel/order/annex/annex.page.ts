@@ -8,12 +8,12 @@ import type {Directory} from '../../unit/unit-directory.ts'
 import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../../workbook/listed.page.ts'
 import type {Columns} from '../../workbook/listed.ts'
 import {warningText} from '../line/line.warnings.ts'
-import {orderAddress} from '../order.ts'
+import {orderPath} from '../order.ts'
 import {above} from '../order-form.page.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import type {CheckedAnnex, TakenRow} from './annex.actions.ts'
-import {type AnnexField, annexesAddress} from './annex.ts'
+import {type AnnexField, annexesPath} from './annex.ts'
 
 /** The page to send the workbook of an annex, with a list of those sent before. */
 export function sendAnnexPage(
@@ -22,13 +22,13 @@ export function sendAnnexPage(
   given: Given,
   t: Translate,
 ) {
-  const action = annexesAddress(order.id)
+  const action = annexesPath(order.id)
   const place = {
     title: t('annex.title'),
     above: above(t, order),
     lead: t('annex.lead'),
     action,
-    back: orderAddress(order.id),
+    back: orderPath(order.id),
   }
   const sent = files.map((file) => ({...file, href: `${action}/${file.id}`})).reverse()
   return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), given, t), sent}
@@ -50,20 +50,20 @@ export function annexPage(
   query: Record<string, string>,
   t: Translate,
 ) {
-  const address = `${annexesAddress(order.id)}/${file.id}`
+  const path = `${annexesPath(order.id)}/${file.id}`
   const {refused, accepted, present} = annex
   const warned = accepted.filter(({warning}) => warning)
   const views = {refused, accepted, ...(warned.length > 0 && {warned}), ...(present.length > 0 && {present})} as Record<
     'refused' | 'warned' | 'accepted' | 'present',
     (TakenRow | CheckedAnnex['refused'][number])[]
   >
-  const {view, shown, ...paged} = rowsShown(views, address, query, (each, count) => t(`annex.view.${each}`, {count}))
+  const {view, shown, ...paged} = rowsShown(views, path, query, (each, count) => t(`annex.view.${each}`, {count}))
   const [count, wrong] = [accepted.length, refused.length]
   return {
     title: file.name,
     crumbs: [
       ...above(t, order),
-      {label: t('annex.title'), href: annexesAddress(order.id)},
+      {label: t('annex.title'), href: annexesPath(order.id)},
       {label: file.name, href: null},
     ],
     sentence: t('annex.sentence', {accepted: count, refused: wrong}),
@@ -73,7 +73,7 @@ export function annexPage(
             tone: 'attention',
             title: t('annex.hasWarned'),
             text: null,
-            items: [{text: t('annex.view.warned', {count: warned.length}), href: `${address}?view=warned`}],
+            items: [{text: t('annex.view.warned', {count: warned.length}), href: `${path}?view=warned`}],
           }
         : null,
     reading,
@@ -81,7 +81,7 @@ export function annexPage(
       count > 0
         ? confirmButton(
             {
-              action: `${address}/application`,
+              action: `${path}/application`,
               label: t('annex.apply', {count}),
               what: t('annex.applyWhat', {count, subject: order.subject}),
               follows: [
@@ -95,8 +95,8 @@ export function annexPage(
             t,
           )
         : null,
-    refusedFile: wrong > 0 ? `${address}/refused.xlsx` : null,
-    back: orderAddress(order.id),
+    refusedFile: wrong > 0 ? `${path}/refused.xlsx` : null,
+    back: orderPath(order.id),
     ...paged,
     wrong: view === 'refused',
     items: shown.map((each) => ({

@@ -21,12 +21,12 @@ import {
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {draftSeen} from '../order.routes.ts'
 import {orders} from '../order.store.ts'
-import {orderAddress, ordersAddress} from '../order.ts'
+import {orderPath, ordersPath} from '../order.ts'
 import {annexSubject, checkAnnex, columnsOf, formOf, takeAnnex, versionOf} from './annex.actions.ts'
 import {annexPage, sendAnnexPage} from './annex.page.ts'
 import {annexExample} from './example.ts'
 
-const annexes = `${ordersAddress}/:id/annexes`
+const annexes = `${ordersPath}/:id/annexes`
 
 export function annexRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
@@ -77,7 +77,7 @@ async function submitAnnex(ctx: Ctx, deps: Deps): Promise<Done> {
   let count = 0
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     count = await takeAnnex(tx, deps.keys, order.id, table)
-    return orderAddress(order.id)
+    return orderPath(order.id)
   })
   return {location, said: {key: 'annex.said.taken', values: {count}}}
 }

@@ -6,10 +6,10 @@ import {zodProblems} from '#web/fields'
 import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
 import {type Columns, type RowProblem, rowProblems} from '../../workbook/listed.ts'
 import {type GivenLine, newLine} from '../line/line.ts'
-import {type OrderAction, orderAddress} from '../order.ts'
+import {type OrderAction, orderPath} from '../order.ts'
 import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
 
-export const annexesAddress = (orderId: string): string => `${orderAddress(orderId)}/annexes`
+export const annexesPath = (orderId: string): string => `${orderPath(orderId)}/annexes`
 
 export const annexHeadings = {
   nationalId: 'เลขประจำตัวประชาชน',

@@ -10,13 +10,13 @@ import {headingOf} from '../draft/draft.ts'
 import {lineSeen, readLine, showLine, written} from '../line/line.routes.ts'
 import {drafted} from '../order.routes.ts'
 import {officialsByIds} from '../order.store.ts'
-import {orderAddress} from '../order.ts'
+import {orderPath} from '../order.ts'
 import {above} from '../order-form.page.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {correctHeading, correctLine} from './correction.actions.ts'
-import {correctionAddress, isCorrectable, reasoned, reasonField} from './correction.ts'
+import {correctionPath, isCorrectable, reasoned, reasonField} from './correction.ts'
 
-const one = correctionAddress(':id')
+const one = correctionPath(':id')
 
 export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
@@ -86,8 +86,8 @@ async function showRemoval(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     lead: t('order.correction.removalLead'),
     verb: t('order.line.remove'),
     above: above(t, order),
-    action: `${correctionAddress(order.id)}/lines/${id}/removal`,
-    back: orderAddress(order.id),
+    action: `${correctionPath(order.id)}/lines/${id}/removal`,
+    back: orderPath(order.id),
     version: order.version,
   }
   show(ctx, deps, 'form', formPage({...place, grave: true}, [reasonField], given, t), given.status)

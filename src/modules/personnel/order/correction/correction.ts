@@ -1,10 +1,10 @@
 // A mistake made in copying a paper is corrected in place. If the paper itself is wrong, another order corrects it.
 import {z} from 'zod'
 import {requiredText} from '#web/fields'
-import {orderAddress, version} from '../order.ts'
+import {orderPath, version} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 
-export const correctionAddress = (orderId: string): string => `${orderAddress(orderId)}/correction`
+export const correctionPath = (orderId: string): string => `${orderPath(orderId)}/correction`
 
 export const isCorrectable = ({origin, state}: OrderTable): boolean =>
   origin === 'recorded' && (state === 'in-force' || state === 'applied')

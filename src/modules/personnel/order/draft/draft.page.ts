@@ -3,7 +3,7 @@ import {formatDay} from '#thai'
 import {type FieldDefinition, formPage, type Given} from '#web'
 import {reasonField} from '../correction/correction.ts'
 import {answered, delegationField, notKnownYet, powerField} from '../facts/facts.page.ts'
-import {orderAddress, orderKinds, ordersAddress, undoes, writtenOrder} from '../order.ts'
+import {orderKinds, orderPath, ordersPath, undoes, writtenOrder} from '../order.ts'
 import {above, field} from '../order-form.page.ts'
 import type {OrderTable} from '../tables.ts'
 
@@ -41,7 +41,7 @@ const paperFields = (t: Translate): FieldDefinition[] => [
 
 export function draftForm(correctable: readonly OrderTable[], start: Start, given: Given, t: Translate) {
   const words = {title: t('order.draft.title'), lead: t('order.draft.lead'), verb: t('order.draft.submit')}
-  const place = {...words, above: above(t), action: ordersAddress, back: ordersAddress, hidden: start.hidden}
+  const place = {...words, above: above(t), action: ordersPath, back: ordersPath, hidden: start.hidden}
   return formPage(place, headFields(correctable, t), given, t, {...notKnownYet, ...start.values})
 }
 
@@ -50,8 +50,8 @@ export function recordForm(correctable: readonly OrderTable[], start: Start, giv
   const place = {
     ...words,
     above: above(t),
-    action: `${ordersAddress}/recorded`,
-    back: ordersAddress,
+    action: `${ordersPath}/recorded`,
+    back: ordersPath,
     hidden: start.hidden,
   }
   const values = {...notKnownYet, ...start.values}
@@ -63,8 +63,8 @@ const placeOf = (order: OrderTable, noun: 'heading' | 'correction' | 'discard', 
   lead: t(`order.${noun}.lead`),
   verb: t(`order.${noun}.submit`),
   above: above(t, order),
-  action: `${orderAddress(order.id)}/${noun}`,
-  back: orderAddress(order.id),
+  action: `${orderPath(order.id)}/${noun}`,
+  back: orderPath(order.id),
   version: order.version,
 })
 

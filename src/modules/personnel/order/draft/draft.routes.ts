@@ -8,14 +8,14 @@ import {officialToOrder} from '../line/line.store.ts'
 import {idAsked} from '../line/line.ts'
 import {draftSeen, orderOf} from '../order.routes.ts'
 import {orderProvince, ordersToCorrect} from '../order.store.ts'
-import {orderAddress, orderKinds, ordersAddress} from '../order.ts'
+import {orderKinds, orderPath, ordersPath} from '../order.ts'
 import {changeHeading, discardOrder, draftOrder, recordOrder} from './draft.actions.ts'
 import {discardForm, draftForm, headingForm, recordForm, type Start} from './draft.page.ts'
 import {headingOf, newOrder, orderDiscard, recordedOrder} from './draft.ts'
 
-const one = `${ordersAddress}/:id`
+const one = `${ordersPath}/:id`
 const offered = 200
-const change = changing(orderOf, orderAddress, 'order.said.')
+const change = changing(orderOf, orderPath, 'order.said.')
 
 /** The pages to begin an order, to change the heading of a draft, and to discard the draft. */
 export function draftRoutes(router: Routes, deps: Deps): void {
@@ -24,8 +24,8 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     ['/recorded', recordForm],
   ] as const)
     formRoute(router, {
-      path: `${ordersAddress}${part}/new`,
-      action: `${ordersAddress}${part}`,
+      path: `${ordersPath}${part}/new`,
+      action: `${ordersPath}${part}`,
       show: (ctx, given) => showNew(ctx, deps, form, given),
       submit: (ctx) => submitNew(ctx, deps, part !== ''),
     })

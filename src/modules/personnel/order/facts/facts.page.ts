@@ -3,7 +3,7 @@ import {formatDay, fullName} from '#thai'
 import {type FieldDefinition, formPage, type Given, type Option} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {administrations} from '../../position/position.ts'
-import {lineAddress, orderAddress, orderPowers, ordersAddress} from '../order.ts'
+import {linePath, orderPath, orderPowers, ordersPath} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {Asked} from './facts.ts'
 
@@ -70,11 +70,11 @@ export function lineFactsPage({asked, line, order, official}: LineRead, given: G
     lead: t(`order.fact.lead.${asked}`, {name: official ? fullName(official) : ''}),
     verb: t('order.fact.submit'),
     above: [
-      {label: t('order.title'), href: ordersAddress},
-      {label: order.subject, href: orderAddress(order.id)},
+      {label: t('order.title'), href: ordersPath},
+      {label: order.subject, href: orderPath(order.id)},
     ],
-    action: `${lineAddress(line.id)}/facts`,
-    back: orderAddress(order.id),
+    action: `${linePath(line.id)}/facts`,
+    back: orderPath(order.id),
     version: order.version,
   }
   return formPage(place, fields, given, t, storedFacts(line, order))

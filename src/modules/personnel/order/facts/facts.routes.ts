@@ -3,16 +3,16 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {lineById, officialsByIds, orders} from '../order.store.ts'
-import {lineAddress, orderAddress} from '../order.ts'
+import {linePath, orderPath} from '../order.ts'
 import {recordLineFacts} from './facts.actions.ts'
 import {type LineRead, lineFactsPage} from './facts.page.ts'
 import {askedOf, lineFactsForm} from './facts.ts'
 
-const one = lineAddress(':line')
+const one = linePath(':line')
 
 /** The results of rules link to a line of an order. This address leads on to the page of its order. */
 export function factsRoutes(router: Routes, deps: Deps): void {
-  router.get(one, async (ctx) => ctx.redirect(orderAddress((await lineOf(ctx as Ctx, deps)).order.id)))
+  router.get(one, async (ctx) => ctx.redirect(orderPath((await lineOf(ctx as Ctx, deps)).order.id)))
   formRoute(router, {
     path: `${one}/facts`,
     show: (ctx, given) => showFacts(ctx, deps, given),
@@ -24,7 +24,7 @@ export function factsRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const change = changing(async (ctx, deps) => (await lineOf(ctx, deps)).order, orderAddress, 'order.said.')
+const change = changing(async (ctx, deps) => (await lineOf(ctx, deps)).order, orderPath, 'order.said.')
 
 /** The line with this address, if rules judge it and this reader may see its order. */
 async function lineOf(ctx: Ctx, deps: Deps): Promise<LineRead> {

@@ -1,7 +1,7 @@
 import {translator} from '#core'
 import type {Facts, JudgedSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
-import {appoints, lineAddress, type OrderAction, resigns} from '../order.ts'
+import {appoints, linePath, type OrderAction, resigns} from '../order.ts'
 import {type LineRead, lineIdsWithin, linesToJudge, linesTouched} from './judged.store.ts'
 import {appointmentFactsOf, type JudgedLine, resignationFactsOf} from './judged-line.ts'
 import {appointment, resignation} from './subjects.ts'
@@ -24,7 +24,7 @@ const judgedLines = (
     const lines = await linesToJudge(db, actions, which, on)
     return lines.map((line) => ({id: line.id, label: labelOf(line), unitId: line.unitId, facts: factsOf(line)}))
   },
-  mend: (id, fact) => `${lineAddress(id)}/facts${places[fact] ?? ''}`,
+  mend: (id, fact) => `${linePath(id)}/facts${places[fact] ?? ''}`,
   within: (db, {subject: page, id}) => (page in pages ? lineIdsWithin(db, pages[page] ?? 'orderId', id) : null),
   touchedBy: {hears: ['Order', 'Official'], ids: linesTouched(actions)},
 })

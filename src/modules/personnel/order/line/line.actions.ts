@@ -8,7 +8,7 @@ import {visibleUnits} from '../../unit/unit.store.ts'
 import {type ActingLine, lineOfActing} from '../acting/acting.ts'
 import {draftOf} from '../order.actions.ts'
 import {actionSaid, linesOf, officialsByIds, orderLines} from '../order.store.ts'
-import {type OrderAction, type OrderKind, orderAddress, undoes} from '../order.ts'
+import {type OrderAction, type OrderKind, orderPath, undoes} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {filledFromPosts, withPosts} from './line.posts.store.ts'
 import {type GivenLine, openLine, storedLine} from './line.ts'
@@ -44,13 +44,13 @@ const isSaidByNaming = (kind: OrderKind): boolean => saidByNaming.includes(kind)
  * @returns the address to go to
  */
 export async function beginWith(tx: Tx, orderId: string, officialId: string | null): Promise<string> {
-  const address = orderAddress(orderId)
-  if (officialId === null) return address
+  const path = orderPath(orderId)
+  if (officialId === null) return path
   const {kind} = await draftOf(tx, orderId)
-  if (undoes(kind)) return address
-  if (!isSaidByNaming(kind)) return `${address}/lines/new?official=${officialId}`
+  if (undoes(kind)) return path
+  if (!isSaidByNaming(kind)) return `${path}/lines/new?official=${officialId}`
   await addLine(tx, orderId, openLine(officialId))
-  return address
+  return path
 }
 
 /** Checks a line of an acting order. @throws Refusal invalid when it names agencies outside the office */

@@ -6,9 +6,9 @@ import {type FieldDefinition, formPage, type Given, type Option} from '#web'
 import {confirmationFields} from '../../official/unusual.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {type Power, powerOf} from '../acting/acting.ts'
-import {correctionAddress, reasonField} from '../correction/correction.ts'
+import {correctionPath, reasonField} from '../correction/correction.ts'
 import {answered, consentField, notKnownYet, resignationFields} from '../facts/facts.page.ts'
-import {kindsOfAction, type OrderAction, orderAddress} from '../order.ts'
+import {kindsOfAction, type OrderAction, orderPath} from '../order.ts'
 import {above} from '../order-form.page.ts'
 import {renewalOf} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -31,9 +31,9 @@ export function lineFormPage(
   given: Given,
   t: Translate,
 ) {
-  const back = orderAddress(order.id)
+  const back = orderPath(order.id)
   const isDraft = order.state === 'draft'
-  const lines = `${isDraft ? back : correctionAddress(order.id)}/lines`
+  const lines = `${isDraft ? back : correctionPath(order.id)}/lines`
   const fields = [...own, ...confirmationFields(given), ...(isDraft ? [] : [reasonField])]
   const correcting = isDraft ? {} : {lead: t('order.correction.lead'), version: order.version}
   if (line) {

@@ -11,7 +11,7 @@ import {actingForm} from '../acting/acting.page.ts'
 import {actingLine, actsAs} from '../acting/acting.ts'
 import {draftSeen, orderOf} from '../order.routes.ts'
 import {actionSaid, lineOf, officialsByIds} from '../order.store.ts'
-import {linesShown, orderAddress, ordersAddress} from '../order.ts'
+import {linesShown, orderPath, ordersPath} from '../order.ts'
 import {renewalForm} from '../renewal/renewal.page.ts'
 import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -20,7 +20,7 @@ import {lineForm} from './line.page.ts'
 import {readFound} from './line.store.ts'
 import {type GivenLine, idAsked, newLine} from './line.ts'
 
-const lines = `${ordersAddress}/:id/lines`
+const lines = `${ordersPath}/:id/lines`
 
 export function orderLineRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
@@ -109,10 +109,10 @@ export async function written(
   line: OrderLineTable | null,
   act: (tx: Tx) => Promise<void>,
 ): Promise<Done> {
-  const address = orderAddress(String(ctx.params.id))
+  const path = orderPath(String(ctx.params.id))
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx)
-    return line && line.place > linesShown ? `${address}?after=${line.place - 1}` : address
+    return line && line.place > linesShown ? `${path}?after=${line.place - 1}` : path
   })
   return {location, said: {key: `order.said.${said}`}}
 }

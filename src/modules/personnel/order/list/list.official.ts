@@ -3,7 +3,7 @@ import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
 import {endOfDay, type Moment} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {orderAddress, stateBadge, writtenOrder} from '../order.ts'
+import {orderPath, stateBadge, writtenOrder} from '../order.ts'
 import {type IssuedOrder, issuedOrdersOf} from './list.store.ts'
 
 /** An order that the reader may know of. `readable`: he may also open it. */
@@ -23,7 +23,7 @@ const nameOf = (order: IssuedOrder, t: Translate): string =>
 export function ordersPanel(orders: readonly OrderKnown[], t: Translate): Panel[] {
   const items = orders.map(({order, readable}) => ({
     id: order.id,
-    href: readable ? orderAddress(order.id) : null,
+    href: readable ? orderPath(order.id) : null,
     label: nameOf(order, t),
     effectiveOn: order.effectiveOn,
     issuer: order.issuer,

@@ -1,7 +1,7 @@
 import {type Caller, canSome, type Translate} from '#core'
 import {filtersPage} from '#web'
-import {addressOf, cursorOf} from '../../position/position-list.ts'
-import {orderAddress, ordersAddress, stateBadge, writtenOrder} from '../order.ts'
+import {cursorOf, pathOf} from '../../position/position-list.ts'
+import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import {type Choice, choiceNames, choices, fieldsOf, type OrderFilter, orderings, pageSize} from './list.ts'
 
@@ -23,7 +23,7 @@ export function ordersPage({rows, counts, filter, official, total, onFirst}: Rea
   const fields = fieldsOf(filter)
   const next =
     rows.length > pageSize && last
-      ? addressOf(ordersAddress, [...fields, ['after', cursorOf({key: last.effectiveOn, id: last.id})]])
+      ? pathOf(ordersPath, [...fields, ['after', cursorOf({key: last.effectiveOn, id: last.id})]])
       : null
   const chips = chipsOf(filter, official, t)
   const narrowed = chips.length > 0 || filter.text !== ''
@@ -31,26 +31,26 @@ export function ordersPage({rows, counts, filter, official, total, onFirst}: Rea
     title,
     crumbs: [{label: title, href: null}],
     lead: t('order.list.sentence', {count: total}),
-    add: drafts ? `${ordersAddress}/new` : null,
-    record: drafts ? `${ordersAddress}/recorded/new` : null,
+    add: drafts ? `${ordersPath}/new` : null,
+    record: drafts ? `${ordersPath}/recorded/new` : null,
     search: {
-      action: ordersAddress,
+      action: ordersPath,
       q: filter.text,
       label: t('order.search'),
       placeholder: t('order.search'),
       keep: fieldsOf(filter, 'q').map(([name, value]) => ({name, value})),
     },
-    filters: {href: addressOf(`${ordersAddress}/filters`, fields), count: chips.length},
+    filters: {href: pathOf(`${ordersPath}/filters`, fields), count: chips.length},
     chips,
-    clear: ordersAddress,
+    clear: ordersPath,
     tabs: orderings.map((ordering) => ({
       label: t(`order.list.by.${ordering}`),
-      href: addressOf(ordersAddress, fieldsOf({...filter, ordering})),
+      href: pathOf(ordersPath, fieldsOf({...filter, ordering})),
       current: ordering === filter.ordering,
     })),
     items: page.map((row) => ({
       id: row.id,
-      href: orderAddress(row.id),
+      href: orderPath(row.id),
       number: writtenOrder(row),
       subject: row.subject,
       kind: t(`order.kind.${row.kind}`),
@@ -61,12 +61,12 @@ export function ordersPage({rows, counts, filter, official, total, onFirst}: Rea
     })),
     next,
     total,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : addressOf(ordersAddress, fields), next},
-    export: total > 0 ? {href: addressOf(`${ordersAddress}/export.xlsx`, fields), count: total} : null,
+    pager: {more: next !== null || !onFirst, first: onFirst ? null : pathOf(ordersPath, fields), next},
+    export: total > 0 ? {href: pathOf(`${ordersPath}/export.xlsx`, fields), count: total} : null,
     empty: {
       why: t(narrowed ? 'order.none' : 'order.list.empty'),
       todo: drafts && !narrowed ? t('order.noneTodo') : null,
-      action: narrowed ? {label: t('list.clear'), href: ordersAddress} : null,
+      action: narrowed ? {label: t('list.clear'), href: ordersPath} : null,
     },
   }
 }
@@ -74,7 +74,7 @@ export function ordersPage({rows, counts, filter, official, total, onFirst}: Rea
 const named = (name: Choice, value: string, t: Translate): string => t(`order.${name}.${value}`)
 
 function chipsOf(filter: OrderFilter, official: string | null, t: Translate) {
-  const chip = (name: string, label: string) => ({label, href: addressOf(ordersAddress, fieldsOf(filter, name))})
+  const chip = (name: string, label: string) => ({label, href: pathOf(ordersPath, fieldsOf(filter, name))})
   return [
     ...choiceNames.flatMap((name) => {
       const value = filter.only[name]
@@ -89,8 +89,8 @@ export function orderFiltersPage(filter: OrderFilter, years: number[], fetched: 
   const fields = fieldsOf(filter)
   const place = {
     list: t('order.title'),
-    action: ordersAddress,
-    back: addressOf(ordersAddress, fields),
+    action: ordersPath,
+    back: pathOf(ordersPath, fields),
     chosen: Object.fromEntries(fields),
     count: chipsOf(filter, null, t).length,
     keep: fields

@@ -7,7 +7,7 @@ import {officialsNamed} from '../../position/position.store.ts'
 import {readPlace} from '../../position/position-list.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {countLines} from '../order.store.ts'
-import {ordersAddress} from '../order.ts'
+import {ordersPath} from '../order.ts'
 import {orderFiltersPage, ordersPage} from './list.page.ts'
 import {countOrders, listOrders, yearsOfOrders} from './list.store.ts'
 import {pageSize, readOrderFilter} from './list.ts'
@@ -15,9 +15,9 @@ import {ordersSheet} from './workbook.ts'
 
 /** The list of orders, its filters, and its export. */
 export function orderListRoutes(router: Routes, deps: Deps): void {
-  router.get(ordersAddress, (ctx) => showOrders(ctx as Ctx, deps))
-  router.get(`${ordersAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${ordersAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(ordersPath, (ctx) => showOrders(ctx as Ctx, deps))
+  router.get(`${ordersPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${ordersPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
 function readerOf(ctx: Ctx) {

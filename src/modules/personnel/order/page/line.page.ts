@@ -3,15 +3,15 @@
 import {type Caller, can, type Translate} from '#core'
 import {fullName, type Lang} from '#thai'
 import {confirmButton} from '#web'
-import {officialAddress, postName} from '../../official/official.ts'
+import {officialPath, postName} from '../../official/official.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {PostingColumns} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
-import {correctionAddress, isCorrectable} from '../correction/correction.ts'
+import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {payWords} from '../discipline/index.ts'
 import {type LineWarning, warningText} from '../line/line.warnings.ts'
-import {orderAddress, undoes} from '../order.ts'
+import {orderPath, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -54,7 +54,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
     id: line.id,
     place: line.place,
     name,
-    href: mayFile ? officialAddress(line.officialId) : null,
+    href: mayFile ? officialPath(line.officialId) : null,
     action: t(`order.kind.${line.action === 'annul-penalty' ? order.kind : line.action}`),
     before: [
       before.filter(Boolean).join(' '),
@@ -81,7 +81,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
 
 function waysOf(order: OrderTable, {id}: OrderLineTable, name: string, {may, t}: Reading) {
   const inDraft = may && order.state === 'draft'
-  const at = `${inDraft ? orderAddress(order.id) : correctionAddress(order.id)}/lines/${id}`
+  const at = `${inDraft ? orderPath(order.id) : correctionPath(order.id)}/lines/${id}`
   const [change, removal] = [`${at}/change`, `${at}/removal`]
   return {
     change: inDraft ? change : null,

@@ -1,21 +1,13 @@
 import {type Caller, type Translate, translator} from '#core'
-import {decisionAddress} from '#services/approvals'
+import {decisionPath} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
 import {confirmButton, type Panel} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {annexesAddress} from '../annex/annex.ts'
-import {correctionAddress, isCorrectable} from '../correction/correction.ts'
+import {annexesPath} from '../annex/annex.ts'
+import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {mayDraft} from '../order.actions.ts'
-import {
-  isDiscipline,
-  type LineProblem,
-  linesShown,
-  orderAddress,
-  ordersAddress,
-  stateBadge,
-  writtenOrder,
-} from '../order.ts'
+import {isDiscipline, type LineProblem, linesShown, orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
 
@@ -42,7 +34,7 @@ export type OrderRead = LinesRead & {
 export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang) {
   const {order, lines, people, files, panels, history, original} = read
   const t = translator(lang)
-  const address = orderAddress(order.id)
+  const path = orderPath(order.id)
   const drafts = mayDraft(ability, order.unitId)
   const isDraft = drafts && order.state === 'draft'
   const number = writtenOrder(order)
@@ -50,20 +42,20 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
   return {
     title,
     crumbs: [
-      {label: t('order.title'), href: ordersAddress},
+      {label: t('order.title'), href: ordersPath},
       {label: title, href: null},
     ],
     badge: stateBadge(order.state, t),
     lead: `${t(`order.kind.${order.kind}`)} · ${order.issuer}`,
-    addLine: isDraft && order.kind !== 'cancel' ? `${address}/lines/new` : null,
-    addMany: isDraft && read.listed ? annexesAddress(order.id) : null,
-    propose: isDraft && order.origin === 'own' ? `${address}/proposal` : null,
-    issue: drafts && order.state === 'approved' ? `${address}/issue` : null,
+    addLine: isDraft && order.kind !== 'cancel' ? `${path}/lines/new` : null,
+    addMany: isDraft && read.listed ? annexesPath(order.id) : null,
+    propose: isDraft && order.origin === 'own' ? `${path}/proposal` : null,
+    issue: drafts && order.state === 'approved' ? `${path}/issue` : null,
     enforce:
       isDraft && order.origin === 'recorded'
         ? confirmButton(
             {
-              action: `${address}/enforcement`,
+              action: `${path}/enforcement`,
               label: t('order.enforce.title'),
               what: t('order.enforce.what'),
               follows: read.warnings.length > 0 ? [t('order.warnings', {count: read.warnings.length})] : [],
@@ -72,7 +64,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
             t,
           )
         : null,
-    print: order.origin === 'own' && !isDiscipline(order.kind) ? `${address}/print` : null,
+    print: order.origin === 'own' && !isDiscipline(order.kind) ? `${path}/print` : null,
     menu: drafts ? menuOf(read, t) : [],
     notice: noticeOf(read, t),
     payNotice: payNoticeOf(read, ability, t),
@@ -83,7 +75,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
       return lineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
     }),
     files,
-    scan: drafts && !isDiscipline(order.kind) ? `${address}/scans/new` : null,
+    scan: drafts && !isDiscipline(order.kind) ? `${path}/scans/new` : null,
     panels,
     history: history.events,
     allHistory: history.all,
@@ -91,7 +83,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
 }
 
 function menuOf({order, aboutReader}: OrderRead, t: Translate) {
-  const [address, correction] = [orderAddress(order.id), correctionAddress(order.id)]
+  const [path, correction] = [orderPath(order.id), correctionPath(order.id)]
   const item = (label: string, href: string, icon: string) => ({label: t(`order.${label}`), href, icon})
   if (isCorrectable(order))
     return [
@@ -100,17 +92,17 @@ function menuOf({order, aboutReader}: OrderRead, t: Translate) {
     ]
   if (order.state !== 'draft') return []
   return [
-    item('heading.title', `${address}/heading`, 'pencil'),
-    ...(aboutReader ? [] : [item('discard.title', `${address}/discard`, 'trash')]),
+    item('heading.title', `${path}/heading`, 'pencil'),
+    ...(aboutReader ? [] : [item('discard.title', `${path}/discard`, 'trash')]),
   ]
 }
 
 /** The number of lines, the search by name, and the links to other pages of the list. */
 function linesPage({order, asked: {q, after}, lines, count}: OrderRead, t: Translate) {
-  const address = orderAddress(order.id)
+  const path = orderPath(order.id)
   const at = (more: Record<string, string>) => {
     const given = Object.entries({q, ...more}).filter(([, value]) => value !== '')
-    return given.length === 0 ? address : `${address}?${new URLSearchParams(given)}`
+    return given.length === 0 ? path : `${path}?${new URLSearchParams(given)}`
   }
   const next = lines.length > linesShown ? at({after: String(lines[linesShown - 1]?.place)}) : null
   const label = t('order.line.find')
@@ -118,7 +110,7 @@ function linesPage({order, asked: {q, after}, lines, count}: OrderRead, t: Trans
     total: count,
     next,
     pager: {more: next !== null || after > 0, first: after > 0 ? at({}) : null, next},
-    search: count > linesShown || q !== '' ? {action: address, q, label, placeholder: label, keep: []} : null,
+    search: count > linesShown || q !== '' ? {action: path, q, label, placeholder: label, keep: []} : null,
     noLines: t(q === '' ? 'order.noLines' : 'order.line.notFound'),
   }
 }
@@ -129,7 +121,7 @@ function noticeOf({order, problems, people}: OrderRead, t: Translate) {
     return {tone: 'info', title: t('order.secret'), text: t('order.ofDiscipline'), items: []}
   if (problems.length === 0) return null
   const more = problems.length - problemsShown
-  const lineAt = (id: string) => (order.state === 'draft' ? `${orderAddress(order.id)}/lines/${id}/change` : null)
+  const lineAt = (id: string) => (order.state === 'draft' ? `${orderPath(order.id)}/lines/${id}/change` : null)
   return {
     tone: 'attention',
     title: t(order.state === 'in-force' ? 'order.heldUp' : 'order.checks'),
@@ -152,9 +144,7 @@ function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Calle
   const items = warnings.flatMap(({id, place, officialId}) => {
     const row = people.get(officialId)
     if (here.has(id) || !row || !seesPayOf(ability, row)) return []
-    return [
-      {text: t('order.place', {place, name: fullName(row)}), href: `${orderAddress(order.id)}?after=${place - 1}`},
-    ]
+    return [{text: t('order.place', {place, name: fullName(row)}), href: `${orderPath(order.id)}?after=${place - 1}`}]
   })
   if (items.length === 0) return null
   return {
@@ -181,10 +171,8 @@ function factsOf(order: OrderTable, original: OrderTable | undefined, lang: Lang
     fact('effectiveOn', day(order.effectiveOn)),
     ...(order.cites === null ? [] : [fact('cites', order.cites)]),
     ...(order.resolutionCited === null ? [] : [fact('resolutionCited', order.resolutionCited)]),
-    ...(original
-      ? [fact('correctsOrderId', writtenOrder(original) ?? original.subject, orderAddress(original.id))]
-      : []),
-    ...(order.decisionId ? [fact('decision', t('order.decision'), decisionAddress(order.decisionId))] : []),
+    ...(original ? [fact('correctsOrderId', writtenOrder(original) ?? original.subject, orderPath(original.id))] : []),
+    ...(order.decisionId ? [fact('decision', t('order.decision'), decisionPath(order.decisionId))] : []),
     fact('by', order.recordedByName),
   ]
 }

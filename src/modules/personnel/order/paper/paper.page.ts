@@ -9,7 +9,7 @@ import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerWords} from '../acting/acting.ts'
 import {linesOf, officialsByIds, orderById} from '../order.store.ts'
-import {kindsOfAction, orderAddress, orderKinds, writtenOrder} from '../order.ts'
+import {kindsOfAction, orderKinds, orderPath, writtenOrder} from '../order.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
@@ -153,7 +153,7 @@ function paperOf(order: OrderTable, items: Item[], original: OrderTable | undefi
   return {
     title: joined('คำสั่ง', issuer, 'เรื่อง', subject),
     crumbs: [],
-    back: orderAddress(order.id),
+    back: orderPath(order.id),
     head: `คำสั่ง${issuer}`,
     written,
     subject: `เรื่อง ${subject}`,

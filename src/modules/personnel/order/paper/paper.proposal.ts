@@ -11,7 +11,7 @@ import {powerWords} from '../acting/acting.ts'
 import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {orderEnded} from '../order.actions.ts'
 import {linesOf, orderById} from '../order.store.ts'
-import {orderAddress} from '../order.ts'
+import {orderPath} from '../order.ts'
 import {renewalWords} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
 import {joined, newPost, onEveOf} from './paper.page.ts'
@@ -31,7 +31,7 @@ export const orderPaper: PaperKind = {
       ],
     },
   ],
-  href: orderAddress,
+  href: orderPath,
   draw: drawOrder,
   doubt: warningsBeside,
   ended: orderEnded,

@@ -121,14 +121,14 @@ test('quality counts an objection as reported only if the report had it', async 
 test('the files of an answer reach the auditors with its confirmation, and stay from then on', async (t) => {
   const {issued, auditor, governor, contact, head, stranger} = await hearing(t)
   const id = await issued()
-  const address = `/audits/findings/${id}`
+  const path = `/audits/findings/${id}`
   const program = {field: 'files', name: 'ก.pdf', bytes: samples.exe}
-  const refused = await contact.client.upload(`${address}/response`, answer(), [sentFile('หนึ่ง.txt'), program])
+  const refused = await contact.client.upload(`${path}/response`, answer(), [sentFile('หนึ่ง.txt'), program])
   t.is(refused.status, 422)
   t.regex(refused.text, /เรียกใบสำคัญครบแล้ว/)
-  t.is((await read(contact, address)).waiting, null, 'nothing of it stays')
-  await contact.client.upload(`${address}/response`, answer(), [sentFile('หนึ่ง.txt'), sentFile('ผิด.txt')])
-  const {waiting, removals} = await read(head, address)
+  t.is((await read(contact, path)).waiting, null, 'nothing of it stays')
+  await contact.client.upload(`${path}/response`, answer(), [sentFile('หนึ่ง.txt'), sentFile('ผิด.txt')])
+  const {waiting, removals} = await read(head, path)
   const [kept, wrong] = waiting.files
   const opens = (href: string) =>
     Promise.all([head, auditor, governor, stranger].map(async ({client}) => (await client.get(href)).status))
@@ -136,8 +136,8 @@ test('the files of an answer reach the auditors with its confirmation, and stay 
   t.notRegex((await auditor.client.get('/trail')).text, /หนึ่ง\.txt/)
   await send(t, contact, removals[1].action)
   t.is((await head.client.get(wrong.href)).status, 404)
-  t.is((await head.client.post(`${address}/confirmation`, {version: '1'})).status, 409, 'it is not what he read')
-  await send(t, head, `${address}/confirmation`, {version: '2'})
+  t.is((await head.client.post(`${path}/confirmation`, {version: '1'})).status, 409, 'it is not what he read')
+  await send(t, head, `${path}/confirmation`, {version: '2'})
   t.deepEqual(await opens(kept.href), [200, 200, 200, 404])
   t.regex(await wordsOf(auditor, `/audit/findings/${id}`), /หนึ่ง\.txt/)
   t.is((await contact.client.post(removals[0].action)).status, 409)

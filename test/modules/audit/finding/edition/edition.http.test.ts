@@ -83,7 +83,7 @@ test('nobody answers or confirms for words he has not seen', async (t) => {
 
 test('a withdrawn finding keeps its number and counts nowhere, and agency and governor read why', async (t) => {
   const office = await hearing(t)
-  const {deps, unit, address, chief, contact, governor} = office
+  const {deps, unit, address: path, chief, contact, governor} = office
   const [id = '', kept = ''] = await office.several('เรื่องที่ผิด', 'เรื่องที่คงไว้')
   await office.answers(kept)
   await send(t, contact, `/audits/findings/${id}/response`, disagreement)
@@ -94,7 +94,7 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
   for (const [who, list] of [
     [contact, '/audits'],
     [chief, '/audit/findings'],
-    [chief, `${address}/follow-up/print`],
+    [chief, `${path}/follow-up/print`],
   ] as const) {
     const words = await wordsOf(who, list)
     t.deepEqual([words.includes('เรื่องที่ผิด'), words.includes('เรื่องที่คงไว้')], [false, true], list)
@@ -164,11 +164,11 @@ test('an amendment is complete, changes something and waits alone; a dropped one
 
 test('a cancelled engagement leaves no proposal that nobody could settle', async (t) => {
   const office = await hearing(t)
-  const {chief, address} = office
+  const {chief, address: path} = office
   const id = await office.issued()
   await office.answers(id, disagreement)
   const edition = await office.withdraws(id)
-  await send(t, chief, `${address}/cancellation`, {
+  await send(t, chief, `${path}/cancellation`, {
     reason: 'สตง. ตรวจแทน',
     version: String((await office.engagement()).version),
   })

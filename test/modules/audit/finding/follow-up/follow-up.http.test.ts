@@ -128,7 +128,7 @@ test('a finding of a closed engagement is not reopened there', async (t) => {
 
 test('what others found is registered, answered by the agency and followed up on the same board', async (t) => {
   const {auditor, contact, head, stranger, governor, agency, rowOf} = await auditedAgency(t)
-  const address = await send(t, auditor, '/audit/findings/others', {
+  const path = await send(t, auditor, '/audit/findings/others', {
     source: 'state-audit-office',
     sourceLetter: 'ตผ 0053/12',
     issuedOn: '5/1/2570',
@@ -145,11 +145,11 @@ test('what others found is registered, answered by the agency and followed up on
     damage: '',
     toReturn: '',
   })
-  const id = address.split('/').at(-1) ?? ''
+  const id = path.split('/').at(-1) ?? ''
   const board = await read(governor, '/audit/findings?what=overdue&origin=others')
   t.is(board.items.length, 1)
   t.is(board.items[0].from, 'สำนักงานการตรวจเงินแผ่นดิน')
-  t.is((await auditor.client.get(address)).status, 200)
+  t.is((await auditor.client.get(path)).status, 200)
   t.is((await stranger.client.get(`/audits/findings/${id}`)).status, 404)
   await send(t, contact, `/audits/findings/${id}/response`, answer())
   await send(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
@@ -179,10 +179,10 @@ test('a finding of others is put right with a reason, of two who do it at once t
     damage: '',
     toReturn: '1,000',
   }
-  const address = await send(t, auditor, '/audit/findings/others', typed)
-  const finding = address.split('/').at(-1) ?? ''
-  const place = (await read(auditor, address)).correct
-  t.is(place, `${address}/correction`)
+  const path = await send(t, auditor, '/audit/findings/others', typed)
+  const finding = path.split('/').at(-1) ?? ''
+  const place = (await read(auditor, path)).correct
+  t.is(place, `${path}/correction`)
   t.regex((await auditor.client.get(place)).text, /value="มท 0302\/1"/)
   t.is((await auditor.client.post(place, {...typed, agencyId: agency, reason: '', version: '1'})).status, 422)
   t.is((await auditor.client.post(place, {...typed, reason: 'ก', version: '1'})).status, 409, 'nothing differs')
@@ -194,7 +194,7 @@ test('a finding of others is put right with a reason, of two who do it at once t
   t.regex(late.text, /value="ถ้อยคำของหัวหน้า"/)
   const event = await deps.db.selectFrom('event').select('id').where('type', '=', 'audit.finding.corrected').execute()
   t.is(event.length, 1)
-  t.true(JSON.stringify((await read(governor, address)).history).includes('เลือกหน่วยผิด'))
+  t.true(JSON.stringify((await read(governor, path)).history).includes('เลือกหน่วยผิด'))
   await send(t, contact, `/audits/findings/${finding}/response`, answer())
   await send(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
   const {version} = await rowOf(finding)

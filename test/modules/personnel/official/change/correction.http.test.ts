@@ -22,8 +22,8 @@ async function hrOffice(t: ExecutionContext) {
   const official = await officialIn(deps, 1, unitId)
   const row = () => deps.db.selectFrom('official').selectAll().where('id', '=', official.id).executeTakeFirstOrThrow()
   const rows = () => datedRowsOf(deps.db, official.id)
-  const address = `/personnel/officials/${official.id}`
-  return {deps, client, cookie, official, unitId, otherUnit: id(elsewhere), row, rows, address}
+  const path = `/personnel/officials/${official.id}`
+  return {deps, client, cookie, official, unitId, otherUnit: id(elsewhere), row, rows, address: path}
 }
 
 const errorsOf = (answer: {json(): {error: {fields: Record<string, string>}}}) => answer.json().error.fields

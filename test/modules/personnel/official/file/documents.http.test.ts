@@ -18,15 +18,15 @@ async function withPaper(t: ExecutionContext) {
   const as = async (role: Role | null, officialId: string | null = null) =>
     server.as((await person(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
   const officer = await as('hr-officer')
-  const address = `/personnel/officials/${official.id}`
+  const path = `/personnel/officials/${official.id}`
   const sent = await officer.upload(
-    `${address}/documents`,
+    `${path}/documents`,
     {submission: newId()},
     {field: 'document', name: 'กพ7 สมชาย.pdf', bytes: samples.pdf},
   )
-  t.is(sent.location, address)
-  const {documents} = (await officer.getJson(address)).json()
-  return {deps, official, address, as, officer, paper: documents.files[0]}
+  t.is(sent.location, path)
+  const {documents} = (await officer.getJson(path)).json()
+  return {deps, official, address: path, as, officer, paper: documents.files[0]}
 }
 
 test('a paper lies encrypted in the file, and every reading of it stands in the trail', async (t) => {
@@ -54,7 +54,7 @@ test('a paper lies encrypted in the file, and every reading of it stands in the 
 })
 
 test('papers are for who may read the whole file', async (t) => {
-  const {as, paper, address, official} = await withPaper(t)
+  const {as, paper, address: path, official} = await withPaper(t)
   const readers: [Role | null, number][] = [
     ['hr-head', 200],
     ['agency-hr-clerk', 200],
@@ -69,36 +69,33 @@ test('papers are for who may read the whole file', async (t) => {
   for (const [role, status] of readers) {
     const reader = await as(role, role ? null : official.id)
     t.is((await reader.get(paper.href)).status, status, String(role))
-    const page = await reader.get(address)
+    const page = await reader.get(path)
     t.is(page.text.includes('กพ7 สมชาย.pdf'), status === 200, String(role))
   }
 })
 
 test('what is no scan is refused on the page itself', async (t) => {
-  const {officer, address, deps} = await withPaper(t)
+  const {officer, address: path, deps} = await withPaper(t)
   const wrong = await officer.upload(
-    `${address}/documents`,
+    `${path}/documents`,
     {},
     {field: 'document', name: 'โปรแกรม.pdf', bytes: samples.exe},
   )
   t.is(wrong.status, 422)
   t.deepEqual(await htmlProblems(wrong.text), [])
   t.true(wrong.text.includes('href="#f-document"'))
-  t.is(
-    (await officer.upload(`${address}/documents`, {}, {field: 'other', name: 'a.pdf', bytes: samples.pdf})).status,
-    422,
-  )
-  t.is((await officer.post(`${address}/documents`)).status, 422)
+  t.is((await officer.upload(`${path}/documents`, {}, {field: 'other', name: 'a.pdf', bytes: samples.pdf})).status, 422)
+  t.is((await officer.post(`${path}/documents`)).status, 422)
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
 })
 
 test('a paper is deleted by who keeps the register, and by its own file only', async (t) => {
-  const {officer, as, address, paper, deps, official} = await withPaper(t)
-  const removal = `${address}/documents/${paper.id}/removal`
+  const {officer, as, address: path, paper, deps, official} = await withPaper(t)
+  const removal = `${path}/documents/${paper.id}/removal`
   t.is((await (await as(null, official.id)).post(removal)).status, 403)
   const other = await officialIn(deps, 2, official.unitId)
   t.is((await officer.post(`/personnel/officials/${other.id}/documents/${paper.id}/removal`)).status, 404)
-  t.is((await officer.post(removal)).location, address)
+  t.is((await officer.post(removal)).location, path)
   t.is((await officer.get(paper.href)).status, 404)
   t.is((await officer.post(removal)).status, 404)
 })

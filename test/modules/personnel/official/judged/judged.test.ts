@@ -96,8 +96,8 @@ test('whatever a rule finds missing can be put right at its place in the form', 
   const {cookie} = await person(deps, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, deps)).as(cookie)
   for (const fact of Object.keys(subject.facts)) {
-    const [address = '', place = ''] = judgedOfficial.mend(people[0]?.id ?? '', fact).split('#')
-    const form = await client.get(address)
+    const [path = '', place = ''] = judgedOfficial.mend(people[0]?.id ?? '', fact).split('#')
+    const form = await client.get(path)
     t.is(form.status, 200)
     t.true(form.text.includes(`id="${place}"`), fact)
   }

@@ -10,7 +10,7 @@ import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import type {JobRun} from '#services/jobs'
 import {depsOn} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {freshAddress} from '../../../../support/database.ts'
+import {freshDatabaseUrl} from '../../../../support/database.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {lineOf, orderHead} from '../../../../support/orders.ts'
 import {person} from '../../../../support/people.ts'
@@ -19,8 +19,8 @@ import {province} from '../../../../support/province.ts'
 
 test('a program killed while it applies an order leaves nothing of it, and the next one applies it once', async (t) => {
   t.timeout(120_000)
-  const address = await freshAddress()
-  const db = openDatabase(address)
+  const url = await freshDatabaseUrl()
+  const db = openDatabase(url)
   t.teardown(() => db.destroy())
   const deps = depsOn(db)
   const {id, units} = await province(deps)
@@ -40,7 +40,7 @@ test('a program killed while it applies an order leaves nothing of it, and the n
   })
   const before = {orders: ['in-force'], pay: [2_547_000, 2_547_000], rows: 2, told: 0}
   const program = fileURLToPath(new URL('../../../../support/killed-order.ts', import.meta.url))
-  const child = spawn(process.execPath, [program, address], {stdio: ['ignore', 'pipe', 'inherit']})
+  const child = spawn(process.execPath, [program, url], {stdio: ['ignore', 'pipe', 'inherit']})
   await once(child.stdout, 'data')
   t.deepEqual(await seen(), before, 'written, and told to nobody')
   child.kill('SIGKILL')

@@ -112,16 +112,16 @@ test('a renewal is taken back by another order, unless its contract was put righ
   await enforced(second)
   await night('2027-10-03')
   const {entryId, version} = (await contracts())[1] ?? {entryId: '', version: 0}
-  const address = `/personnel/officials/${official.id}/entries/contract/${entryId}`
-  const {fields} = (await client.getJson(`${address}/correction`)).json().form
+  const path = `/personnel/officials/${official.id}/entries/contract/${entryId}`
+  const {fields} = (await client.getJson(`${path}/correction`)).json().form
   const ordered = Object.fromEntries(
     ['contractNumber', 'validFrom', 'validTo'].map((name) => [name, fields[name].value]),
   )
   const change = {...ordered, payGroup: 'technical', insured: 'yes', reason: 'พิมพ์ผิด', version: String(version)}
-  const byHand = await client.postJson(`${address}/correction`, {...change, contractNumber: '99', validTo: '1/1/2572'})
+  const byHand = await client.postJson(`${path}/correction`, {...change, contractNumber: '99', validTo: '1/1/2572'})
   t.deepEqual(Object.keys(byHand.json().error.fields), ['contractNumber', 'validTo'])
-  t.is((await client.post(`${address}/removal`, change)).status, 409)
-  const corrected = await client.post(`${address}/correction`, change)
+  t.is((await client.post(`${path}/removal`, change)).status, 409)
+  const corrected = await client.post(`${path}/correction`, change)
   t.is(corrected.status, 303, corrected.text.slice(0, 300))
   const third = await order({
     kind: 'cancel',

@@ -22,11 +22,11 @@ test('where an order made somebody belong is not changed by hand', async (t) => 
   const {addPost, inForce, hr, official, belongs} = await house(t)
   await addPost()
   await inForce({kind: 'transfer'}, {toPositionNumber: '55'})
-  const address = `/personnel/officials/${official.id}/entries/belonging`
-  const [ordered, typed] = (await hr.getJson(address)).json().items
+  const path = `/personnel/officials/${official.id}/entries/belonging`
+  const [ordered, typed] = (await hr.getJson(path)).json().items
   t.deepEqual([ordered.verbs.length, typed.verbs.length], [0, 2])
   for (const verb of ['correction', 'removal'])
-    t.is((await hr.postJson(`${address}/${ordered.id}/${verb}`, {...old, version: 1, reason: 'แก้'})).status, 409)
+    t.is((await hr.postJson(`${path}/${ordered.id}/${verb}`, {...old, version: 1, reason: 'แก้'})).status, 409)
   t.like(await belongs(), next)
 })
 
