@@ -9,10 +9,10 @@ import {loadEnvironment, orExplain} from './start.ts'
 const exampleDay = '2027-01-15'
 
 await orExplain(async () => {
-  const given = loadEnvironment()
+  const input = loadEnvironment()
   // a folder of its own inside the data folder, so that an office's own data are never overwritten
-  const folder = join(given.DATA_DIR || 'data', 'demo')
-  const {DATABASE_URL: _own, SECRET_FILE: _secret, MIGRATION_DATABASE_URL: _owner, ...others} = given
+  const folder = join(input.DATA_DIR || 'data', 'demo')
+  const {DATABASE_URL: _own, SECRET_FILE: _secret, MIGRATION_DATABASE_URL: _owner, ...others} = input
   const config = readConfig({LOG_LEVEL: 'warn', TODAY: exampleDay, ...others, DATA_DIR: folder}, {demo: true})
   for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret'])
     rmSync(join(config.dataDir, file), {force: true})

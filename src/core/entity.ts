@@ -11,8 +11,8 @@ import type {Tx} from './transaction.ts'
 import {
   anyTable,
   assertUnchanged,
-  type Given,
   type More,
+  type NewRow,
   type RowOf,
   type Table,
   type Telling,
@@ -99,9 +99,9 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
      * @param action null where it follows from another that was allowed
      * @returns the id of the new record. @throws Refusal forbidden
      */
-    add(tx: Tx, action: Action<S> | null, given: Given<T>, verb?: string, more?: More): Promise<string> {
-      if (action !== null) tx.require(action, about.subject, given)
-      return rows.add(tx, given, verb, more)
+    add(tx: Tx, action: Action<S> | null, input: NewRow<T>, verb?: string, more?: More): Promise<string> {
+      if (action !== null) tx.require(action, about.subject, input)
+      return rows.add(tx, input, verb, more)
     },
 
     /** Its entry in the slice's `records`: whoever may see a record may read its history and its files. */

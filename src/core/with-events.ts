@@ -15,7 +15,7 @@ type Own = 'id' | (typeof usual)[number]
 type Nullable<R> = {[K in keyof R]: null extends R[K] ? K : never}[keyof R]
 
 /** What a new row needs; a column that may be null can be left out. */
-export type Given<T extends Table> = Omit<Database[T], Own | Nullable<Database[T]>> &
+export type NewRow<T extends Table> = Omit<Database[T], Own | Nullable<Database[T]>> &
   Partial<Pick<Database[T], Exclude<Nullable<Database[T]>, Own>>>
 
 export type Telling<T extends Table> = {
@@ -127,20 +127,20 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     return Object.fromEntries(own.map((name) => [name, all[name]]))
   }
   /** Whatever row `given` was copied from, the new one has an id of its own. */
-  const newRow = (tx: Tx, given: Given<T>, id = newId()): Fields => ({...given, id, ...signed(tx)})
+  const newRow = (tx: Tx, input: NewRow<T>, id = newId()): Fields => ({...input, id, ...signed(tx)})
 
   /** Writes a row whose fields stand in the event of another one: pass what is returned as `said` to that event. */
-  async function insert(tx: Tx, given: Given<T>, id?: string): Promise<{id: string; said: More}> {
-    const row = newRow(tx, given, id)
+  async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; said: More}> {
+    const row = newRow(tx, input, id)
     await anyTable(tx.db)
       .insertInto(table as 'any')
       .values(row)
       .execute()
-    return {id: String(row.id), said: {after: filled(given)}}
+    return {id: String(row.id), said: {after: filled(input)}}
   }
 
   /** The same for many rows. @returns their ids */
-  async function insertAll(tx: Tx, given: readonly Given<T>[]): Promise<string[]> {
+  async function insertAll(tx: Tx, given: readonly NewRow<T>[]): Promise<string[]> {
     const rows = given.map((each) => newRow(tx, each))
     const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
     const even = rows.map((row) => Object.fromEntries(columns.map((name) => [name, row[name] ?? null])))
@@ -159,9 +159,9 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
   }
 
   /** @param own its id, if the row itself has to know it @returns the id of the new row */
-  async function add(tx: Tx, given: Given<T>, verb = 'added', more: More = {}, own?: string): Promise<string> {
-    const {id, said} = await insert(tx, given, own)
-    record(tx, verb, {...given, id}, said, more)
+  async function add(tx: Tx, input: NewRow<T>, verb = 'added', more: More = {}, own?: string): Promise<string> {
+    const {id, said} = await insert(tx, input, own)
+    record(tx, verb, {...input, id}, said, more)
     return id
   }
 
@@ -207,7 +207,7 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     add,
 
     /** Many rows, each with its event. @returns their ids */
-    async addAll(tx: Tx, given: readonly Given<T>[], verb = 'added', more: More = {}): Promise<string[]> {
+    async addAll(tx: Tx, given: readonly NewRow<T>[], verb = 'added', more: More = {}): Promise<string[]> {
       const ids = await insertAll(tx, given)
       for (const [index, each] of given.entries())
         record(tx, verb, {...each, id: ids[index]}, {after: filled(each)}, more)
@@ -217,10 +217,10 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     change,
 
     /** Changes the locked row and signs it anew, or adds it where there is none. @returns its id */
-    async put(tx: Tx, there: Row | undefined, given: Given<T>, verb: string, more?: More): Promise<string> {
-      if (!there) return add(tx, given, verb, more)
+    async put(tx: Tx, there: Row | undefined, input: NewRow<T>, verb: string, more?: More): Promise<string> {
+      if (!there) return add(tx, input, verb, more)
       const {version: _, ...by} = signed(tx)
-      await change(tx, there, {...given, ...by} as unknown as Partial<Database[T]>, verb, more)
+      await change(tx, there, {...input, ...by} as unknown as Partial<Database[T]>, verb, more)
       return there.id
     },
 
@@ -235,11 +235,11 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
   }
 }
 
-const changedIn = (was: Fields, given: Fields): readonly string[] =>
-  Object.keys(given).filter((name) => was[name] !== given[name])
+const changedIn = (was: Fields, input: Fields): readonly string[] =>
+  Object.keys(input).filter((name) => was[name] !== input[name])
 
 /** Whether a change would change anything. */
-export const differs = (row: object, given: object): boolean => changedIn(row as Fields, given as Fields).length > 0
+export const differs = (row: object, input: object): boolean => changedIn(row as Fields, input as Fields).length > 0
 
 /** @throws Refusal conflict, with the row as it is now */
 export function assertUnchanged(row: object, version: number): void {

@@ -15,10 +15,10 @@ export {
   changing,
   type Done,
   type FormRoute,
+  type FormState,
   formRoute,
   formShownAt,
   fresh,
-  type Given,
 } from './forms/form-route.ts'
 export {
   nothingElse,

@@ -31,8 +31,8 @@ const house = houseFor({
       ids[firstName] = await officialIn(deps, unit, {firstName, birthDate, enteredOn: '1992-10-01'})
     for (const firstName of ['มานะ', 'มานี', 'ปิติ', 'ชูใจ', 'วีระ'])
       ids[firstName] = await officialIn(deps, unit, {firstName})
-    const staff = async (who: string, name: string, given: Parameters<typeof person>[1]) => {
-      cookies[who] = (await person(deps, {unitId: province, name, ...given})).cookie
+    const staff = async (who: string, name: string, input: Parameters<typeof person>[1]) => {
+      cookies[who] = (await person(deps, {unitId: province, name, ...input})).cookie
     }
     await staff('hr', 'นางสาวสุดา ทะเบียนดี', {roles: ['hr-head']})
     await staff('governor', 'นายผู้ว่า ราชการดี', {roles: ['governor']})

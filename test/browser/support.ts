@@ -70,7 +70,7 @@ async function open({seed = exampleProvince, demo = true}: HouseOptions): Promis
   const context = async ({scripts, refusals, ...own}: Visit) => {
     const viewport = {width: 1280, height: 800}
     // colours that are on their way from one to another are neither
-    const given = {
+    const input = {
       baseURL: url,
       locale: 'th-TH',
       timezoneId: 'Asia/Bangkok',
@@ -78,7 +78,7 @@ async function open({seed = exampleProvince, demo = true}: HouseOptions): Promis
       viewport,
       ...own,
     }
-    const made = await browser.newContext(given)
+    const made = await browser.newContext(input)
     contexts.push(made)
     made.setDefaultTimeout(patience)
     complaintsOf(made, complaints, {scripts: scripts !== 'aborted', refusals: refusals === 'expected'})

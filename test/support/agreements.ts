@@ -67,8 +67,8 @@ export async function agreementOffice(t: ExecutionContext, options: {today?: str
   })
   const clerk = await staff('agency-hr-clerk', 'เจ้าหน้าที่คลัง', {unitId})
   /** A draft of the treasury's agreement with the governor. */
-  const drafted = async (given: Record<string, string> = {}) => {
-    const fields = {kind: 'governor.agency', fiscalYear: '2570', unitId, ...given}
+  const drafted = async (input: Record<string, string> = {}) => {
+    const fields = {kind: 'governor.agency', fiscalYear: '2570', unitId, ...input}
     return sent(t, hr.client, '/agreements', fields)
   }
   /** The same with its indicators, signed by both sides. */

@@ -38,8 +38,8 @@ export async function hearing(t: ExecutionContext) {
       return [...ids, await office.issued({title: titles.at(-1) ?? ''})]
     },
     /** The head answers and confirms at once. */
-    async answers(id: string, given = answer(), ...files: string[]) {
-      const fields = {...given, confirm: 'yes'}
+    async answers(id: string, input = answer(), ...files: string[]) {
+      const fields = {...input, confirm: 'yes'}
       const sent = await head.client.upload(`/audits/findings/${id}/response`, fields, files.map(sentFile))
       t.is(sent.status, 303, problemsOf(sent.text))
     },

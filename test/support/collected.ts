@@ -6,8 +6,8 @@ import test, {type ExecutionContext} from 'ava'
 import {marks} from './marks.ts'
 import {recordStatements} from './statements.ts'
 
-type Exec = (t: ExecutionContext, ...given: unknown[]) => unknown
-type Run = Exec | {exec: Exec; title?: (raw?: string, ...given: unknown[]) => string}
+type Exec = (t: ExecutionContext, ...args: unknown[]) => unknown
+type Run = Exec | {exec: Exec; title?: (raw?: string, ...args: unknown[]) => string}
 
 const kept: (() => void)[] = []
 
@@ -23,9 +23,9 @@ function recorded(file: string, title: string, exec: Exec): Exec {
   if (!recorder || marks.has('embedded-only')) return exec
   // the same statements may behave differently on a server when they come at once, or with random values
   const always = marks.has('both-databases') || /Promise\.(all|race|any)|fc\.assert/.test(String(exec))
-  return async (t, ...given) => {
+  return async (t, ...args) => {
     recorder.begin()
-    await exec(t, ...given)
+    await exec(t, ...args)
     recorder.end({file: join('test', file), title, always})
   }
 }
@@ -41,12 +41,12 @@ export function testOf(file: string) {
 
   const around = (exec: Exec) => {
     left++
-    return async (t: ExecutionContext, ...given: unknown[]) => {
+    return async (t: ExecutionContext, ...args: unknown[]) => {
       begun ??= inTurn(before, t)
       let told = failing(t)
       try {
         await begun
-        await exec(t, ...given)
+        await exec(t, ...args)
         told = t
       } finally {
         await inTurn(afterEach, told)
@@ -55,7 +55,7 @@ export function testOf(file: string) {
     }
   }
   const keeping =
-    (declare: (title: string, exec: Exec, ...given: unknown[]) => void) =>
+    (declare: (title: string, exec: Exec, ...args: unknown[]) => void) =>
     (...all: unknown[]) => {
       const raw = typeof all[0] === 'string' ? (all.shift() as string) : undefined
       const [run, ...given] = all as [Run, ...unknown[]]
@@ -65,7 +65,7 @@ export function testOf(file: string) {
       const within = around(recorded(file, name, exec))
       kept.push(() => declare(name, within, ...given))
     }
-  const one = test.serial as (title: string, exec: Exec, ...given: unknown[]) => void
+  const one = test.serial as (title: string, exec: Exec, ...args: unknown[]) => void
   return Object.assign(keeping(one), {
     serial: Object.assign(keeping(one), {
       skip: (title: string) => isInThisPass(title) && kept.push(() => test.skip(`${file} › ${title}`, () => {})),

@@ -60,8 +60,8 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
   const decide = (paper: string, outcome: string, more: Fields = {}) =>
     send(governor, `${paper}/signature`, {outcome, version: '1', ...more})
   async function call(fiscalYear = '2569') {
-    const given = {fiscalYear, dueOn: `30/11/${fiscalYear}`, agencies: agencyNames.map(id)}
-    const report = await send(secretary, '/duties/control/reports/new', given)
+    const input = {fiscalYear, dueOn: `30/11/${fiscalYear}`, agencies: agencyNames.map(id)}
+    const report = await send(secretary, '/duties/control/reports/new', input)
     const agencies = []
     for (const head of heads) {
       const own: string = (await sectionOf(head, '/duties/control', 'assessment')).entries[0].href

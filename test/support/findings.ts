@@ -45,9 +45,9 @@ export async function audited(
   const office = await auditOffice(t, today === undefined ? {} : {today})
   const {deps, chief, auditor, id, unit} = office
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const given = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, specialReason: 'สั่งตรวจ', personDays: 20}
+  const input = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, specialReason: 'สั่งตรวจ', personDays: 20}
   const engagementId = await transact(deps, chief.caller, (tx) =>
-    openSpecial(tx, unit, {...given, kind: kind as 'compliance', specialLetter: null}),
+    openSpecial(tx, unit, {...input, kind: kind as 'compliance', specialLetter: null}),
   )
   await past(deps, async (db, tx) => {
     await engagements.update(tx, await engagements.locked(tx, engagementId, null), {

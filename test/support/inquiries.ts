@@ -37,8 +37,8 @@ export async function inquiryOffice(t: ExecutionContext) {
   }
 
   /** A case against these, with grounds found unless they are null. */
-  async function caseOf(grounds: 'minor' | 'serious' | null = 'serious', ...given: Parameters<typeof office.docket>) {
-    const docket = await office.docket(...given)
+  async function caseOf(grounds: 'minor' | 'serious' | null = 'serious', ...args: Parameters<typeof office.docket>) {
+    const docket = await office.docket(...args)
     const {id, accusedIds, put, take, page} = docket
     await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
     for (const who of grounds ? accusedIds : [])

@@ -36,9 +36,9 @@ export async function paperOffice(t: ExecutionContext, options: {today?: string}
       return `/decisions/${made}`
     },
     /** A mandate recorded by the governor, or by `by`; in force unless it must be confirmed. Returns its id. */
-    async mandate(whom: Staff, given: Partial<NewMandate> = {}, by: Staff = office.governor): Promise<string> {
+    async mandate(whom: Staff, input: Partial<NewMandate> = {}, by: Staff = office.governor): Promise<string> {
       const caller = await callerNow(deps, by)
-      return transact(deps, caller, (tx) => recordMandate(tx, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), given)))
+      return transact(deps, caller, (tx) => recordMandate(tx, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), input)))
     },
     async confirmed(mandateId: string, by: Staff = office.governor) {
       await transact(deps, await callerNow(deps, by), (tx) => confirmMandate(tx, mandateId, {version: 1}))
@@ -87,9 +87,9 @@ const versionOf = async (deps: Deps, paper: string) =>
 type Signed = {outcome: string; words?: string; returnTo?: string; version?: string; submission?: string}
 
 /** Signs on the page, by default the paper's current version. */
-export async function sign({deps}: {deps: Deps}, {client}: Staff, paper: string, given: Signed): Promise<Answer> {
-  const version = given.version ?? (await versionOf(deps, paper))
-  return client.post(`${paper}/signature`, {words: '', returnTo: '', ...given, version})
+export async function sign({deps}: {deps: Deps}, {client}: Staff, paper: string, input: Signed): Promise<Answer> {
+  const version = input.version ?? (await versionOf(deps, paper))
+  return client.post(`${paper}/signature`, {words: '', returnTo: '', ...input, version})
 }
 
 type Penned = Signed & {signer: Staff; signedOn: string}
@@ -100,11 +100,11 @@ export async function recordPen(
   {deps}: {deps: Deps},
   {client}: Staff,
   paper: string,
-  {signer, ...given}: Penned,
+  {signer, ...input}: Penned,
   scan: Scan | null = {name: 'ใบสั่งการ.pdf', bytes: samples.pdf},
 ): Promise<Answer> {
-  const version = given.version ?? (await versionOf(deps, paper))
-  const fields = {words: '', returnTo: '', ...given, signer: signer.accountId, version}
+  const version = input.version ?? (await versionOf(deps, paper))
+  const fields = {words: '', returnTo: '', ...input, signer: signer.accountId, version}
   return scan
     ? client.upload(`${paper}/paper`, fields, {field: 'scan', ...scan})
     : client.post(`${paper}/paper`, fields)

@@ -37,8 +37,8 @@ export async function subcommitteeOffice(t: ExecutionContext) {
     members.push(await seat(await colleague(called)))
 
   /** A docket whose inquiry has found each accused guilty of a serious offence. */
-  async function reported(...given: Parameters<typeof office.docket>) {
-    const docket = await office.docket(...given)
+  async function reported(...args: Parameters<typeof office.docket>) {
+    const docket = await office.docket(...args)
     const {put, accusedIds} = docket
     await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
     await put('inquiry-ordered', {accusedIds, serious: true, members: [], chairBelowAccused: false}, '2026-10-20')

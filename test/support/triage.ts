@@ -18,8 +18,8 @@ export const clerk = {personnelType: 'ข้าราชการ', rank: 'ว�
 /** With `open`, which begins a docket that was taken up already. */
 export async function screeningOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
-  async function open(...given: Parameters<typeof office.docket>) {
-    const docket = await office.docket(...given)
+  async function open(...args: Parameters<typeof office.docket>) {
+    const docket = await office.docket(...args)
     await docket.put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
     return docket
   }

@@ -22,16 +22,16 @@ export const account: Command = {
 /** Opens an account and prints its one-time link: shown here and kept nowhere. */
 function add(args: string[]): Promise<Exit> {
   const {positionals, values} = readArgs(args, {called: {type: 'string'}, lang: {type: 'string'}})
-  const given = readForm(newAccount, {
+  const input = readForm(newAccount, {
     accountName: positionals[0] ?? '',
     name: values.called ?? '',
     lang: values.lang ?? 'th',
     officialId: '',
   })
   return withDeps<Exit>(async (deps, caller) => {
-    const link = await transact(deps, caller, async (tx) => linkFor(tx, await makeAccount(tx, given)))
+    const link = await transact(deps, caller, async (tx) => linkFor(tx, await makeAccount(tx, input)))
     const address = `${deps.config.publicUrl ?? `http://${deps.config.host}:${deps.config.port}`}/links/${link.token}`
-    answer(values.json, {account: given.accountName, link: address, expiresAt: link.expiresAt}, () => [address])
+    answer(values.json, {account: input.accountName, link: address, expiresAt: link.expiresAt}, () => [address])
     return 0
   })
 }
@@ -50,7 +50,7 @@ function grant(args: string[]): Promise<Exit> {
     const scopeKind = scopeKindOf(role)
     const unit = scopeKind === 'unit' ? await unitNamed(deps.db, values.unit ?? '') : null
     if (scopeKind === 'unit' && !unit) throw new WrongUse('unit', {option: '--unit', given: values.unit ?? ''})
-    const given = {
+    const input = {
       role,
       scopeKind,
       scopeId: unit?.id ?? null,
@@ -58,7 +58,7 @@ function grant(args: string[]): Promise<Exit> {
       toDay,
       reason: values.why ?? null,
     }
-    const id = await transact(deps, caller, (tx) => grantRole(tx, accountId, given))
+    const id = await transact(deps, caller, (tx) => grantRole(tx, accountId, input))
     answer(values.json, {grant: id, account: name, role, unit: unit?.name ?? null}, () => [
       `${name}: ${role} ${unit?.name ?? ''}`,
     ])

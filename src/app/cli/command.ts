@@ -41,10 +41,10 @@ export function readArgs<O extends Options>(args: string[], options: O) {
 const lastYear = '2400'
 
 /** A day given as `--as-of 2027-01-15`. */
-export function readDay(name: string, given: string | undefined): string | null {
-  if (given === undefined) return null
-  if (isDay(given) && given < lastYear) return given
-  throw new WrongUse('day', {option: `--${name}`, given})
+export function readDay(name: string, input: string | undefined): string | null {
+  if (input === undefined) return null
+  if (isDay(input) && input < lastYear) return input
+  throw new WrongUse('day', {option: `--${name}`, given: input})
 }
 
 /** Runs `act` with the parts of this installation and closes them afterwards. */

@@ -11,9 +11,9 @@ export const exportCommand: Command = {
     if (what !== 'officials') throw new WrongUse('noCommand', {name: `export ${what}`})
     if (!file?.toLowerCase().endsWith('.xlsx')) throw new WrongUse('notXlsx')
     if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
-    const given = readDay('as-of', values['as-of'])
+    const input = readDay('as-of', values['as-of'])
     return withDeps<Exit>(async (deps, caller) => {
-      const day = given ?? deps.clock.today()
+      const day = input ?? deps.clock.today()
       const {count, bytes} = await exportOfficials(deps, caller, {asOf: day})
       await writeFile(file, bytes, {mode: 0o600})
       answer(values.json, {file, asOf: day, officials: count}, () => [words('import.export.done', {count, day, file})])

@@ -65,17 +65,17 @@ async function evaluate(
   json: boolean | undefined,
 ): Promise<Exit> {
   if (!file) throw new WrongUse('noFacts', {option: '--facts'})
-  const given = parse(file === '-' ? await text(process.stdin) : read(file))
+  const input = parse(file === '-' ? await text(process.stdin) : read(file))
   const say = (message: Message) => words(message.key, message.values)
   if (id === undefined) {
-    if (!Array.isArray(given)) throw new WrongUse('notList', {fields: '{rule, asOf, facts}'})
-    const {output, status} = await evalRules(shippedCatalogue(), given, say)
+    if (!Array.isArray(input)) throw new WrongUse('notList', {fields: '{rule, asOf, facts}'})
+    const {output, status} = await evalRules(shippedCatalogue(), input, say)
     answer(json, output, () => output.map(inWords))
     return status
   }
   const day = readDay('as-of', asOf)
   if (!day) throw new WrongUse('incomplete', {command: 'rules eval'})
-  const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: given}, say)
+  const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: input}, say)
   if ('error' in output) tell(output.error)
   answer(json, output, () => ('error' in output ? [] : [inWords(output)]))
   return status

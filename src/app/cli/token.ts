@@ -21,10 +21,10 @@ export const token: Command = {
     return withDeps<Exit>(async (deps, caller) => {
       const [accountId, today] = [await accountIdOf(deps.db, account), deps.clock.today()]
       if (!accountId) throw new WrongUse('noAccount', {name: account})
-      const given = readForm(tokenInput(known, today), {...asked, lastDay: until ?? usualLastDay(today)})
-      const {id, secret} = await transact(deps, caller, (tx) => makeToken(tx, deps, accountId, given))
+      const input = readForm(tokenInput(known, today), {...asked, lastDay: until ?? usualLastDay(today)})
+      const {id, secret} = await transact(deps, caller, (tx) => makeToken(tx, deps, accountId, input))
       tell(words('token.ownerIsTold', {account}))
-      answer(values.json, {token: secret, id, account, ...given}, () => [secret])
+      answer(values.json, {token: secret, id, account, ...input}, () => [secret])
       return 0
     })
   },

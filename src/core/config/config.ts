@@ -88,10 +88,10 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
   const wrong: string[] = []
   const read = <K extends keyof typeof settings>(name: K): z.infer<(typeof settings)[K]['schema']> => {
     const {schema, wants, example} = settings[name]
-    const given = env[name] === '' ? undefined : env[name]
-    const parsed = schema.safeParse(given)
+    const input = env[name] === '' ? undefined : env[name]
+    const parsed = schema.safeParse(input)
     // an address may hold a password, wherever it stands in a wrong one
-    const said = name.endsWith('DATABASE_URL') ? '…' : given
+    const said = name.endsWith('DATABASE_URL') ? '…' : input
     if (!parsed.success) wrong.push(`${name}="${said}" is not ${wants}. Example: ${name}=${example}`)
     return parsed.data as z.infer<(typeof settings)[K]['schema']>
   }

@@ -126,8 +126,8 @@ export function canOn<S extends Subject>(
   type: S,
   row: object,
 ): (field: string) => boolean {
-  const given = tagged(type, {...row})
-  const rules = ability.possibleRulesFor(action, type).filter((rule) => rule.matchesConditions(given as never))
+  const input = tagged(type, {...row})
+  const rules = ability.possibleRulesFor(action, type).filter((rule) => rule.matchesConditions(input as never))
   return (field) => {
     const rule = rules.find((each) => each.matchesField(field))
     return rule !== undefined && !rule.inverted

@@ -17,16 +17,16 @@ const operators = new Set<string>(['eq', 'ne', 'lt', 'lte', 'gt', 'gte', 'in', '
 
 /** Parses a condition. @throws Error for an operator that would not mean the same in both places */
 export function readCondition(source: ConditionSource): Condition {
-  const of = Object.entries(source).flatMap(([key, given]) => readEntry(key, given))
+  const of = Object.entries(source).flatMap(([key, input]) => readEntry(key, input))
   return of.length === 1 && of[0] ? of[0] : {kind: 'and', of}
 }
 
-function readEntry(key: string, given: unknown): Condition[] {
+function readEntry(key: string, input: unknown): Condition[] {
   if (key === '$and' || key === '$or')
-    return [{kind: key === '$and' ? 'and' : 'or', of: (given as ConditionSource[]).map(readCondition)}]
-  if (key === '$not') return [{kind: 'not', of: [readCondition(given as ConditionSource)]}]
-  if (typeof given !== 'object' || given === null) return [compare(key, 'eq', given as Value)]
-  return Object.entries(given).map(([name, value]) => {
+    return [{kind: key === '$and' ? 'and' : 'or', of: (input as ConditionSource[]).map(readCondition)}]
+  if (key === '$not') return [{kind: 'not', of: [readCondition(input as ConditionSource)]}]
+  if (typeof input !== 'object' || input === null) return [compare(key, 'eq', input as Value)]
+  return Object.entries(input).map(([name, value]) => {
     const operator = name.slice(1)
     if (!name.startsWith('$') || !operators.has(operator)) throw new Error(`condition on ${key}: no operator ${name}`)
     return compare(key, operator as Operator, value as Value | Value[])

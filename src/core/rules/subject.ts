@@ -50,7 +50,7 @@ export type Term = {
   params: Record<string, TermParam>
   exactlyOne?: readonly string[]
   words?: Words
-  compute(given: Arguments, calendar: Calendar): Value
+  compute(input: Arguments, calendar: Calendar): Value
 }
 
 export type Arguments = Record<string, Known | readonly Known[]>

@@ -18,12 +18,12 @@ const later: Term = {
     years: {from: 'parameter', type: 'int', optional: true},
   },
   exactlyOne: ['days', 'workingDays', 'months', 'years'],
-  compute(given, calendar) {
-    const than = given.than as Day
-    if (given.days !== undefined) return addDays(than, given.days as number)
-    if (given.months !== undefined) return addMonths(than, given.months as number)
-    if (given.years !== undefined) return addYears(than, given.years as number)
-    return addWorkingDays(than, given.workingDays as number, calendar) ?? undefined
+  compute(input, calendar) {
+    const than = input.than as Day
+    if (input.days !== undefined) return addDays(than, input.days as number)
+    if (input.months !== undefined) return addMonths(than, input.months as number)
+    if (input.years !== undefined) return addYears(than, input.years as number)
+    return addWorkingDays(than, input.workingDays as number, calendar) ?? undefined
   },
 }
 
@@ -31,7 +31,7 @@ const later: Term = {
 const sum: Term = {
   gives: 'number',
   params: {of: {from: 'facts', type: 'number'}},
-  compute: (given) => sumOf(given.of as number[]),
+  compute: (input) => sumOf(input.of as number[]),
 }
 
 /** The eve of a day: the last day of what ends when that day begins. */

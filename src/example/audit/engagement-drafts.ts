@@ -95,7 +95,7 @@ function answered(told: Telling, at: number): void {
   if (!finding?.answer || !desk.head) return
   const {stance, action, reasons, waits, file} = finding.answer
   const day = reaches('final-report') ? answeredAt : draftAt + 6
-  const given = {
+  const input = {
     stance,
     reasons: reasons ?? null,
     action,
@@ -105,7 +105,7 @@ function answered(told: Telling, at: number): void {
     const actionDueOn = action === null ? null : addDays(tx.today, Math.max(10, finding.dueIn - 20))
     const confirm = !desk.contact
     const files = file ? [textFile(file, reasons ?? '')] : []
-    return giveResponse(tx, ids.findings[at] ?? '', {...given, actionDueOn, confirm, version: 0}, files)
+    return giveResponse(tx, ids.findings[at] ?? '', {...input, actionDueOn, confirm, version: 0}, files)
   })
   if (desk.contact && waits) return
   if (desk.contact)

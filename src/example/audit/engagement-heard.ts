@@ -32,9 +32,9 @@ export function revised(told: Telling, at: number, day: number): void {
   let edition = ''
   put(day, 'auditor', async (tx) => {
     const row = await findings.locked(tx, ids.findings[at] ?? '', null)
-    const given = {reason, version: row.version}
-    const amendment = {...wordingOf(row), ...given, conditionFound: found, answerDays: 15} as Amendment
-    edition = await (found ? proposeAmendment(tx, row.id, amendment) : proposeWithdrawal(tx, row.id, given))
+    const input = {reason, version: row.version}
+    const amendment = {...wordingOf(row), ...input, conditionFound: found, answerDays: 15} as Amendment
+    edition = await (found ? proposeAmendment(tx, row.id, amendment) : proposeWithdrawal(tx, row.id, input))
   })
   put(day + 1, 'chief-auditor', (tx, deps) =>
     issueEdition(tx, deps, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),

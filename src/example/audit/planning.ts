@@ -176,8 +176,8 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
     proposePlan(tx, then, planId, {route: 'governor', note: null}),
   )
   await act('front-office', async (tx, then) => {
-    const given = {...approve, signer: deputy, signedOn: day}
-    const {unitId} = await recordOnPaper(tx, then, paper, given)
+    const input = {...approve, signer: deputy, signedOn: day}
+    const {unitId} = await recordOnPaper(tx, then, paper, input)
     await storeFile(tx, {
       name: 'ใบสั่งการ.pdf',
       bytes: signedSlip,

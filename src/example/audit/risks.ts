@@ -26,8 +26,8 @@ export async function assess(deps: Deps, year: number, day: Day): Promise<void> 
           years > 0 && at === 1 && score < 3 ? score + 1 : score,
         )
         const byFactor = Object.fromEntries(factorOrder.map((key, at) => [key, scores[at] ?? 1]))
-        const given = byFactor as Record<(typeof factorOrder)[number], number>
-        await giveOpinion(tx, row.id, {...given, reason: thing.reason, evidence: null})
+        const input = byFactor as Record<(typeof factorOrder)[number], number>
+        await giveOpinion(tx, row.id, {...input, reason: thing.reason, evidence: null})
       }
     })
   const concluded = addDays(day, 7)

@@ -31,8 +31,8 @@ export async function committeesDemo(deps: Deps): Promise<void> {
 type Founded = {kind: string; name: string; from: Day; letter: string}
 
 /** @returns its id */
-async function founded({deps, caller, unitId}: House, {from, ...given}: Founded, seats: readonly Seat[]) {
-  const id = await transact(deps, caller, (tx) => establishCommittee(tx, {...given, unitId, establishedOn: from}))
+async function founded({deps, caller, unitId}: House, {from, ...input}: Founded, seats: readonly Seat[]) {
+  const id = await transact(deps, caller, (tx) => establishCommittee(tx, {...input, unitId, establishedOn: from}))
   for (const {way, capacity, ...seat} of seats)
     await transact(deps, caller, (tx) =>
       nameMember(tx, id, {way, capacity}, {replacesId: null, letter: null, fromDay: from, toDay: null, ...seat}),

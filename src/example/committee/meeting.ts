@@ -74,8 +74,8 @@ async function called(house: House, heldOn: Day, matters: readonly Matter[], let
         : addItem(tx, made, item(matter)))
     return made
   })
-  const given = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
-  await onDay(house, notice, '02:30', (tx) => sendNotice(tx, house.deps, id, given))
+  const input = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
+  await onDay(house, notice, '02:30', (tx) => sendNotice(tx, house.deps, id, input))
   return {id, seats: (await seatsOn(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
 }
 

@@ -21,8 +21,8 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
     transact({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
-  const choose = (day: Day, given: Omit<ProjectInput, 'fiscalYear' | 'version'>) =>
-    on(day, (tx) => chooseProject(tx, committee.id, {...given, fiscalYear: fiscalYearOf(today), version: 0}))
+  const choose = (day: Day, input: Omit<ProjectInput, 'fiscalYear' | 'version'>) =>
+    on(day, (tx) => chooseProject(tx, committee.id, {...input, fiscalYear: fiscalYearOf(today), version: 0}))
   const road = await choose(addDays(today, -60), {
     name: 'ปรับปรุงถนนเลียบแม่น้ำโขง ตำบลบางทรายใหญ่',
     agency: 'แขวงทางหลวงชนบทมุกดาหาร',

@@ -71,7 +71,7 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
       const day = addDays(receivedOn, days)
       if (day > today) break
       const words = (name === 'answer' ? answer : null) ?? said[name] ?? null
-      const given = {
+      const input = {
         agencyId: among('ส่งเสริมการปกครองท้องถิ่น')?.id ?? null,
         outside: null,
         onDay: null,
@@ -79,10 +79,10 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
         words,
       }
       const who = name !== 'accepted' && agency.includes('ดอนตาล') ? contact : officer
-      await on(day, who, (tx) => enterAct(tx, deps, {id, name, version: null}, given))
+      await on(day, who, (tx) => enterAct(tx, deps, {id, name, version: null}, input))
     }
     if (until !== 'sent') continue
-    for (const day of [0, 1, 2].map((given) => clock.nextReminder(receivedOn, given)))
+    for (const day of [0, 1, 2].map((input) => clock.nextReminder(receivedOn, input)))
       if (day !== null && day <= today) await on(day, officer, (tx) => remind(tx, deps, clock, id))
   }
 }

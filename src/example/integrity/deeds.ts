@@ -52,8 +52,8 @@ export const entered =
   async (scene) => {
     const receivedOn = typedDay(today(scene))
     const centre = typed.channel === 'damrongtham' && {centreOn: typedDay(addDays(today(scene), -1))}
-    const given = readForm(entryInput, {channel: 'letter', signed: 'yes', receivedOn, ...centre, ...typed})
-    const entry = {unitId: scene.provinceId, given, accused: [await official(scene, against)], files: []}
+    const input = readForm(entryInput, {channel: 'letter', signed: 'yes', receivedOn, ...centre, ...typed})
+    const entry = {unitId: scene.provinceId, given: input, accused: [await official(scene, against)], files: []}
     scene.docketId = (await as(scene, by, (tx) => enterComplaint(tx, scene.deps, entry))).id ?? ''
   }
 

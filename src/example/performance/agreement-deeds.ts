@@ -20,12 +20,12 @@ import {as, onDay} from './calibration-on-day.ts'
 
 const units = (value: number): number => Math.round(value * oneUnit)
 
-type Given = Pick<DemoIndicator, 'name' | 'weight' | 'measure' | 'direction' | 'dataSource'> & {
+type AgreementDeedsInput = Pick<DemoIndicator, 'name' | 'weight' | 'measure' | 'direction' | 'dataSource'> & {
   targets: readonly number[]
 }
 
 /** The indicator as a form would send it. */
-export const given = ({weight, targets, ...rest}: Given): IndicatorInput => ({
+export const given = ({weight, targets, ...rest}: AgreementDeedsInput): IndicatorInput => ({
   ...rest,
   ...targetsGiven(targets.map(units)),
   weight: weight * 100,

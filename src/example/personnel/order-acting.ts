@@ -40,7 +40,7 @@ const actsFor = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: S
       signedByName: 'อธิบดีกรมบัญชีกลาง',
       signedByPost: 'อธิบดีกรมบัญชีกลาง',
     })
-    const given = await withinOffice(tx, deps, {
+    const input = await withinOffice(tx, deps, {
       officialId,
       toUnitId: unitId,
       office: 'unit-head',
@@ -51,7 +51,7 @@ const actsFor = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: S
       agencies: [],
       consent: false,
     })
-    await addLine(tx, id, given)
+    await addLine(tx, id, input)
     await enforceRecorded(tx, id, {version: 1})
     await applyOrder(tx, id)
   })

@@ -69,8 +69,8 @@ async function newcomers(house: House): Promise<void> {
   const comes = {title: 'นางสาว', firstName: 'พิมพ์ชนก', surname: 'ศรีมุกดา', nationalId: '9490999000012'}
   const officialId = await newcomer(house, post, {...comes, enteredOn: begins})
   const order = await acting(deps, 'hr-head', addDays(begins, -9), async (tx) => {
-    const given = headOf('instate', begins, {subject: 'บรรจุและแต่งตั้งผู้สอบแข่งขันได้'})
-    const id = await draftOrder(tx, province.id, province.name, given)
+    const input = headOf('instate', begins, {subject: 'บรรจุและแต่งตั้งผู้สอบแข่งขันได้'})
+    const id = await draftOrder(tx, province.id, province.name, input)
     await addLine(tx, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
     return id
   })

@@ -99,15 +99,15 @@ async function ordersUnderWay(house: House): Promise<void> {
     for (const line of [move(), move(), move()]) await addLine(tx, drafted, line)
   })
   await transact(deps, caller, async (tx) => {
-    const given = headOf('relocate', addDays(today, 20), {subject: 'ย้ายและแต่งตั้งข้าราชการ'})
-    const proposed = await draftOrder(tx, province.id, province.name, given)
+    const input = headOf('relocate', addDays(today, 20), {subject: 'ย้ายและแต่งตั้งข้าราชการ'})
+    const proposed = await draftOrder(tx, province.id, province.name, input)
     for (const line of [move(), move()]) await addLine(tx, proposed, line)
     await proposeOrder(tx, deps, proposed, {route: 'governor', note: null})
   })
   // promoting without a delegation from the department breaks a rule, so the page has something to warn of
   await transact(deps, caller, async (tx) => {
-    const given = headOf('promote', addDays(today, 40), {delegationCited: false})
-    await addLine(tx, await draftOrder(tx, province.id, province.name, given), risen(next(canRise)))
+    const input = headOf('promote', addDays(today, 40), {delegationCited: false})
+    await addLine(tx, await draftOrder(tx, province.id, province.name, input), risen(next(canRise)))
   })
   const acts = await deps.db
     .selectFrom('account')
@@ -119,7 +119,7 @@ async function ordersUnderWay(house: House): Promise<void> {
   await transact(deps, caller, async (tx) => {
     const heading = headOf('act-in', addDays(today, 5), {subject: 'แต่งตั้งผู้รักษาการในตำแหน่งคลังจังหวัด'})
     const drafted = await draftOrder(tx, province.id, province.name, heading)
-    const given = await withinOffice(tx, deps, {
+    const input = await withinOffice(tx, deps, {
       officialId: acts.id,
       toUnitId: acts.unitId,
       office: 'unit-head',
@@ -130,6 +130,6 @@ async function ordersUnderWay(house: House): Promise<void> {
       agencies: [],
       consent: null,
     })
-    await addLine(tx, drafted, given)
+    await addLine(tx, drafted, input)
   })
 }

@@ -54,11 +54,11 @@ export type KnownFile = {ok: true; name: string; mediaType: string} | {ok: false
 
 /** The kind of a file, and its name with the extension of that kind; or why it is not accepted. */
 export async function knowFile(
-  given: string,
+  input: string,
   bytes: Uint8Array,
   wanted: readonly FileKind[] = fileKinds,
 ): Promise<KnownFile> {
-  const name = tidyName(given)
+  const name = tidyName(input)
   const extension = extname(name).slice(1).toLowerCase()
   const refuse = (reason: string, values: Record<string, string> = {}): KnownFile => ({
     ok: false,
@@ -124,8 +124,8 @@ const longest = 120
 /**
  * The last part of a path, without characters that a file name should not contain, at most 120 characters; never empty.
  */
-export function tidyName(given: string): string {
-  const base = given.split(/[/\\]/).at(-1) ?? ''
+export function tidyName(input: string): string {
+  const base = input.split(/[/\\]/).at(-1) ?? ''
   const clean = cleanText(base.replace(unwanted, '')).replace(/^\.+/, '').trim()
   const extension = extname(clean).slice(0, 12)
   const stem = clean.slice(0, clean.length - extname(clean).length)

@@ -16,8 +16,8 @@ export const said = (key: string, values?: Message['values']): Message =>
 /** Choices that have words of their own among the messages. */
 export const ways = (...values: string[]): Choice[] => values.map((value) => ({value, label: said(`way.${value}`)}))
 
-export const chosen = (choices: readonly Choice[], given: string | undefined): Choice | undefined =>
-  choices.find(({value}) => value === given) ?? choices.find(({label}) => label === given)
+export const chosen = (choices: readonly Choice[], input: string | undefined): Choice | undefined =>
+  choices.find(({value}) => value === input) ?? choices.find(({label}) => label === input)
 
 const isOpenWord = ({answer, value}: Question) => answer === null && value !== undefined
 
@@ -41,10 +41,10 @@ export function asking(answers: Answers) {
       times += 1
       let question = questions.get(asked.id)
       if (!question) {
-        const given = answers[asked.id]
-        if (asked.value !== undefined && given === undefined && ++words > mostWeighed) return null
+        const input = answers[asked.id]
+        if (asked.value !== undefined && input === undefined && ++words > mostWeighed) return null
         const choices = asked.choices()
-        question = {...asked, choices, rows: 0, answer: chosen(choices, given)?.value ?? settled}
+        question = {...asked, choices, rows: 0, answer: chosen(choices, input)?.value ?? settled}
         questions.set(asked.id, question)
       }
       question.rows += rows

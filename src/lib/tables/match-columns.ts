@@ -69,13 +69,13 @@ export function matchColumns(found: Found, {columns}: TableForm, answers: Answer
   const matched = joined(all, isFree, sampleOf)
   for (const each of matched)
     if (each.column?.gives?.every((field) => matched.some(({column}) => column?.field === field))) each.column = null
-  let given = fieldsGiven(matched, rows)
+  let input = fieldsGiven(matched, rows)
   for (const column of columns.toSorted((one, other) => Number(!one.gives) - Number(!other.gives))) {
-    if ((column.gives ?? [column.field]).some((field) => given.has(field))) continue
+    if ((column.gives ?? [column.field]).some((field) => input.has(field))) continue
     const isNeeded = columns.some(({field, needed}) => needed && (column.gives ?? [column.field]).includes(field))
-    if (byValues(column, isNeeded, matched.filter(isFree))) given = fieldsGiven(matched, rows)
+    if (byValues(column, isNeeded, matched.filter(isFree))) input = fieldsGiven(matched, rows)
   }
-  return {matched, given, doubled}
+  return {matched, given: input, doubled}
 }
 
 const looks: Partial<Record<Kind, (text: string) => boolean>> = {

@@ -80,8 +80,8 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
 }
 
 /** A title may name a word that holds for all rows, or say that amounts are not in baht. */
-function heedTitles({titles, sheet, given, records, matched}: Part, {columns}: TableForm, asking: Asking): void {
-  for (const column of columns.filter(({field, needed}) => !needed && !given.has(field))) {
+function heedTitles({titles, sheet, given: input, records, matched}: Part, {columns}: TableForm, asking: Asking): void {
+  for (const column of columns.filter(({field, needed}) => !needed && !input.has(field))) {
     const [word, other] = new Set([...titles, sheet.name].flatMap((title) => wordsOf(column)?.inTitle?.(title) ?? []))
     if (word === undefined || other !== undefined) continue
     for (const record of records) record.carried = {[column.field]: word, ...record.carried}

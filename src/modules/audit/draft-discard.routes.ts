@@ -1,6 +1,6 @@
 import {can, type Deps, type Translate, type Tx, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {charterOf} from './charter/audit-charter.routes.ts'
 import {charterPath, chartersPath} from './charter/audit-charter.ts'
@@ -23,15 +23,15 @@ type Kind = {
    * The draft named by the address, for those who may edit it.
    * @throws Refusal not-found, forbidden; conflict: not a draft
    */
-  find(ctx: Ctx, deps: Deps, given: Given, t: Translate): Promise<Draft>
+  find(ctx: Ctx, deps: Deps, formState: FormState, t: Translate): Promise<Draft>
   /** @returns the address of the next page */
-  discard(tx: Tx, id: string, given: DraftDiscard): Promise<string>
+  discard(tx: Tx, id: string, input: DraftDiscard): Promise<string>
 }
 
 const annualPlan: Kind = {
   list: plansPath,
-  async find(ctx, deps, given, t) {
-    const plan = await draftedPlan(ctx, deps, given)
+  async find(ctx, deps, formState, t) {
+    const plan = await draftedPlan(ctx, deps, formState)
     const [edition] = await editionsOfPlans(deps.db, [plan.id])
     if (!edition) throw notFound()
     const year = nameOf(plan.fiscalYear, t)
@@ -42,13 +42,13 @@ const annualPlan: Kind = {
       version: edition.version,
     }
   },
-  discard: async (tx, id, given) => ((await discardPlanDraft(tx, id, given)) ? plansPath : planPath(id)),
+  discard: async (tx, id, input) => ((await discardPlanDraft(tx, id, input)) ? plansPath : planPath(id)),
 }
 
 const longTermPlan: Kind = {
   list: longTermPlansPath,
-  async find(ctx, deps, given, t) {
-    const row = await longTermDraftOf(ctx, deps, 'draft', given)
+  async find(ctx, deps, formState, t) {
+    const row = await longTermDraftOf(ctx, deps, 'draft', formState)
     return {
       name: `${longTermName(row, t)} ${t('audit.longTerm.edition', {edition: row.edition})}`,
       list: {label: t('audit.longTerm.one'), href: longTermPlansPath},
@@ -56,18 +56,18 @@ const longTermPlan: Kind = {
       version: row.version,
     }
   },
-  async discard(tx, id, given) {
-    await discardLongTermDraft(tx, id, given)
+  async discard(tx, id, input) {
+    await discardLongTermDraft(tx, id, input)
     return longTermPlansPath
   },
 }
 
 const charter: Kind = {
   list: chartersPath,
-  async find(ctx, deps, given, t) {
+  async find(ctx, deps, formState, t) {
     const row = await charterOf(ctx, deps)
     if (!can(ctx.state.caller.ability, 'draft', 'AuditCharter', row)) throw forbidden()
-    if (row.state !== 'draft' && given.values === null) throw conflict('audit.problem.notADraft')
+    if (row.state !== 'draft' && formState.values === null) throw conflict('audit.problem.notADraft')
     return {
       name: t('audit.charter.edition', {edition: row.edition}),
       list: {label: t('audit.charter.one'), href: chartersPath},
@@ -75,8 +75,8 @@ const charter: Kind = {
       version: row.version,
     }
   },
-  async discard(tx, id, given) {
-    await discardCharterDraft(tx, id, given)
+  async discard(tx, id, input) {
+    await discardCharterDraft(tx, id, input)
     return chartersPath
   },
 }
@@ -86,14 +86,14 @@ export function draftDiscardRoutes(router: Routes, deps: Deps): void {
   for (const kind of [annualPlan, longTermPlan, charter])
     formRoute(router, {
       path: `${kind.list}/:id/removal`,
-      show: (ctx, given) => showForm(ctx, deps, kind, given),
+      show: (ctx, formState) => showForm(ctx, deps, kind, formState),
       submit: (ctx) => submit(ctx, deps, kind),
     })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, kind: Kind, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, kind: Kind, formState: FormState): Promise<void> {
   const t = wordsFor(ctx)
-  const {name, list, back, version} = await kind.find(ctx, deps, given, t)
+  const {name, list, back, version} = await kind.find(ctx, deps, formState, t)
   const words = {
     title: t('audit.discard.title'),
     lead: t('audit.discard.lead', {name}),
@@ -108,7 +108,7 @@ async function showForm(ctx: Ctx, deps: Deps, kind: Kind, given: Given): Promise
     grave: true as const,
   }
   const fields = [{name: 'reason', kind: 'textarea', label: 'audit.discard.reason', max: 2000}] as const
-  show(ctx, deps, 'form', formPage(place, fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t), formState.status)
 }
 
 /** If the form was sent twice, the draft is gone already, which is not an error. So its existence is checked later. */

@@ -2,7 +2,7 @@
 
 import type {Reader, Translate} from '#core'
 import {type DecisionTable, decisionPath, decisionsOf, type RouteTemplate} from '#services/approvals'
-import {type Crumb, formPage, type Given} from '#web'
+import {type Crumb, type FormState, formPage} from '#web'
 
 export type PaperRef = {
   href: string
@@ -37,7 +37,7 @@ export function returnedNotice([latest]: PaperRef[], isDraft: boolean, t: Transl
 type Proposed = {name: string; back: string; above: Crumb[]; routes: readonly RouteTemplate[]}
 
 /** The form: which way the paper goes, and a message to those who decide. */
-export function proposalForm({name, back, above, routes}: Proposed, given: Given, t: Translate) {
+export function proposalForm({name, back, above, routes}: Proposed, formState: FormState, t: Translate) {
   const words = {
     title: t('audit.propose.title', {name}),
     lead: t('audit.propose.lead'),
@@ -61,7 +61,7 @@ export function proposalForm({name, back, above, routes}: Proposed, given: Given
         max: 2000,
       },
     ],
-    given,
+    formState,
     t,
     {route: routes[0]?.id ?? ''},
   )

@@ -31,19 +31,19 @@ const watched = new WeakMap<Version, Watched>()
 export type Recorded = Standing & {given: Facts}
 
 /** The facts of a record as they stood on a day; null when they are impossible. */
-export function standingOf(subject: Subject, given: Facts, asOf: Day, calendar: Calendar): Recorded | null {
-  const read = readFacts(subject, given, asOf)
-  return read.ok ? {asOf, calendar, given, facts: read.facts} : null
+export function standingOf(subject: Subject, input: Facts, asOf: Day, calendar: Calendar): Recorded | null {
+  const read = readFacts(subject, input, asOf)
+  return read.ok ? {asOf, calendar, given: input, facts: read.facts} : null
 }
 
 /**
  * The first day after the check on which an event recorded ahead will have happened, which changes the facts. Null when
  * there is none.
  */
-export function nextEvent(subject: Subject, {given, asOf}: Recorded): Day | null {
+export function nextEvent(subject: Subject, {given: input, asOf}: Recorded): Day | null {
   let first: Day | null = null
   for (const [name, fact] of Object.entries(subject.facts)) {
-    const value = given[name]
+    const value = input[name]
     if (fact.type === 'date' && !fact.plan) first = earlier(first, value, asOf)
     if (fact.type === 'instant' && typeof value === 'string') first = earlier(first, bangkokDay(value), asOf)
   }

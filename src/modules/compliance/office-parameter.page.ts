@@ -2,7 +2,7 @@ import {inWords} from '#core/rules'
 import {newId} from '#lib'
 import {refusedCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
-import {formModel, type Given} from '#web'
+import {type FormState, formModel} from '#web'
 import {paths} from './addresses.ts'
 import {numberOn, numbersInForce, type Setting} from './office-parameter.ts'
 import type {Reading} from './reading.ts'
@@ -10,12 +10,18 @@ import {citationOf} from './result.page.ts'
 import type {OfficeParameterTable} from './tables.ts'
 import {parameterLabel} from './words.ts'
 
-type Shown = {setting: Setting; rows: readonly OfficeParameterTable[]; today: Day; maySet: boolean; given: Given}
+type Shown = {
+  setting: Setting
+  rows: readonly OfficeParameterTable[]
+  today: Day
+  maySet: boolean
+  formState: FormState
+}
 
 /**
  * A number that the office may set: its present value, how certain the shipped one is, earlier changes, and the form.
  */
-export function parameterPage(reading: Reading, {setting, rows, today, maySet, given}: Shown) {
+export function parameterPage(reading: Reading, {setting, rows, today, maySet, formState}: Shown) {
   const {lang, t} = reading
   const {rule, name, shipped} = setting
   const numbers = numbersInForce(rows)
@@ -42,8 +48,8 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, g
     why: saying?.why ?? null,
     citation: citationOf(rule, reading),
     can: {set: maySet},
-    form: maySet ? formOf(setting, rows.at(-1)?.version ?? 0, now, saying !== undefined, given, reading) : null,
-    refused: refusedCallout(given, t),
+    form: maySet ? formOf(setting, rows.at(-1)?.version ?? 0, now, saying !== undefined, formState, reading) : null,
+    refused: refusedCallout(formState, t),
     items: rows.toReversed().map((row) => ({
       value: row.value === null ? t('compliance.parameterPage.shippedAgain') : inWords(Number(row.value), lang),
       stretch: stretchOf(row, reading),
@@ -64,7 +70,7 @@ function stretchOf({fromDay, toDay}: OfficeParameterTable, {lang, t}: Reading): 
   return t('compliance.parameterPage.fromTo', {from, to: formatDay(toDay, lang, 'short')})
 }
 
-function formOf({name}: Setting, version: number, now: number, own: boolean, given: Given, {t}: Reading) {
+function formOf({name}: Setting, version: number, now: number, own: boolean, formState: FormState, {t}: Reading) {
   return formModel(
     {
       submission: newId(),
@@ -76,7 +82,7 @@ function formOf({name}: Setting, version: number, now: number, own: boolean, giv
           label: `compliance.parameter.${name}`,
           help: 'compliance.parameterPage.valueHelp',
         },
-        ...(own || given.values?.shipped
+        ...(own || formState.values?.shipped
           ? [{name: 'shipped', kind: 'checkbox', label: 'compliance.parameterPage.useShipped', optional: true} as const]
           : []),
         {
@@ -103,8 +109,8 @@ function formOf({name}: Setting, version: number, now: number, own: boolean, giv
         },
       ],
     },
-    given.values ?? {value: String(now)},
-    given.problems,
+    formState.values ?? {value: String(now)},
+    formState.problems,
     t,
   )
 }

@@ -1,7 +1,7 @@
 import {can, type Deps, transact} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {notFound} from '#lib'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
@@ -16,7 +16,7 @@ import {parameterLabel} from './words.ts'
 export function parameterRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/compliance/rules/:authority/:rule/parameters/:name',
-    show: (ctx, given) => showParameter(ctx, deps, given),
+    show: (ctx, formState) => showParameter(ctx, deps, formState),
     submit: (ctx) => submitParameter(ctx, deps),
   })
 }
@@ -30,7 +30,7 @@ function addressed(ctx: Ctx, deps: Deps): {setting: Setting; judged: JudgedSubje
   return {setting, judged}
 }
 
-async function showParameter(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showParameter(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {setting, judged} = addressed(ctx, deps)
   const {ability} = ctx.state.caller
   const rows = await parameterRows(deps.db, setting.rule.id)
@@ -40,9 +40,9 @@ async function showParameter(ctx: Ctx, deps: Deps, given: Given): Promise<void> 
     rows: rows.filter(({name}) => name === setting.name),
     today: deps.clock.today(),
     maySet: can(ability, 'set', 'OfficeParameter', row),
-    given,
+    formState,
   })
-  show(ctx, deps, 'compliance/parameter/show', model, given.status)
+  show(ctx, deps, 'compliance/parameter/show', model, formState.status)
 }
 
 async function submitParameter(ctx: Ctx, deps: Deps): Promise<Done> {

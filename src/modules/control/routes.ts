@@ -9,8 +9,8 @@ import {reportRoutes} from './report/report.routes.ts'
 import {reviewRoutes} from './report/review.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
-  router.get(controlPath, async (given) => {
-    const ctx = given as Ctx
+  router.get(controlPath, async (input) => {
+    const ctx = input as Ctx
     if (!canSome(ctx.state.caller.ability, 'read', assessmentSubject)) throw notFound()
     show(ctx, deps, 'control/overview', await overviewPage(deps, ctx.state.caller, wordsFor(ctx)))
   })

@@ -53,16 +53,16 @@ export function sheetOf(title: string, back: string, leaves: Leaf[], {signature,
 
 const period = (fiscalYear: number) => `สำหรับระยะเวลาดำเนินงานสิ้นสุดวันที่ ${yearEnd(fiscalYear)}`
 
-export const formFour = (name: string, given: Components & {fiscalYear: number}): Leaf => ({
+export const formFour = (name: string, input: Components & {fiscalYear: number}): Leaf => ({
   form: 'แบบ ปค.4',
-  head: [name, 'รายงานการประเมินองค์ประกอบของการควบคุมภายใน', period(given.fiscalYear)],
+  head: [name, 'รายงานการประเมินองค์ประกอบของการควบคุมภายใน', period(input.fiscalYear)],
   blocks: [
     table(
       ['องค์ประกอบของการควบคุมภายใน', 'ผลการประเมิน/ข้อสรุป'],
-      fiveComponents.map((component) => [thai(`field.${component}`), given[component]]),
+      fiveComponents.map((component) => [thai(`field.${component}`), input[component]]),
     ),
     heading('ผลการประเมินโดยรวม'),
-    ...lines(given.conclusion),
+    ...lines(input.conclusion),
   ],
 })
 

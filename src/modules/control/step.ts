@@ -59,7 +59,7 @@ export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, for
   const key = (word: string) => `control.step.${name}.${word}`
   formRoute(router, {
     path,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const t = wordsFor(ctx)
       const {record, fields = [], values, version, words} = await form(await find(ctx), t, ctx)
       const place = {
@@ -71,7 +71,7 @@ export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, for
         back: record?.href ?? controlPath,
         ...(version === undefined ? {} : {version}),
       }
-      show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+      show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
     },
     async submit(ctx) {
       const [it, {body}] = [await find(ctx), ctx.state]

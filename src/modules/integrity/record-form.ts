@@ -89,10 +89,10 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
     const words = `${of.words}.form.${name}`
     formRoute(router, {
       path: `${of.address(':id')}/${name}`,
-      async show(ctx, given) {
+      async show(ctx, formState) {
         const [row, t] = [await rowAsked(of, ctx, deps), wordsFor(ctx)]
         if (!can(ctx.state.caller.ability, form.action, of.subject, row)) throw forbidden()
-        if (given.values === null && !form.isOpen(row)) throw conflict('gift.problem.movedOn')
+        if (formState.values === null && !form.isOpen(row)) throw conflict('gift.problem.movedOn')
         const place = {
           title: t(`${words}.title`),
           above: of.above(row, t),
@@ -103,8 +103,14 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
           version: row.version,
         }
         const values: FormValues =
-          form.today && given.values === null ? {[form.today]: typedDay(deps.clock.today())} : {}
-        show(ctx, deps, 'form', formPage(place, await form.fields(row, t, deps), given, t, values), given.status)
+          form.today && formState.values === null ? {[form.today]: typedDay(deps.clock.today())} : {}
+        show(
+          ctx,
+          deps,
+          'form',
+          formPage(place, await form.fields(row, t, deps), formState, t, values),
+          formState.status,
+        )
       },
       async submit(ctx) {
         const location = await transact(deps, callerOf(ctx), async (tx) => {

@@ -1,7 +1,7 @@
 import {type Deps, langs, type Translate} from '#core'
 import {newId} from '#lib'
 import {cleanText} from '#thai'
-import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formModel, wordsFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import type {Account} from './account.store.ts'
 import {refusedNotice} from './form-page.ts'
@@ -16,9 +16,9 @@ const nameField: FieldDefinition = {
 }
 
 /** `GET /accounts/new`; `?official=` names an official the account is for. */
-export async function newAccountPage(ctx: Ctx, deps: Deps, given: Given) {
+export async function newAccountPage(ctx: Ctx, deps: Deps, formState: FormState) {
   const t = wordsFor(ctx)
-  const asked = given.values ? given.values.officialId : ctx.query.official
+  const asked = formState.values ? formState.values.officialId : ctx.query.official
   const person = typeof asked === 'string' && asked !== '' ? await personById(deps.db, asked) : null
   const fields: FieldDefinition[] = [
     {
@@ -38,14 +38,14 @@ export async function newAccountPage(ctx: Ctx, deps: Deps, given: Given) {
       options: langs.map((lang) => ({value: lang, label: t(`layout.language.${lang}`)})),
     },
   ]
-  const values = given.values ?? {lang: 'th', name: person?.name ?? ''}
+  const values = formState.values ?? {lang: 'th', name: person?.name ?? ''}
   return {
     title: t('identity.account.new'),
     crumbs: [accountsCrumb(t), {label: t('identity.account.new'), href: null}],
-    form: formModel({fields, submission: newId()}, values, given.problems, t),
+    form: formModel({fields, submission: newId()}, values, formState.problems, t),
     person,
     submit: t('identity.account.newSubmit'),
-    refused: refusedNotice(given, t),
+    refused: refusedNotice(formState, t),
   }
 }
 
@@ -56,7 +56,7 @@ const accountCrumbs = ({id, name}: Account, title: string, t: Translate) => [
 ]
 
 /** `GET /accounts/:id/edit`. After a conflict it shows the other person's version of the name beside what was typed. */
-export function renamePage(ctx: Ctx, account: Account, given: Given) {
+export function renamePage(ctx: Ctx, account: Account, formState: FormState) {
   const t = wordsFor(ctx)
   const title = t('identity.account.rename')
   return {
@@ -67,16 +67,16 @@ export function renamePage(ctx: Ctx, account: Account, given: Given) {
     submit: t('form.save'),
     form: formModel(
       {fields: [nameField], submission: newId(), version: account.version},
-      given.values ?? {name: account.name},
-      given.problems,
+      formState.values ?? {name: account.name},
+      formState.problems,
       t,
     ),
-    refused: refusedNotice(given, t, [{text: t('identity.account.theirs', {name: account.name}), href: null}]),
+    refused: refusedNotice(formState, t, [{text: t('identity.account.theirs', {name: account.name}), href: null}]),
   }
 }
 
 /** `GET /accounts/:id/person?q=`: officials found by name, to tie the account to one of them. */
-export async function personPage(ctx: Ctx, deps: Deps, account: Account, given: Given) {
+export async function personPage(ctx: Ctx, deps: Deps, account: Account, formState: FormState) {
   const t = wordsFor(ctx)
   const title = t('identity.account.tie')
   const q = typeof ctx.query.q === 'string' ? cleanText(ctx.query.q).slice(0, 100) : ''
@@ -103,12 +103,12 @@ export async function personPage(ctx: Ctx, deps: Deps, account: Account, given: 
     asked: q !== '',
     people: found.map((person) => ({...person, tie: person.accountName === null ? button(person.id) : null})),
     empty: {why: t('identity.account.personNone', {q}), todo: t('identity.account.personNoneTodo'), action: null},
-    refused: refusedNotice({refused: given.problems[0]?.message ?? given.refused}, t),
+    refused: refusedNotice({refused: formState.problems[0]?.message ?? formState.refused}, t),
   }
 }
 
 /** `GET /accounts/:id/closure`: what closing the account means, and the field for the reason. */
-export function closurePage(ctx: Ctx, account: Account, given: Given) {
+export function closurePage(ctx: Ctx, account: Account, formState: FormState) {
   const t = wordsFor(ctx)
   const title = t('identity.account.close')
   const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
@@ -119,7 +119,7 @@ export function closurePage(ctx: Ctx, account: Account, given: Given) {
     action: `/accounts/${account.id}/closure`,
     back: `/accounts/${account.id}`,
     submit: t('identity.account.closeSubmit'),
-    form: formModel({fields: [reason], submission: newId()}, given.values ?? {}, given.problems, t),
-    refused: refusedNotice(given, t),
+    form: formModel({fields: [reason], submission: newId()}, formState.values ?? {}, formState.problems, t),
+    refused: refusedNotice(formState, t),
   }
 }

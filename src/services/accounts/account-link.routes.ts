@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, type Done, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FormState, formModel, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {tokenPattern} from './account-link.ts'
 import {inLanguage, passwordFields, refusedNotice, sent} from './form-page.ts'
@@ -14,10 +14,10 @@ import {browserOf, giveSession} from './session-cookie.ts'
 export function accountLinkRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/links/:token',
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const link = await usableLink(deps, tokenOf(ctx))
       if (ctx.query.lang === undefined) ctx.state.lang = link.lang
-      show(ctx, deps, 'accounts/account-link/form', linkPage(ctx, link, given), given.status)
+      show(ctx, deps, 'accounts/account-link/form', linkPage(ctx, link, formState), formState.status)
     },
     submit: (ctx) => submitPassword(ctx, deps),
   })
@@ -39,7 +39,11 @@ async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location: '/', said: {key: 'identity.password.set'}}
 }
 
-function linkPage(ctx: Ctx, {accountName, name, expiresAt}: Awaited<ReturnType<typeof usableLink>>, given: Given) {
+function linkPage(
+  ctx: Ctx,
+  {accountName, name, expiresAt}: Awaited<ReturnType<typeof usableLink>>,
+  formState: FormState,
+) {
   const t = wordsFor(ctx)
   return {
     title: t('identity.link.title'),
@@ -47,8 +51,8 @@ function linkPage(ctx: Ctx, {accountName, name, expiresAt}: Awaited<ReturnType<t
     accountName,
     name,
     expiresAt,
-    form: formModel({fields: passwordFields('first'), submission: null}, {}, given.problems, t),
+    form: formModel({fields: passwordFields('first'), submission: null}, {}, formState.problems, t),
     action: inLanguage(ctx, ctx.path),
-    refused: refusedNotice(given, t),
+    refused: refusedNotice(formState, t),
   }
 }

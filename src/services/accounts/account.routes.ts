@@ -22,9 +22,9 @@ export function accountRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/accounts/new',
     action: '/accounts',
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       administers(ctx)
-      show(ctx, deps, 'accounts/account/form', await newAccountPage(ctx, deps, given), given.status)
+      show(ctx, deps, 'accounts/account/form', await newAccountPage(ctx, deps, formState), formState.status)
     },
     submit: (ctx) => submitNew(ctx, deps),
   })
@@ -42,17 +42,17 @@ function changeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/accounts/:id/edit',
     action: '/accounts/:id',
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const account = await accountOf(ctx, deps, 'change')
-      show(ctx, deps, 'accounts/account/edit', renamePage(ctx, account, given), given.status)
+      show(ctx, deps, 'accounts/account/edit', renamePage(ctx, account, formState), formState.status)
     },
     submit: (ctx) => act(ctx, deps, accountChange, renameAccount, 'identity.account.said.renamed'),
   })
   formRoute(router, {
     path: '/accounts/:id/person',
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const account = await accountOf(ctx, deps, 'tie')
-      show(ctx, deps, 'accounts/account/person', await personPage(ctx, deps, account, given), given.status)
+      show(ctx, deps, 'accounts/account/person', await personPage(ctx, deps, account, formState), formState.status)
     },
     submit: (ctx) => act(ctx, deps, accountTie, tieAccount, 'identity.account.said.tied'),
   })
@@ -61,9 +61,9 @@ function changeRoutes(router: Routes, deps: Deps): void {
 function stateRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/accounts/:id/closure',
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const account = await accountOf(ctx, deps, 'close')
-      show(ctx, deps, 'accounts/account/closure', closurePage(ctx, account, given), given.status)
+      show(ctx, deps, 'accounts/account/closure', closurePage(ctx, account, formState), formState.status)
     },
     submit: (ctx) => act(ctx, deps, accountClosure, closeAccount, 'identity.account.said.closed'),
   })

@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {newId, notFound} from '#lib'
-import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formModel, wordsFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {linksToConfirm} from './account-link.store.ts'
 import {linkState} from './account-link.ts'
@@ -103,7 +103,7 @@ export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
 }
 
 /** The form for refusing a new password, with its reason. */
-export function linkReasonPage(ctx: Ctx, link: AccountLinkTable, given: Given) {
+export function linkReasonPage(ctx: Ctx, link: AccountLinkTable, formState: FormState) {
   const t = wordsFor(ctx)
   const title = t('identity.link.refusal.title')
   const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
@@ -120,10 +120,10 @@ export function linkReasonPage(ctx: Ctx, link: AccountLinkTable, given: Given) {
     submit: t('identity.link.refusal.submit'),
     form: formModel(
       {fields: [reason], submission: newId(), version: link.version},
-      given.values ?? {},
-      given.problems,
+      formState.values ?? {},
+      formState.problems,
       t,
     ),
-    refused: refusedNotice(given, t),
+    refused: refusedNotice(formState, t),
   }
 }

@@ -28,8 +28,14 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: '/accounts/links/:id/refusal',
-    show: async (ctx, given) =>
-      show(ctx, deps, 'accounts/role-grant/reason', linkReasonPage(ctx, await linkOf(ctx, deps), given), given.status),
+    show: async (ctx, formState) =>
+      show(
+        ctx,
+        deps,
+        'accounts/role-grant/reason',
+        linkReasonPage(ctx, await linkOf(ctx, deps), formState),
+        formState.status,
+      ),
     submit: (ctx) => decide(ctx, deps, grantRefusal, refuseLink, 'refused'),
   })
 }

@@ -1,7 +1,7 @@
 // What the forms of identity share.
 
 import type {Translate} from '#core'
-import type {Ctx, FieldDefinition, Given} from '#web'
+import type {Ctx, FieldDefinition, FormState} from '#web'
 
 /** An address in the language of this page: nobody is signed in whose own choice would be known. */
 export const inLanguage = (ctx: Ctx, path: string): string => (ctx.state.lang === 'en' ? `${path}?lang=en` : path)
@@ -31,7 +31,7 @@ export const sent = (ctx: Ctx, name: string): string => {
 
 /** Why the form was refused, as a notice above it. */
 export const refusedNotice = (
-  {refused}: Pick<Given, 'refused'>,
+  {refused}: Pick<FormState, 'refused'>,
   t: Translate,
   more: {text: string; href: null}[] = [],
 ) => (refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: more} : null)

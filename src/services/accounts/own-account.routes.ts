@@ -5,9 +5,9 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formModel,
   formRoute,
-  type Given,
   keepLang,
   panelsOf,
   type Routes,
@@ -36,8 +36,8 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, '/account', (ctx) => submitSettings(ctx, deps))
   formRoute(router, {
     path: '/account/password',
-    show: async (ctx, given) =>
-      show(ctx, deps, 'accounts/own-account/password', await passwordPage(ctx, deps, given), given.status),
+    show: async (ctx, formState) =>
+      show(ctx, deps, 'accounts/own-account/password', await passwordPage(ctx, deps, formState), formState.status),
     submit: (ctx) => sayingHowLong(ctx, () => submitPassword(ctx, deps)),
   })
 }
@@ -114,7 +114,7 @@ async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location: '/account', said: {key: 'identity.password.changed'}}
 }
 
-async function passwordPage(ctx: Ctx, deps: Deps, given: Given) {
+async function passwordPage(ctx: Ctx, deps: Deps, formState: FormState) {
   const t = wordsFor(ctx)
   const {accountName} = await ownAccount(ctx, deps)
   const old = {
@@ -131,7 +131,7 @@ async function passwordPage(ctx: Ctx, deps: Deps, given: Given) {
     ],
     accountName,
     submit: t('identity.password.change'),
-    form: formModel({fields: [old, ...passwordFields('another')], submission: newId()}, {}, given.problems, t),
-    refused: refusedNotice(given, t),
+    form: formModel({fields: [old, ...passwordFields('another')], submission: newId()}, {}, formState.problems, t),
+    refused: refusedNotice(formState, t),
   }
 }

@@ -1,7 +1,7 @@
 import type {Deps, Role} from '#core'
 import {newId} from '#lib'
 import {formatDay} from '#thai'
-import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formModel, wordsFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import type {Account} from './account.store.ts'
 import {refusedNotice} from './form-page.ts'
@@ -12,7 +12,7 @@ import {grantedRoles, isPowerful} from './role-grant.ts'
 import type {RoleGrantTable} from './tables.ts'
 
 /** `GET /accounts/:id/grants/new`: which role, where, how long, and why. */
-export async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, given: Given) {
+export async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, formState: FormState) {
   const {lang} = ctx.state
   const t = wordsFor(ctx)
   const title = t('identity.grant.new')
@@ -48,7 +48,7 @@ export async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, given
       rows: 3,
     },
   ]
-  const values = given.values ?? {fromDay: formatDay(deps.clock.today(), lang, 'numeric')}
+  const values = formState.values ?? {fromDay: formatDay(deps.clock.today(), lang, 'numeric')}
   return {
     title,
     crumbs: [accountsCrumb(t), {label: account.name, href: `/accounts/${account.id}`}, {label: title, href: null}],
@@ -58,8 +58,8 @@ export async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, given
     lead: t('identity.grant.newLead', {name: account.name}),
     person: person ? {name: person.name, unit: person.unit} : null,
     held,
-    form: formModel({fields, submission: newId()}, values, given.problems, t),
-    refused: refusedNotice(given, t),
+    form: formModel({fields, submission: newId()}, values, formState.problems, t),
+    refused: refusedNotice(formState, t),
   }
 }
 
@@ -69,7 +69,7 @@ export async function reasonPage(
   deps: Deps,
   grant: RoleGrantTable,
   verb: 'refusal' | 'revocation',
-  given: Given,
+  formState: FormState,
 ) {
   const t = wordsFor(ctx)
   const [row] = await grantRows(deps, ctx.state.caller.ability, [grant], ctx.state.lang)
@@ -88,10 +88,10 @@ export async function reasonPage(
     submit: t(`identity.grant.${verb}.submit`),
     form: formModel(
       {fields: [reason], submission: newId(), version: grant.version},
-      given.values ?? {},
-      given.problems,
+      formState.values ?? {},
+      formState.problems,
       t,
     ),
-    refused: refusedNotice(given, t),
+    refused: refusedNotice(formState, t),
   }
 }

@@ -16,9 +16,9 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/accounts/:id/grants/new',
     action: '/accounts/:id/grants',
-    show: async (ctx, given) => {
-      const page = await newGrantPage(ctx, deps, await grantee(ctx, deps), given)
-      show(ctx, deps, 'accounts/role-grant/form', page, given.status)
+    show: async (ctx, formState) => {
+      const page = await newGrantPage(ctx, deps, await grantee(ctx, deps), formState)
+      show(ctx, deps, 'accounts/role-grant/form', page, formState.status)
     },
     submit: (ctx) => submitGrant(ctx, deps),
   })
@@ -31,17 +31,17 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: '/accounts/grants/:id/refusal',
-    show: async (ctx, given) => {
-      const page = await reasonPage(ctx, deps, await grantOf(ctx, deps, 'confirm'), 'refusal', given)
-      show(ctx, deps, 'accounts/role-grant/reason', page, given.status)
+    show: async (ctx, formState) => {
+      const page = await reasonPage(ctx, deps, await grantOf(ctx, deps, 'confirm'), 'refusal', formState)
+      show(ctx, deps, 'accounts/role-grant/reason', page, formState.status)
     },
     submit: (ctx) => decide(ctx, deps, grantRefusal, refuseGrant, 'refused'),
   })
   formRoute(router, {
     path: '/accounts/grants/:id/revocation',
-    show: async (ctx, given) => {
-      const page = await reasonPage(ctx, deps, await grantOf(ctx, deps, 'revoke'), 'revocation', given)
-      show(ctx, deps, 'accounts/role-grant/reason', page, given.status)
+    show: async (ctx, formState) => {
+      const page = await reasonPage(ctx, deps, await grantOf(ctx, deps, 'revoke'), 'revocation', formState)
+      show(ctx, deps, 'accounts/role-grant/reason', page, formState.status)
     },
     submit: (ctx) => decide(ctx, deps, grantRefusal, revokeGrant, 'revoked'),
   })

@@ -4,9 +4,9 @@ import {notFound, Refusal} from '#lib'
 import {
   type Ctx,
   type Done,
+  type FormState,
   formModel,
   formRoute,
-  type Given,
   type Routes,
   type State,
   show,
@@ -43,9 +43,9 @@ export function setupRoutes(router: Routes, deps: Deps): void {
   const isSetUp = knowsOnceSetUp(deps)
   formRoute(router, {
     path: '/setup',
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       if (await isSetUp()) throw notFound()
-      show(ctx, deps, 'accounts/setup/form', setupPage(ctx, given), given.status)
+      show(ctx, deps, 'accounts/setup/form', setupPage(ctx, formState), formState.status)
     },
     submit: async (ctx) => {
       if (await isSetUp()) throw notFound()
@@ -71,7 +71,7 @@ async function submitSetup(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location: '/', said: {key: 'identity.setup.done'}, created: true}
 }
 
-function setupPage(ctx: Ctx, given: Given) {
+function setupPage(ctx: Ctx, formState: FormState) {
   const t = wordsFor(ctx)
   const form = formModel(
     {
@@ -106,7 +106,7 @@ function setupPage(ctx: Ctx, given: Given) {
       submission: null,
     },
     {code: sent(ctx, 'code'), accountName: sent(ctx, 'accountName'), name: sent(ctx, 'name')},
-    given.problems,
+    formState.problems,
     t,
   )
   return {
@@ -114,7 +114,7 @@ function setupPage(ctx: Ctx, given: Given) {
     crumbs: [],
     form,
     action: inLanguage(ctx, '/setup'),
-    refused: refusedNotice(given, t),
+    refused: refusedNotice(formState, t),
     restore: inLanguage(ctx, '/setup/restore'),
   }
 }

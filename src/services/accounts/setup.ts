@@ -23,8 +23,8 @@ export function setupCode(keys: Pick<Keys, 'index'>): string {
 /** Compares what was typed, ignoring case and dashes. */
 export function isSetupCode(keys: Pick<Keys, 'index'>, typed: string): boolean {
   const plain = (code: string) => code.toUpperCase().replace(/[^0-9A-Z]/g, '')
-  const [given, right] = [plain(typed), plain(setupCode(keys))].map((code) => Buffer.from(code.padEnd(10).slice(0, 40)))
-  return given !== undefined && right !== undefined && given.length === right.length && timingSafeEqual(given, right)
+  const [input, right] = [plain(typed), plain(setupCode(keys))].map((code) => Buffer.from(code.padEnd(10).slice(0, 40)))
+  return input !== undefined && right !== undefined && input.length === right.length && timingSafeEqual(input, right)
 }
 
 export const setupForm = z.object({

@@ -6,9 +6,9 @@ import {
   type Done,
   doorsOf,
   type FieldDefinition,
+  type FormState,
   formModel,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -27,11 +27,11 @@ import {admitPassword, signOnOffer} from './sign-on/offer.ts'
 export function signInRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/sign-in',
-    show: async (ctx, given) => {
-      if (ctx.state.account && given.status === 200) return ctx.redirect(localPath(ctx.query.to))
-      if (ctx.state.sessionAtGate && given.status === 200)
+    show: async (ctx, formState) => {
+      if (ctx.state.account && formState.status === 200) return ctx.redirect(localPath(ctx.query.to))
+      if (ctx.state.sessionAtGate && formState.status === 200)
         return ctx.redirect(leadingTo(paths.proof, localPath(ctx.query.to)))
-      show(ctx, deps, 'accounts/sign-in/form', await signInPage(ctx, deps, given), given.status)
+      show(ctx, deps, 'accounts/sign-in/form', await signInPage(ctx, deps, formState), formState.status)
     },
     submit: (ctx) => sayingHowLong(ctx, () => submitSignIn(ctx, deps)),
   })
@@ -74,11 +74,11 @@ function whyAsked(ctx: Ctx) {
   return why ? refusedNotice({refused: {key: `identity.signIn.${why}`}}, wordsFor(ctx)) : null
 }
 
-async function signInPage(ctx: Ctx, deps: Deps, given: Given) {
+async function signInPage(ctx: Ctx, deps: Deps, formState: FormState) {
   const t = wordsFor(ctx)
-  const accountName = given.values?.accountName ?? ''
-  const form = formModel({fields: signInFields, submission: null}, {accountName}, given.problems, t)
-  const to = localPath(given.values ? given.values.to : ctx.query.to)
+  const accountName = formState.values?.accountName ?? ''
+  const form = formModel({fields: signInFields, submission: null}, {accountName}, formState.problems, t)
+  const to = localPath(formState.values ? formState.values.to : ctx.query.to)
   const signOn = await signOnOffer(deps, to)
   const doors = []
   for (const {under, label, isOpen} of doorsOf(deps))
@@ -91,9 +91,9 @@ async function signInPage(ctx: Ctx, deps: Deps, given: Given) {
     action: inLanguage(ctx, '/sign-in'),
     to,
     signOn,
-    refused: refusedNotice(given, t),
-    why: given.values ? null : whyAsked(ctx),
-    folded: (deps.config.demo || signOn?.only === true) && given.values === null,
+    refused: refusedNotice(formState, t),
+    why: formState.values ? null : whyAsked(ctx),
+    folded: (deps.config.demo || signOn?.only === true) && formState.values === null,
     demo: deps.config.demo ? await demoPeople(deps, t) : null,
   }
 }

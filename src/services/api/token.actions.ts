@@ -12,7 +12,7 @@ export type MadeToken = {id: string; secret: string}
  * People make tokens only for themselves. One from the command line stands on its owner's first page until he has seen it.
  * @throws Refusal forbidden; conflict: the account is closed, has enough of them, or lacks a second factor that is due
  */
-export async function makeToken(tx: Tx, deps: Deps, accountId: string, given: TokenInput): Promise<MadeToken> {
+export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: TokenInput): Promise<MadeToken> {
   const owner = await accountById(tx.db, accountId)
   if (!owner) throw notFound()
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
@@ -24,9 +24,9 @@ export async function makeToken(tx: Tx, deps: Deps, accountId: string, given: To
     tx,
     'make',
     {
-      ...given,
+      ...input,
       accountId,
-      areas: JSON.stringify([...new Set(given.areas)]),
+      areas: JSON.stringify([...new Set(input.areas)]),
       tokenHash: hashToken(secret),
       knownAt: tx.actor.accountId === accountId ? tx.now : null,
     },

@@ -8,9 +8,9 @@ import {
   callerOf,
   confirmButton,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -40,7 +40,7 @@ export function tokenRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: formPath,
     action: tokensPath,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => submit(ctx, deps),
   })
   actionRoute(router, `${tokensPath}/:id/revocation`, async (ctx) => {
@@ -106,7 +106,7 @@ function itemOf(row: TokenTable, today: Day, t: Translate) {
 }
 
 /** A token outlives the session and passes no gate, so it needs as fresh a proof as a change of factors. */
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit, formPath))
   const t = wordsFor(ctx)
@@ -120,27 +120,27 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   ]
   const place = {title: t('token.add'), above: above(t), lead: t('token.limits'), verb: t('token.add')}
   const usual = {access: 'read', lastDay: formatDay(usualLastDay(deps.clock.today()), ctx.state.lang, 'numeric')}
-  const page = formPage({...place, action: tokensPath, back: tokensPath}, fields, given, t, usual)
-  show(ctx, deps, 'form', page, given.status)
+  const page = formPage({...place, action: tokensPath, back: tokensPath}, fields, formState, t, usual)
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 /** The secret is in this answer alone: a form that is sent again leads to the list. */
 async function submit(ctx: Ctx, deps: Deps): Promise<null> {
   await freshVisitOf(ctx, deps, formPath)
-  const given = readForm(tokenInput(areasOf(deps.modules), deps.clock.today()), ctx.state.body)
+  const input = readForm(tokenInput(areasOf(deps.modules), deps.clock.today()), ctx.state.body)
   const made: Partial<MadeToken> = {}
   await transact(deps, callerOf(ctx), async (tx) => {
-    Object.assign(made, await makeToken(tx, deps, ownerOf(ctx).id, given))
+    Object.assign(made, await makeToken(tx, deps, ownerOf(ctx).id, input))
     return tokensPath
   })
   const t = wordsFor(ctx)
-  const title = t('token.made', {name: given.name})
+  const title = t('token.made', {name: input.name})
   const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensPath}
   show(
     ctx,
     deps,
     'api/made',
-    {...place, ...given, id: made.id, token: made.secret, examples: examplesFor(ctx, deps)},
+    {...place, ...input, id: made.id, token: made.secret, examples: examplesFor(ctx, deps)},
     201,
   )
   return null

@@ -117,18 +117,18 @@ type OnPaper = Signature & {signer: string; signedOn: Day}
  * @throws Refusal invalid when the day lies in the future or before the paper came there, or when the signer was not
  * entitled on that day
  */
-export async function recordOnPaper(tx: Tx, deps: Deps, id: string, given: OnPaper): Promise<DecisionTable> {
-  const found = await atStep(tx, id, given.version, 'record')
-  const problems = signatureProblems(given, found.step)
+export async function recordOnPaper(tx: Tx, deps: Deps, id: string, input: OnPaper): Promise<DecisionTable> {
+  const found = await atStep(tx, id, input.version, 'record')
+  const problems = signatureProblems(input, found.step)
   const earliest = found.step.sinceOn ?? found.decision.proposedOn
-  if (given.signedOn < earliest)
+  if (input.signedOn < earliest)
     problems.push({field: 'signedOn', message: {key: 'decision.problem.beforeProposal', values: {day: earliest}}})
-  if (given.signedOn > tx.today) problems.push({field: 'signedOn', message: {key: 'decision.problem.notYet'}})
+  if (input.signedOn > tx.today) problems.push({field: 'signedOn', message: {key: 'decision.problem.notYet'}})
   if (problems.length > 0) throw invalid(problems)
-  const able = await entitled(deps, tx.db, found.step, given.signedOn)
-  const signer = able.find(({accountId}) => accountId === given.signer)
+  const able = await entitled(deps, tx.db, found.step, input.signedOn)
+  const signer = able.find(({accountId}) => accountId === input.signer)
   if (!signer) throw invalidField('signer', 'decision.problem.notEntitled')
-  await settle(tx, deps, found, given, {signer, signedOn: given.signedOn, onPaper: true})
+  await settle(tx, deps, found, input, {signer, signedOn: input.signedOn, onPaper: true})
   return found.decision
 }
 

@@ -6,7 +6,7 @@ import type {Note} from '#services/documents'
 import type {TimelineEvent} from '#services/history'
 import {linePath} from '#services/notifications'
 import {type Day, daysBetween} from '#thai'
-import {type FieldDefinition, formModel, type Given, type Panel} from '#web'
+import {type FieldDefinition, type FormState, formModel, type Panel} from '#web'
 import {contentOf, currentRound, currentStep, decisionPath, decisionsPath, outcomesOf} from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import {shownDocument} from './paper.ts'
@@ -157,11 +157,11 @@ type Read = {
   panels: Panel[]
   since: Note[]
   history: {events: TimelineEvent[]; all: string | null}
-  given: Given
+  formState: FormState
 }
 
 export function decisionPage(read: Read, today: Day, t: Translate) {
-  const {decision, steps, able, mine, may, given} = read
+  const {decision, steps, able, mine, may, formState} = read
   const step = currentStep(steps)
   const path = decisionPath(decision.id)
   const items = stepItems({steps, able, readable: decision.readable}, today, t)
@@ -185,14 +185,14 @@ export function decisionPage(read: Read, today: Day, t: Translate) {
     steps: items,
     sign,
     next: read.next,
-    refused: given.refused && {
+    refused: formState.refused && {
       tone: 'attention',
-      title: t(given.refused.key, given.refused.values),
-      text: typedIn(given.values) ? t('decision.typedKept') : null,
+      title: t(formState.refused.key, formState.refused.values),
+      text: typedIn(formState.values) ? t('decision.typedKept') : null,
       items: [],
     },
     // keeps what was typed in a form that is no longer shown
-    typed: given.refused && !sign ? (typedIn(given.values) ?? null) : null,
+    typed: formState.refused && !sign ? (typedIn(formState.values) ?? null) : null,
     // to the list: the address of a paper may be a secret
     line: may.recall || may.record ? linePath('paper', decisionsPath) : null,
     recall: may.recall ? `${path}/recall` : null,
@@ -205,9 +205,9 @@ export function decisionPage(read: Read, today: Day, t: Translate) {
   }
 }
 
-const typedIn = (values: Given['values']) => [values?.words, values?.reason].flat().find(Boolean)
+const typedIn = (values: FormState['values']) => [values?.words, values?.reason].flat().find(Boolean)
 
-function signForm(mine: Entitled, step: DecisionStepTable, {decision, steps, given}: Read, t: Translate) {
+function signForm(mine: Entitled, step: DecisionStepTable, {decision, steps, formState}: Read, t: Translate) {
   const labels = {outcome: `decision.form.${step.kind}`, words: 'decision.form.words'}
   const fields = signatureFields(step, steps, labels, t)
   const definition = {fields, submission: newId(), version: decision.version}
@@ -216,6 +216,6 @@ function signForm(mine: Entitled, step: DecisionStepTable, {decision, steps, giv
     capacity: mine.mandate ? t(`decision.signAs.${mine.mandate.kind}`, {position: mine.mandate.position}) : null,
     title: t(`decision.signTitle.${step.kind}`, {post: t(`decision.office.${step.office}`)}),
     go: t(`decision.go.${step.kind}`),
-    form: formModel(definition, given.values ?? usualAnswer, given.problems, t),
+    form: formModel(definition, formState.values ?? usualAnswer, formState.problems, t),
   }
 }

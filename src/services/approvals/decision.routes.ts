@@ -7,8 +7,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   type Panel,
   panelsOf,
   type Routes,
@@ -47,17 +47,17 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: one,
     action: `${one}/signature`,
-    show: (ctx, given) => showPaper(ctx, deps, given),
+    show: (ctx, formState) => showPaper(ctx, deps, formState),
     submit: (ctx) => signOne(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/paper`,
-    show: (ctx, given) => showPaperForm(ctx, deps, given),
+    show: (ctx, formState) => showPaperForm(ctx, deps, formState),
     submit: (ctx) => recordPaper(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/recall`,
-    show: (ctx, given) => showRecall(ctx, deps, given),
+    show: (ctx, formState) => showRecall(ctx, deps, formState),
     submit: (ctx) => takeBack(ctx, deps),
   })
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
@@ -77,7 +77,7 @@ async function besidePaper(ctx: Ctx, deps: Deps, kind: PaperKind, id: string): P
   return text ? [{view: 'partials/callout', model: {tone: 'info', title: null, text, items: []}}, ...panels] : panels
 }
 
-async function showPaper(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showPaper(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {caller, lang} = ctx.state
   const t = wordsFor(ctx)
   const decision = await paperOf(ctx, deps)
@@ -106,14 +106,14 @@ async function showPaper(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       panels: kind && decision.state === 'open' ? await besidePaper(ctx, deps, kind, decision.subjectId) : [],
       since: await sinceDecided(ctx, deps, decision),
       history: await timelineFor(deps, caller, 'Decision', decision.id, lang),
-      given,
+      formState,
     },
     today,
     t,
   )
   if (mine && !(await hasRead(deps.db, mine.accountId, [decision.id])).has(decision.id))
     await recordSeen(deps, caller, (tx) => noteReading(tx, decision))
-  show(ctx, deps, 'approvals/paper/show', page, given.status)
+  show(ctx, deps, 'approvals/paper/show', page, formState.status)
 }
 
 async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
@@ -130,23 +130,23 @@ async function signOne(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'decision.said.signed'}}
 }
 
-async function showPaperForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showPaperForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const decision = await paperOf(ctx, deps)
   const steps = await stepsOf(deps.db, decision.id)
   const step = currentStep(steps)
-  if (!step || !can(ctx.state.caller.ability, 'record', 'DecisionStep', step)) return noMore(ctx, deps, given)
+  if (!step || !can(ctx.state.caller.ability, 'record', 'DecisionStep', step)) return noMore(ctx, deps, formState)
   const able = await entitledSince(deps, deps.db, step, deps.clock.today())
-  const page = paperForm({decision, step, steps, able}, given, wordsFor(ctx))
-  show(ctx, deps, 'form', page, given.status)
+  const page = paperForm({decision, step, steps, able}, formState, wordsFor(ctx))
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 /**
  * Answers a form that somebody else overtook with the paper as it is now, and with what was typed. @throws Refusal
  * forbidden
  */
-function noMore(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  if (!given.refused) throw forbidden()
-  return showPaper(ctx, deps, given)
+function noMore(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  if (!formState.refused) throw forbidden()
+  return showPaper(ctx, deps, formState)
 }
 
 async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -154,9 +154,9 @@ async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
   const upload = ctx.state.uploads.find(({field}) => field === 'scan')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const missing = upload ? [] : [{field: 'scan', message: {key: 'decision.problem.scan'}}]
-    const given = readForm(newPaperSignature, ctx.state.body, missing)
+    const input = readForm(newPaperSignature, ctx.state.body, missing)
     if (!upload) throw invalid(missing)
-    const decision = await recordOnPaper(tx, deps, id, given)
+    const decision = await recordOnPaper(tx, deps, id, input)
     await storeFile(tx, {
       name: upload.name,
       bytes: upload.bytes,
@@ -172,11 +172,11 @@ async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'decision.said.recorded'}}
 }
 
-async function showRecall(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showRecall(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const decision = await paperOf(ctx, deps)
   if (decision.state !== 'open' || !can(ctx.state.caller.ability, 'recall', 'Decision', decision))
-    return noMore(ctx, deps, given)
-  show(ctx, deps, 'form', recallForm(decision, given, wordsFor(ctx)), given.status)
+    return noMore(ctx, deps, formState)
+  show(ctx, deps, 'form', recallForm(decision, formState, wordsFor(ctx)), formState.status)
 }
 
 async function takeBack(ctx: Ctx, deps: Deps): Promise<Done> {

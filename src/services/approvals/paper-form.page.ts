@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {type Known, signatureFields, usualAnswer} from './decision.page.ts'
 import {decisionPath, decisionsPath} from './decision.ts'
 import type {Entitled} from './entitled.ts'
@@ -13,9 +13,9 @@ function page(
   decision: Known,
   fields: FieldDefinition[],
   action: string,
-  given: Given,
+  formState: FormState,
   t: Translate,
-  values: Given['values'] = usualAnswer,
+  values: FormState['values'] = usualAnswer,
 ) {
   const back = decisionPath(decision.id)
   const above = [
@@ -26,7 +26,7 @@ function page(
   return formPage(
     {...words, above, action: `${back}/${action}`, back, version: decision.version},
     fields,
-    given,
+    formState,
     t,
     values,
   )
@@ -35,7 +35,7 @@ function page(
 /** `able`: everybody who could sign on some day since the paper came there. */
 export function paperForm(
   read: {decision: Known; step: DecisionStepTable; steps: DecisionStepTable[]; able: Entitled[]},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const {decision, step, steps, able} = read
@@ -63,18 +63,18 @@ export function paperForm(
   ]
   const [only] = able
   const values = only && able.length === 1 ? {...usualAnswer, signer: only.accountId} : usualAnswer
-  return page('decision.paper', decision, fields, 'paper', given, t, values)
+  return page('decision.paper', decision, fields, 'paper', formState, t, values)
 }
 
 /** The kinds of file accepted for a scanned or photographed signature. */
 export const scans = ['pdf', 'png', 'jpg'] as const
 
-export const recallForm = (decision: Known, given: Given, t: Translate) =>
+export const recallForm = (decision: Known, formState: FormState, t: Translate) =>
   page(
     'decision.recall',
     decision,
     [{name: 'reason', kind: 'textarea', label: 'decision.recall.reason', max: 2000}],
     'recall',
-    given,
+    formState,
     t,
   )

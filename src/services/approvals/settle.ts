@@ -28,11 +28,11 @@ const endings: Partial<Record<Outcome, Ending>> = {
  * Records a signature and takes the step that follows. @throws Refusal conflict when the record is no longer what was
  * proposed
  */
-export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, given: Signature, pen: Pen) {
+export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, input: Signature, pen: Pen) {
   const kind = await paperKind(deps.modules, decision.matter)
-  const {outcome, words} = given
+  const {outcome, words} = input
   if (outcome !== 'return') await assertUnchanged(tx, deps, decision)
-  const returnedTo = outcome === 'return' ? Number(given.returnTo) : null
+  const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
   const {signer, signedOn, onPaper} = pen
   if (outcome === 'sign') assertOtherSide(steps, step, signer)
   const names = await officeNames(deps, tx.db, decision.unitId)

@@ -2,7 +2,7 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {anyAccount, inLanguage, refusedNotice} from '#services/accounts'
-import {type Ctx, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FormState, formModel, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 
 const path = '/setup/restore'
@@ -12,9 +12,9 @@ const wanted = z.object({code: requiredText(40), file: requiredText(1000)})
 export function restoreRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       if (await anyAccount(deps.db)) throw notFound()
-      show(ctx, deps, 'accounts/setup/restore', restorePage(ctx, given), given.status)
+      show(ctx, deps, 'accounts/setup/restore', restorePage(ctx, formState), formState.status)
     },
     submit: async (ctx) => {
       if (await anyAccount(deps.db)) throw notFound()
@@ -25,8 +25,8 @@ export function restoreRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function restorePage(ctx: Ctx, given: Given) {
-  const {values, problems, status} = given
+function restorePage(ctx: Ctx, formState: FormState) {
+  const {values, problems, status} = formState
   const t = wordsFor(ctx)
   const fields = [
     {
@@ -46,6 +46,6 @@ function restorePage(ctx: Ctx, given: Given) {
     form: formModel({fields, submission: null}, values ?? {}, problems, t),
     action: inLanguage(ctx, path),
     setup: inLanguage(ctx, '/setup'),
-    refused: refusedNotice(given, t),
+    refused: refusedNotice(formState, t),
   }
 }

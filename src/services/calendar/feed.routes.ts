@@ -6,9 +6,9 @@ import {
   type Ctx,
   callerOf,
   confirmButton,
+  type FormState,
   formRoute,
   fresh,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -28,7 +28,7 @@ export async function sendFeed(ctx: Ctx, deps: Deps): Promise<void> {
 export function feedRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path,
-    show: (ctx, given) => showPage(ctx, deps, given),
+    show: (ctx, formState) => showPage(ctx, deps, formState),
     async submit(ctx) {
       const version = Number(ctx.state.body.version ?? 0)
       const {token} = await transact(deps, callerOf(ctx), (tx) => makeFeed(tx, ownerOf(ctx).id, version))
@@ -46,7 +46,7 @@ export function feedRoutes(router: Routes, deps: Deps): void {
 }
 
 /** @param link the address that was just made, which no other page shows */
-async function showPage(ctx: Ctx, deps: Deps, given: Given, link: string | null = null): Promise<void> {
+async function showPage(ctx: Ctx, deps: Deps, formState: FormState, link: string | null = null): Promise<void> {
   const t = wordsFor(ctx)
   const feed = await feedOf(deps.db, ownerOf(ctx).id)
   const version = feed?.version ?? 0
@@ -67,7 +67,7 @@ async function showPage(ctx: Ctx, deps: Deps, given: Given, link: string | null 
       {label: t('calendar.title'), href: null},
     ],
     lead: t('calendar.lead', {daysBack, daysAhead}),
-    refused: refusedNotice(given, t),
+    refused: refusedNotice(formState, t),
     version,
     link,
     subscribe: link?.replace(/^https?:/, 'webcal:') ?? null,
@@ -79,5 +79,5 @@ async function showPage(ctx: Ctx, deps: Deps, given: Given, link: string | null 
       how: t(`calendar.help.${name}.how`),
     })),
   }
-  show(ctx, deps, 'calendar/feed', model, given.status)
+  show(ctx, deps, 'calendar/feed', model, formState.status)
 }

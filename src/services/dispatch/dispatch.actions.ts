@@ -28,17 +28,17 @@ export async function paperToSend(deps: Deps, caller: Caller, of: Of, name: stri
 export const standOf = ({name, label, edition}: Outgoing, ways: readonly Way[]): string =>
   `${label} ${edition} ${ways.filter(({paper}) => paper === name).length}`
 
-type Given = {accounts: string[]; addresses: string | null; stand: string | null}
+type DispatchInput = {accounts: string[]; addresses: string | null; stand: string | null}
 type Addressee = {name: string; address: string; accountId: string | null; content: Content}
 
 /** @throws Refusal as `paperToSend`; conflict: changed or sent meanwhile; invalid */
-export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, given: Given): Promise<Outgoing> {
+export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input: DispatchInput): Promise<Outgoing> {
   const deps = {...all, db: tx.db}
   await (await dispatchingOf(deps, of.subject))?.lock?.(tx, of.id)
   const paper = await paperToSend(deps, tx.caller, of, name)
   const stand = standOf(paper, await waysOf(tx.db, of))
-  const addressees = await addresseesOf(deps, paper, given)
-  if (given.stand !== null && given.stand !== stand) throw conflict('dispatch.problem.meanwhile')
+  const addressees = await addresseesOf(deps, paper, input)
+  if (input.stand !== null && input.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper
   const files = new Map<string, Promise<Buffer>>()
   const fileOf = async ({title, main}: Enclosure) => {
@@ -74,7 +74,7 @@ export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, given:
   return paper
 }
 
-async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: Given): Promise<Addressee[]> {
+async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: DispatchInput): Promise<Addressee[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string, values = {}) =>
     problems.push({field, message: {key: `dispatch.problem.${key}`, values}})

@@ -5,9 +5,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -35,7 +35,7 @@ const asked = ({params}: Ctx) =>
 export function dispatchRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: dispatchPath({subject: ':subject', id: ':id'}, ':paper'),
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         const {back} = await sendByMail(tx, deps, ...asked(ctx), readForm(dispatchInput, ctx.state.body))
@@ -46,7 +46,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [[of, name], t] = [asked(ctx), wordsFor(ctx)]
   const paper = await paperToSend(deps, ctx.state.caller, of, name)
   const [recipients, ways] = await Promise.all([paper.recipients(), waysOf(deps.db, of)])
@@ -88,7 +88,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     back,
     hidden: [{name: 'stand', value: standOf(paper, ways)}],
   }
-  const page = formPage(place, options.length > 0 ? fields : fields.slice(1), given, t, values)
+  const page = formPage(place, options.length > 0 ? fields : fields.slice(1), formState, t, values)
   const earlier = ways.filter((way) => way.paper === name).map((way) => wayLine(way, t))
-  show(ctx, deps, 'dispatch/form', {...page, ways: earlier.reverse()}, given.status)
+  show(ctx, deps, 'dispatch/form', {...page, ways: earlier.reverse()}, formState.status)
 }

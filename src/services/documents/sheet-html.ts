@@ -45,9 +45,9 @@ export function readSheet(page: string): PaperElement {
   return main
 }
 
-function element(tag: string, given = ''): PaperElement {
+function element(tag: string, input = ''): PaperElement {
   const attributes: Record<string, string> = {}
-  for (const [, name = '', value = ''] of given.matchAll(attribute)) attributes[name] = meant(value)
+  for (const [, name = '', value = ''] of input.matchAll(attribute)) attributes[name] = meant(value)
   return {tag, classes: attributes.class?.split(' ') ?? [], attributes, children: []}
 }
 

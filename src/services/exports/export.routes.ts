@@ -6,9 +6,9 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -35,7 +35,7 @@ export function exportRoutes(router: Routes, deps: Deps, of: ExportOf): void {
   for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx as Ctx, deps, of, form))
   formRoute(router, {
     path: `${of.list}/export`,
-    show: (ctx, given) => showForm(ctx, deps, of, given),
+    show: (ctx, formState) => showForm(ctx, deps, of, formState),
     submit: (ctx) => plan(ctx, deps, of),
   })
 }
@@ -64,9 +64,9 @@ const asked = ([first, ...others]: ExportOf['forms']) =>
     list: z.string().max(mostAddress).catch(''),
   })
 
-async function showForm(ctx: Ctx, deps: Deps, of: ExportOf, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, of: ExportOf, formState: FormState): Promise<void> {
   const {caller, lang} = ctx.state
-  const {form, list} = asked(of.forms).parse(given.values ?? queryOf(ctx))
+  const {form, list} = asked(of.forms).parse(formState.values ?? queryOf(ctx))
   const {name} = await of.sheetOf(deps, caller, {query: queryOf({querystring: list}), lang})
   const days = await readSetting(deps.db, 'exports.keptDays', deps.clock.today())
   const t = wordsFor(ctx)
@@ -85,10 +85,10 @@ async function showForm(ctx: Ctx, deps: Deps, of: ExportOf, given: Given): Promi
       ],
     },
     [],
-    given,
+    formState,
     t,
   )
-  show(ctx, deps, 'form', model, given.status)
+  show(ctx, deps, 'form', model, formState.status)
 }
 
 async function plan(ctx: Ctx, deps: Deps, {forms, job, sheetOf}: ExportOf): Promise<Done> {

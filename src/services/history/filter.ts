@@ -28,12 +28,12 @@ const schema = z.object({
 
 /** Reads the filter from an address. Parts that cannot be read are left out and reported. */
 export function readFilter(query: Record<string, unknown>): {filter: TrailFilter; problems: Problem[]} {
-  const given = Object.fromEntries(names.map((name) => [name, typeof query[name] === 'string' ? query[name] : '']))
-  const parsed = schema.safeParse(given)
+  const input = Object.fromEntries(names.map((name) => [name, typeof query[name] === 'string' ? query[name] : '']))
+  const parsed = schema.safeParse(input)
   if (parsed.success) return {filter: parsed.data, problems: []}
   const problems = zodProblems(parsed.error)
-  for (const {field} of problems) given[field] = ''
-  const filter = schema.safeParse(given)
+  for (const {field} of problems) input[field] = ''
+  const filter = schema.safeParse(input)
   return {filter: filter.data ?? schema.parse({}), problems}
 }
 
@@ -57,5 +57,5 @@ export const eventFilter = ({type, account, from, to}: TrailFilter): EventFilter
   until: to ? midnight(addDays(to, 1)) : undefined,
 })
 
-export const readBefore = (given: unknown): string | null =>
-  typeof given === 'string' && idPattern.test(given) ? given : null
+export const readBefore = (input: unknown): string | null =>
+  typeof input === 'string' && idPattern.test(input) ? input : null

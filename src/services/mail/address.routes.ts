@@ -7,10 +7,10 @@ import {
   callerOf,
   confirmButton,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
   fresh,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -43,7 +43,7 @@ export function addressRoutes(router: Routes, deps: Deps): void {
   }
   formRoute(router, {
     path,
-    show: (ctx, given) => showAddress(ctx, deps, given),
+    show: (ctx, formState) => showAddress(ctx, deps, formState),
     submit: changing('asked', (tx, ctx) => askForAddress(tx, deps, readForm(addressInput, ctx.state.body).email)),
   })
   // opening the link changes nothing: mail scanners open links too
@@ -57,7 +57,7 @@ export function addressRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-async function showAddress(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showAddress(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const t = wordsFor(ctx)
   const card = await addressCard(deps, ownId(ctx, deps), ctx.state.lang)
   const above = [{label: t('layout.account'), href: '/account'}]
@@ -74,11 +74,17 @@ async function showAddress(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ...addressField,
     autocomplete: 'email',
     ...(card.address && {label: 'mail.own.another'}),
-    ...(email === card.offered && !given.values && {help: 'mail.own.fromFile'}),
+    ...(email === card.offered && !formState.values && {help: 'mail.own.fromFile'}),
   }
   const remove = {action: `${path}/removal`, label: t('mail.own.remove'), what: t('mail.own.removeWhat')}
   const removal = card.address ? confirmButton(remove, t) : null
-  show(ctx, deps, 'mail/address', {...formPage(place, [field], given, t, {email}), ...card, removal}, given.status)
+  show(
+    ctx,
+    deps,
+    'mail/address',
+    {...formPage(place, [field], formState, t, {email}), ...card, removal},
+    formState.status,
+  )
 }
 
 async function showConfirmation(ctx: Ctx, deps: Deps): Promise<void> {

@@ -5,9 +5,9 @@ import {
   actionRoute,
   type Ctx,
   callerOf,
+  type FormState,
   formModel,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -49,7 +49,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path,
     action: `${path}/test`,
-    show: (ctx, given) => showOutbox(ctx, deps, given),
+    show: (ctx, formState) => showOutbox(ctx, deps, formState),
     submit: doing('tested', async (tx, ctx, accountId) => {
       const {email} = readForm(addressInput, ctx.state.body)
       const t = wordsFor(ctx)
@@ -77,7 +77,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-async function showOutbox(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showOutbox(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const id = administrator(ctx, deps)
   const {db, keys, config} = deps
   const t = wordsFor(ctx)
@@ -114,9 +114,9 @@ async function showOutbox(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
         ]
       : [],
     test: test ? testNotice(test, !config.mail, t) : null,
-    form: formModel({fields: [addressField], submission: newId()}, given.values ?? {email}, given.problems, t),
+    form: formModel({fields: [addressField], submission: newId()}, formState.values ?? {email}, formState.problems, t),
   }
-  show(ctx, deps, 'mail/outbox', model, given.status)
+  show(ctx, deps, 'mail/outbox', model, formState.status)
 }
 
 /** Where to look. */

@@ -26,9 +26,9 @@ export type OrderedMandate = Pick<
  * Creates the mandate that an order gives, from its first day to its last. `awaitsSecond`: only one person has
  * confirmed the order so far.
  */
-export async function giveByOrder(tx: Tx, given: OrderedMandate): Promise<void> {
-  await mandates.add(tx, null, {...given, recordedBy: tx.actor.accountId}, 'recorded')
-  await renewAbility(tx.db, given.accountId)
+export async function giveByOrder(tx: Tx, input: OrderedMandate): Promise<void> {
+  await mandates.add(tx, null, {...input, recordedBy: tx.actor.accountId}, 'recorded')
+  await renewAbility(tx.db, input.accountId)
 }
 
 async function end(tx: Tx, row: MandateTable, on: Day): Promise<void> {

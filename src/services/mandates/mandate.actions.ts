@@ -10,36 +10,36 @@ import type {NewMandate} from './mandate.ts'
  * person confirms it.
  * @throws Refusal invalid: an unknown or closed account, oneself, or agencies beyond the office; forbidden
  */
-export async function recordMandate(tx: Tx, deps: Pick<Deps, 'modules'>, given: NewMandate): Promise<string> {
-  await assertKnown(tx, deps, given)
-  const {matters, agencies, limit, ...rest} = given
+export async function recordMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandate): Promise<string> {
+  await assertKnown(tx, deps, input)
+  const {matters, agencies, limit, ...rest} = input
   const drawn = {
     ...rest,
     matters: matters.length === 0 ? null : JSON.stringify(matters),
     amountLimit: limit,
-    agencies: JSON.stringify(agencies.length === 0 ? [given.unitId] : agencies),
+    agencies: JSON.stringify(agencies.length === 0 ? [input.unitId] : agencies),
     recordedBy: tx.actor.accountId,
   }
   const own = tx.actor.kind === 'account' && can(tx.ability, 'give', 'Mandate', drawn)
   const id = await mandates.add(tx, 'record', {...drawn, awaitsSecond: own ? 0 : 1}, 'recorded')
-  await renewAbility(tx.db, given.accountId)
+  await renewAbility(tx.db, input.accountId)
   return id
 }
 
-async function assertKnown(tx: Tx, deps: Pick<Deps, 'modules'>, given: NewMandate): Promise<void> {
+async function assertKnown(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandate): Promise<void> {
   const units = new Set((await openUnits(tx.db, tx.today)).map(({id}) => id))
   const accounts = new Set((await openAccounts(tx.db)).map(({id}) => id))
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  if (!units.has(given.unitId)) wrong('unitId', 'form.choiceUnknown')
-  if (!accounts.has(given.accountId)) wrong('accountId', 'form.choiceUnknown')
-  const reached = await reachOf(tx, deps, given.unitId)
-  if (given.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
-  if (given.accountId === tx.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
+  if (!units.has(input.unitId)) wrong('unitId', 'form.choiceUnknown')
+  if (!accounts.has(input.accountId)) wrong('accountId', 'form.choiceUnknown')
+  const reached = await reachOf(tx, deps, input.unitId)
+  if (input.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
+  if (input.accountId === tx.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
   // the holder of a lower office may have issued the order from a book of his own
-  if (given.office === 'governor') {
-    const typed = {text: given.orderNumber, on: given.orderedOn, cited: true} as const
-    const message = await typedNumberProblem(tx.db, {provinceId: given.unitId, code: orderRegister}, typed)
+  if (input.office === 'governor') {
+    const typed = {text: input.orderNumber, on: input.orderedOn, cited: true} as const
+    const message = await typedNumberProblem(tx.db, {provinceId: input.unitId, code: orderRegister}, typed)
     if (message) problems.push({field: 'orderNumber', message})
   }
   if (problems.length > 0) throw invalid(problems)

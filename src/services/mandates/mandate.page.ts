@@ -3,7 +3,7 @@ import {agencyList, matterList} from '#services/accounts'
 import {type Names, type PaperKind, signatureLines} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
-import {confirmButton, formPage, type Given, type Option} from '#web'
+import {confirmButton, type FormState, formPage, type Option} from '#web'
 import type {MandateRow} from './mandate.store.ts'
 import {lastDayOf, mandatePath, mandateState, mandatesPath} from './mandate.ts'
 
@@ -127,7 +127,7 @@ type Choices = {
   accept: string
 }
 
-export function mandateForm({units, usualUnit, accounts, kinds, accept}: Choices, given: Given, t: Translate) {
+export function mandateForm({units, usualUnit, accounts, kinds, accept}: Choices, formState: FormState, t: Translate) {
   const options = (values: readonly string[], key: string) =>
     values.map((value) => ({value, label: t(`${key}.${value}`)}))
   const above = [{label: t('mandate.title'), href: mandatesPath}]
@@ -178,7 +178,7 @@ export function mandateForm({units, usualUnit, accounts, kinds, accept}: Choices
       },
       {name: 'scan', kind: 'file', label: 'mandate.scan', help: 'mandate.scanHelp', optional: true, accept},
     ],
-    given,
+    formState,
     t,
     usualUnit ? {unitId: usualUnit} : {},
   )

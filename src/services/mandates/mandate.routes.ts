@@ -10,8 +10,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -32,7 +32,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${mandatesPath}/new`,
     action: mandatesPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(`${mandatesPath}/:id`, (ctx) => showMandate(ctx as Ctx, deps))
@@ -99,7 +99,7 @@ async function orderPathOf({db, modules}: Deps, {ability}: Ctx['state']['caller'
   return found ? (kind?.href?.(orderId) ?? null) : null
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'record', 'Mandate')) throw forbidden()
   const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) => mayRecord(caller.ability, id))
@@ -111,22 +111,22 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     kinds: await paperKinds(deps.modules),
     accept: acceptedFiles(scans),
   }
-  show(ctx, deps, 'form', mandateForm(choices, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', mandateForm(choices, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'record', 'Mandate')) throw forbidden()
   const upload = ctx.state.uploads.find(({field}) => field === 'scan')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const given = readForm(newMandate([...(await paperKinds(deps.modules)).keys()]), ctx.state.body)
-    const id = await recordMandate(tx, deps, given)
+    const input = readForm(newMandate([...(await paperKinds(deps.modules)).keys()]), ctx.state.body)
+    const id = await recordMandate(tx, deps, input)
     if (upload)
       await storeFile(tx, {
         name: upload.name,
         bytes: upload.bytes,
         subject: 'Mandate',
         subjectId: id,
-        unitId: given.unitId,
+        unitId: input.unitId,
         kinds: scans,
         field: 'scan',
       })

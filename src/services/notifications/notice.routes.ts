@@ -10,9 +10,9 @@ import {
   callerOf,
   type Done,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -27,7 +27,7 @@ import {linesOf} from './words.ts'
 export function noticeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: noticesPath,
-    show: (ctx, given) => showChoices(ctx, deps, given),
+    show: (ctx, formState) => showChoices(ctx, deps, formState),
     submit: (ctx) => choose(ctx, deps),
   })
   router.get(linesPath, (ctx) => showLines(ctx as Ctx, deps))
@@ -39,7 +39,7 @@ const chosen = z.object({
   version: z.coerce.number().int().catch(0),
 })
 
-async function showChoices(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showChoices(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [t, {id}] = [wordsFor(ctx), ownerOf(ctx)]
   const [[row], addresses] = await Promise.all([choicesOf(deps.db, [id]), addressesOf(deps.db, [id])])
   const address = hasMail(deps) ? (addresses.get(id) ?? null) : null
@@ -63,19 +63,19 @@ async function showChoices(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     version: row?.version ?? 0,
   }
   const values = Object.fromEntries(kinds.map((kind) => [kind, (row ?? usual)[kind]]))
-  const page = {...formPage(place, fields, given, t, values), address}
-  show(ctx, deps, hasMail(deps) ? 'notifications/choices' : 'notifications/none', page, given.status)
+  const page = {...formPage(place, fields, formState, t, values), address}
+  show(ctx, deps, hasMail(deps) ? 'notifications/choices' : 'notifications/none', page, formState.status)
 }
 
 async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {version, ...given} = readForm(chosen, ctx.state.body)
+  const {version, ...input} = readForm(chosen, ctx.state.body)
   const accountId = ownerOf(ctx).id
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const [there] = await choicesOf(tx.db, [accountId])
     const row = there && (await choices.held(tx, there.id, 'keep', version))
-    const add = {execute: () => choices.add(tx, 'keep', {...given, accountId})}
+    const add = {execute: () => choices.add(tx, 'keep', {...input, accountId})}
     if (!row) await unlessThere(add, () => conflict('refusal.changed'))
-    else if (differs(row, given)) await choices.change(tx, row, given)
+    else if (differs(row, input)) await choices.change(tx, row, input)
     return noticesPath
   })
   return {location, said: {key: 'notice.said'}}

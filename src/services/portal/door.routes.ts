@@ -10,9 +10,9 @@ import {
   callerOf,
   type Done,
   type Door,
+  type FormState,
   formRoute,
   fresh,
-  type Given,
   type Routes,
   show,
   wantsJson,
@@ -33,7 +33,7 @@ export type Counter<S extends Sender> = {
   door: Omit<Door, 'read'>
   /** Its file of messages, with `follow`, `another`, `lost.signed` and `lost.anonymous`. */
   area: string
-  showForm(ctx: Ctx, given: Given, ticket: string): Promise<void>
+  showForm(ctx: Ctx, formState: FormState, ticket: string): Promise<void>
   /** Reads the form. @returns what keeps the letter. @throws Refusal invalid */
   readLetter(ctx: Ctx): Promise<(tx: Tx) => Promise<{code: string}>>
   senderOf(db: Reader, receiptHash: string): Promise<S | undefined>
@@ -55,7 +55,7 @@ export function doorRoutes<S extends Sender>(router: Routes, deps: Deps, counter
   })
   formRoute(router, {
     path,
-    show: (ctx, given) => counter.showForm(ctx, given, gate.ticketFor(ctx)),
+    show: (ctx, formState) => counter.showForm(ctx, formState, gate.ticketFor(ctx)),
     async submit(ctx) {
       const keep = await counter.readLetter(ctx)
       const {code} = await gate.pass(ctx, () => transact(deps, asSender(ctx.state.caller), keep))
@@ -88,8 +88,9 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
 
   /** The progress, or else the question for the code. */
   async function showVisit(ctx: Ctx, visit: Visit | null, sent: Sent): Promise<void> {
-    const [found, {given}] = [await following(visit), sent]
-    if (!found) return show(ctx, deps, 'portal/code', codePage(counter.area, path, given, wordsFor(ctx)), given.status)
+    const [found, {formState}] = [await following(visit), sent]
+    if (!found)
+      return show(ctx, deps, 'portal/code', codePage(counter.area, path, formState, wordsFor(ctx)), formState.status)
     visits.keep(ctx, found.visit)
     await counter.showProgress(ctx, found, sent)
   }
@@ -97,7 +98,7 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
   /** Leads to the progress. A program gets it at once. */
   async function letIn(ctx: Ctx, visit: Visit, said?: Message): Promise<Done | null> {
     if (wantsJson(ctx)) {
-      await showVisit(ctx, visit, {form: null, given: fresh})
+      await showVisit(ctx, visit, {form: null, formState: fresh})
       return null
     }
     visits.keep(ctx, visit)
@@ -113,7 +114,7 @@ function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: V
   const guesses = allowance({most: 10, seconds: 30})
   formRoute(router, {
     path,
-    show: (ctx, given) => showVisit(ctx, given.values ? null : visits.of(ctx), {form: null, given}),
+    show: (ctx, formState) => showVisit(ctx, formState.values ? null : visits.of(ctx), {form: null, formState}),
     async submit(ctx) {
       const [visit, now] = [{code: readForm(codeInput, ctx.state.body).code, isNew: false}, Date.parse(clock.now())]
       refuseFor(ctx, guesses.wait(ctx.state.address, now))
@@ -138,7 +139,7 @@ function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Cou
   const route = (form: string, submit: (ctx: Ctx, found: Following<S>) => Promise<Done | null>) =>
     formRoute(router, {
       path: `${path}/${form}`,
-      show: (ctx, given) => showVisit(ctx, visits.of(ctx), {form, given}),
+      show: (ctx, formState) => showVisit(ctx, visits.of(ctx), {form, formState}),
       async submit(ctx) {
         const [found, now] = [await following(visits.of(ctx)), Date.parse(deps.clock.now())]
         if (!found) throw conflict('door.problem.left')

@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {refusedNotice} from '#services/accounts'
 import type {CleanedUpload} from '#services/files'
-import {type FieldDefinition, formModel, type Given, type State} from '#web'
+import {type FieldDefinition, type FormState, formModel, type State} from '#web'
 import {flag, readForm} from '#web/fields'
 import {mostAtOnce} from './strangers-files.ts'
 import type {Visit} from './visit.ts'
@@ -16,17 +16,17 @@ export type Sender = {id: string; reference: string}
 export type Following<S extends Sender> = {sender: S; visit: Visit; megabytes: number}
 
 /** Which of the forms on the page of the progress came back. */
-export type Sent = {form: string | null; given: Given}
+export type Sent = {form: string | null; formState: FormState}
 
 /** In the trail he is the complainant, and nothing more. */
 export const asSender = (caller: Caller): Caller => ({...caller, actor: {...nobody, name: 'ผู้ร้อง'}})
 
-export const strangersForm = (fields: FieldDefinition[], given: Given, t: Translate) =>
-  formModel({fields, submission: null}, given.values ?? {}, given.problems, t)
+export const strangersForm = (fields: FieldDefinition[], formState: FormState, t: Translate) =>
+  formModel({fields, submission: null}, formState.values ?? {}, formState.problems, t)
 
 /** One of the forms on the page of the progress. */
-export function addingForm(name: string, fields: FieldDefinition[], {form, given}: Sent, t: Translate) {
-  const own = form === name ? given : null
+export function addingForm(name: string, fields: FieldDefinition[], {form, formState}: Sent, t: Translate) {
+  const own = form === name ? formState : null
   return formModel({fields, submission: newId()}, own?.values ?? {}, own?.problems ?? [], t)
 }
 
@@ -55,13 +55,17 @@ export function secretFiles(body: State['body'], sent: readonly CleanedUpload[])
   return {files, said: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values}}
 }
 
-export const codePage = (area: string, path: string, given: Given, t: Translate) => ({
+export const codePage = (area: string, path: string, formState: FormState, t: Translate) => ({
   title: t(`${area}.follow`),
   crumbs: [],
   path,
-  form: strangersForm([{name: 'code', kind: 'text', label: 'door.code.one', max: 60, autocomplete: 'off'}], given, t),
-  refused: refusedNotice(given, t),
-  unsent: typeof given.values?.words === 'string' ? given.values.words : null,
+  form: strangersForm(
+    [{name: 'code', kind: 'text', label: 'door.code.one', max: 60, autocomplete: 'off'}],
+    formState,
+    t,
+  ),
+  refused: refusedNotice(formState, t),
+  unsent: typeof formState.values?.words === 'string' ? formState.values.words : null,
   lost: [t(`${area}.lost.signed`), t(`${area}.lost.anonymous`)],
   another: t(`${area}.another`),
 })

@@ -6,9 +6,9 @@ import {registerPath} from './register.ts'
 
 export {
   freeOutsideNumber,
-  type Given,
   type Holder,
   keepOutsideNumber,
+  type NumberInput,
   takeNumber,
   type WantedNumber,
 } from './number.actions.ts'

@@ -11,7 +11,7 @@ import type {NumberManner, RegisterKindTable, RegisterNumberTable, RegisterTable
 /** What has a number: a record, or a paper kept elsewhere (`subject` is null). */
 export type Holder = {subject: string | null; subjectId: string | null; label: string; on: Day}
 
-export type Given = {number: number; year: number}
+export type NumberInput = {number: number; year: number}
 
 /** Which number is wanted: the next one, a reserved one, or one that was skipped, with the reason. */
 export type WantedNumber =
@@ -38,7 +38,7 @@ export async function takeNumber(
   which: Which,
   wanted: WantedNumber,
   holder: Holder,
-): Promise<Given> {
+): Promise<NumberInput> {
   const kind = await kindOf(tx, which)
   const register = await heldRegister(tx.db, kind, registerYear(holder.on))
   return takeFrom(tx, deps, register, wanted, holder)
@@ -58,7 +58,7 @@ export async function takeFrom(
   register: RegisterTable,
   wanted: WantedNumber,
   holder: Holder,
-): Promise<Given> {
+): Promise<NumberInput> {
   const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
   const known = wanted.manner === 'next' ? undefined : await numberIn(tx.db, register.id, number)
   if (known?.state === 'taken') throw await usedBy(tx, deps, known, register.year)
@@ -67,8 +67,8 @@ export async function takeFrom(
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
   if (wanted.manner === 'back-filled') assertPassedOver(register, known, number)
-  const {on, ...given} = holder
-  const recorded = {...given, takenOn: on, recordedAt: tx.now, recordedByName: tx.actor.name}
+  const {on, ...input} = holder
+  const recorded = {...input, takenOn: on, recordedAt: tx.now, recordedByName: tx.actor.name}
   const reason = wanted.manner === 'next' ? null : wanted.reason
   if (known) await updateNumber(tx.db, known, {...recorded, state: 'taken', manner: wanted.manner, reason})
   else
@@ -151,8 +151,8 @@ export async function keepOutsideNumber(
   if ((await ownPapers(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
   // the province's own paper cannot have a number that its register gave to another record
   const register = await heldRegister(tx.db, await kindOf(tx, {provinceId: unitId, code: orderRegister}), place.year)
-  const given = await numberIn(tx.db, register.id, running)
-  if (given?.subject) throw await usedBy(tx, deps, given, place.year)
+  const input = await numberIn(tx.db, register.id, running)
+  if (input?.subject) throw await usedBy(tx, deps, input, place.year)
 }
 
 /** Releases another office's number when its paper was never put in force, or has another one. */

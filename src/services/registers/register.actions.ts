@@ -1,7 +1,7 @@
 import {type Ability, can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
-import {type Given, kindOf, numberRow, takeFrom, told, type WantedNumber} from './number.actions.ts'
+import {kindOf, type NumberInput, numberRow, takeFrom, told, type WantedNumber} from './number.actions.ts'
 import {papersIn} from './outside.store.ts'
 import {
   heldRegister,
@@ -71,7 +71,7 @@ export async function enterPaper(
   registerId: string,
   wanted: WantedNumber,
   {label, takenOn}: {label: string; takenOn: Day},
-): Promise<Given> {
+): Promise<NumberInput> {
   const register = await registerFor(tx, registerId)
   if (takenOn > tx.today) throw invalidField('takenOn', 'register.problem.notYet')
   if (registerYear(takenOn) !== register.year)

@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import type {Lang} from '#thai'
-import {confirmButton, type FieldDefinition, formPage, type Given} from '#web'
+import {confirmButton, type FieldDefinition, type FormState, formPage} from '#web'
 import {mayKeep} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
 import {registerPath, registersPath} from './register.ts'
@@ -168,7 +168,7 @@ const words: Record<RegisterForm, string> = {
   standing: 'settle',
 }
 
-export function registerFormPage(form: RegisterForm, row: RegisterRow, given: Given, lang: Lang, t: Translate) {
+export function registerFormPage(form: RegisterForm, row: RegisterRow, formState: FormState, lang: Lang, t: Translate) {
   const back = registerPath(row.id)
   const area = `register.${words[form]}`
   const place = {
@@ -183,10 +183,10 @@ export function registerFormPage(form: RegisterForm, row: RegisterRow, given: Gi
     back,
     ...(form === 'standing' ? {version: row.version} : {}),
   }
-  return formPage(place, registerForms[form], given, t, form === 'reservations' ? {count: '1'} : {})
+  return formPage(place, registerForms[form], formState, t, form === 'reservations' ? {count: '1'} : {})
 }
 
-export function kindForm(given: Given, t: Translate) {
+export function kindForm(formState: FormState, t: Translate) {
   const place = {
     title: t('register.kind.title'),
     lead: t('register.kind.lead'),
@@ -199,5 +199,5 @@ export function kindForm(given: Given, t: Translate) {
     {name: 'nameTh', kind: 'text', label: 'register.kind.nameTh', max: 120},
     {name: 'nameEn', kind: 'text', label: 'register.kind.nameEn', max: 120},
   ]
-  return formPage(place, fields, given, t)
+  return formPage(place, fields, formState, t)
 }

@@ -1,7 +1,7 @@
 import {canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {readableHolders} from './holders.ts'
 import {
@@ -51,7 +51,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${registersPath}/new`,
     action: `${registersPath}/kinds`,
-    show: (ctx, given) => showNewKind(ctx, deps, given),
+    show: (ctx, formState) => showNewKind(ctx, deps, formState),
     submit: (ctx) => submitKind(ctx, deps),
   })
   router.get(one, (ctx) => showRegister(ctx as Ctx, deps))
@@ -59,7 +59,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: form === 'standing' ? `${one}/standing` : `${one}/${form}/new`,
       action: `${one}/${form}`,
-      show: (ctx, given) => showForm(ctx, deps, form, given),
+      show: (ctx, formState) => showForm(ctx, deps, form, formState),
       submit: (ctx) => submitForm(ctx, deps, form),
     })
   actionRoute(router, `${one}/reservations/:number/removal`, (ctx) =>
@@ -103,9 +103,9 @@ async function provinceKept(ctx: Ctx, deps: Deps): Promise<string> {
   return unitId
 }
 
-async function showNewKind(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNewKind(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Register')) throw forbidden()
-  show(ctx, deps, 'form', kindForm(given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', kindForm(formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitKind(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -130,10 +130,10 @@ async function showRegister(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'registers/show', registerPage(shown, caller.ability, lang, wordsFor(ctx)))
 }
 
-async function showForm(ctx: Ctx, deps: Deps, form: RegisterForm, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, form: RegisterForm, formState: FormState): Promise<void> {
   const row = await registerOf(ctx, deps)
   if (!mayKeep(ctx.state.caller.ability, row.unitId)) throw forbidden()
-  show(ctx, deps, 'form', registerFormPage(form, row, given, ctx.state.lang, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', registerFormPage(form, row, formState, ctx.state.lang, wordsFor(ctx)), formState.status)
 }
 
 type Act = (tx: Tx, id: string) => Promise<unknown>

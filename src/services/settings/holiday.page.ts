@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {buddhistOffset, formatDay, type Lang, weekdayOf} from '#thai'
-import {formModel, type Given} from '#web'
+import {type FormState, formModel} from '#web'
 import type {HolidayLine} from './holiday.ts'
 import {refusedCallout} from './setting.page.ts'
 import type {HolidayChangeTable} from './tables.ts'
@@ -74,7 +74,7 @@ const reason = {
 } as const
 
 /** The form that adds one day. */
-export function newHolidayPage(given: Given, t: Translate) {
+export function newHolidayPage(formState: FormState, t: Translate) {
   const title = t('setting.holiday.add')
   const form = formModel(
     {
@@ -85,11 +85,11 @@ export function newHolidayPage(given: Given, t: Translate) {
         reason,
       ],
     },
-    given.values ?? {},
-    given.problems,
+    formState.values ?? {},
+    formState.problems,
     t,
   )
-  return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(given, t)}
+  return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(formState, t)}
 }
 
 /** One holiday a line, as `readYear` reads them. */
@@ -100,7 +100,7 @@ const yearText = (lines: HolidayLine[]): string =>
     .join('\n')
 
 /** The form for a whole year's holidays. It starts with the table as it is. */
-export function newYearPage(given: Given, year: number, lines: HolidayLine[], t: Translate) {
+export function newYearPage(formState: FormState, year: number, lines: HolidayLine[], t: Translate) {
   const title = t('setting.holiday.addYear')
   const form = formModel(
     {
@@ -111,17 +111,24 @@ export function newYearPage(given: Given, year: number, lines: HolidayLine[], t:
         reason,
       ],
     },
-    given.values ?? {year: String(year), days: yearText(lines)},
-    given.problems,
+    formState.values ?? {year: String(year), days: yearText(lines)},
+    formState.problems,
     t,
   )
-  return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(given, t)}
+  return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(formState, t)}
 }
 
-type DayPage = {line: HolidayLine; changes: HolidayChangeTable[]; may: boolean; given: Given; t: Translate; lang: Lang}
+type DayPage = {
+  line: HolidayLine
+  changes: HolidayChangeTable[]
+  may: boolean
+  formState: FormState
+  t: Translate
+  lang: Lang
+}
 
 /** A single day: what it is, what the office said about it, and how to remove or restore it. */
-export function holidayPage({line, changes, may, given, t, lang}: DayPage) {
+export function holidayPage({line, changes, may, formState, t, lang}: DayPage) {
   const row = rowOf(line, t, lang)
   const title = row.name
   const year = Number(line.day.slice(0, 4)) + buddhistOffset
@@ -132,8 +139,8 @@ export function holidayPage({line, changes, may, given, t, lang}: DayPage) {
       version: changes[0]?.version ?? 0,
       fields: [reason],
     },
-    given.values ?? {},
-    given.problems,
+    formState.values ?? {},
+    formState.problems,
     t,
   )
   return {
@@ -151,7 +158,7 @@ export function holidayPage({line, changes, may, given, t, lang}: DayPage) {
     back: `${list}?year=${year}`,
     can: {change: may},
     form,
-    refused: refusedCallout(given, t),
+    refused: refusedCallout(formState, t),
     history: changes.map((change) => ({
       what: t(`setting.holiday.said.${change.verb}`),
       who: change.setByName,

@@ -1,7 +1,7 @@
 import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
 import {buddhistOffset, type Day, isDay, yearOf} from '#thai'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
 import {holidayPage, holidaysPage, newHolidayPage, newYearPage} from './holiday.page.ts'
@@ -16,18 +16,24 @@ export function holidayRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${list}/new`,
     action: list,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       requireChange(ctx)
-      show(ctx, deps, 'settings/holiday/form', {...newHolidayPage(given, wordsFor(ctx)), action: list}, given.status)
+      show(
+        ctx,
+        deps,
+        'settings/holiday/form',
+        {...newHolidayPage(formState, wordsFor(ctx)), action: list},
+        formState.status,
+      )
     },
     submit: (ctx) => submitDay(ctx, deps),
   })
   formRoute(router, {
     path: `${list}/years/new`,
     action: `${list}/years`,
-    show: (ctx, given) => {
+    show: (ctx, formState) => {
       requireChange(ctx)
-      return showYearForm(ctx, deps, given)
+      return showYearForm(ctx, deps, formState)
     },
     submit: (ctx) => submitYear(ctx, deps),
   })
@@ -38,7 +44,7 @@ export function holidayRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${list}/:day`,
       action: `${list}/:day/${verb}`,
-      show: (ctx, given) => showHoliday(ctx, deps, given),
+      show: (ctx, formState) => showHoliday(ctx, deps, formState),
       submit: (ctx) => submitChange(ctx, deps, act, {key: `setting.holiday.${verb}.done`}),
     })
 }
@@ -79,11 +85,11 @@ async function submitDay(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'setting.holiday.added', values: {day: input.day}}, created: true}
 }
 
-async function showYearForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showYearForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const year = yearAsked(ctx, deps)
   const lines = await holidaysOf(deps.db, year - buddhistOffset)
-  const model = {...newYearPage(given, year, lines, wordsFor(ctx)), action: `${list}/years`}
-  show(ctx, deps, 'settings/holiday/form', model, given.status)
+  const model = {...newYearPage(formState, year, lines, wordsFor(ctx)), action: `${list}/years`}
+  show(ctx, deps, 'settings/holiday/form', model, formState.status)
 }
 
 async function submitYear(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -105,12 +111,12 @@ async function lineAsked(ctx: Ctx, deps: Deps) {
   return line
 }
 
-async function showHoliday(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showHoliday(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const line = await lineAsked(ctx, deps)
   const changes = await changesOfDay(deps.db, line.day)
   const {lang} = ctx.state
-  const model = holidayPage({line, changes, may: mayChange(ctx), given, t: wordsFor(ctx), lang})
-  show(ctx, deps, 'settings/holiday/show', model, given.status)
+  const model = holidayPage({line, changes, may: mayChange(ctx), formState, t: wordsFor(ctx), lang})
+  show(ctx, deps, 'settings/holiday/show', model, formState.status)
 }
 
 type Act = (tx: Tx, day: Day, change: {reason: string; version: number}) => Promise<void>

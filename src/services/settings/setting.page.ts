@@ -1,7 +1,7 @@
 import {actorWords, roles, type Translate} from '#core'
 import {newId} from '#lib'
 import {type Day, formatDay} from '#thai'
-import {type FormModel, formModel, type Given} from '#web'
+import {type FormModel, type FormState, formModel} from '#web'
 import {definitionOf, type SettingKey, settingKeys, switched} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
@@ -66,7 +66,7 @@ export function settingsPage(rows: SettingTable[], today: Day, t: Translate) {
 }
 
 /** `/settings/<key>`: the present value, the form to change it, and all earlier values. */
-export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, given: Given, t: Translate) {
+export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, formState: FormState, t: Translate) {
   const now = standing(key, rows, today, t)
   const row = inForceOn(rows, today)
   return {
@@ -76,8 +76,8 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, g
       {label: now.label, href: null},
     ],
     setting: now,
-    form: settingForm(key, now.plain, rows[0]?.version ?? 0, given, t),
-    refused: refusedCallout(given, t),
+    form: settingForm(key, now.plain, rows[0]?.version ?? 0, formState, t),
+    refused: refusedCallout(formState, t),
     items: rows.map((each) => ({
       value: settingValue(key, JSON.parse(each.value), t),
       from: each.fromDay,
@@ -93,7 +93,7 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, g
 }
 
 /** Why the change was refused, above the form that still holds it. */
-export const refusedCallout = ({refused}: Given, t: Translate) =>
+export const refusedCallout = ({refused}: FormState, t: Translate) =>
   refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []}
 
 const fieldKinds = {
@@ -106,7 +106,7 @@ const fieldKinds = {
   roles: 'checkboxes',
 } as const
 
-function settingForm(key: SettingKey, value: string, version: number, given: Given, t: Translate): FormModel {
+function settingForm(key: SettingKey, value: string, version: number, formState: FormState, t: Translate): FormModel {
   const definition = definitionOf(key)
   return formModel(
     {
@@ -130,8 +130,8 @@ function settingForm(key: SettingKey, value: string, version: number, given: Giv
         {name: 'reason', kind: 'textarea', label: 'setting.reason', help: 'setting.reasonHelp', max: 1000, rows: 3},
       ],
     },
-    given.values ?? {value: definition.kind === 'roles' ? value.split('\n') : value},
-    given.problems,
+    formState.values ?? {value: definition.kind === 'roles' ? value.split('\n') : value},
+    formState.problems,
     t,
   )
 }

@@ -1,6 +1,6 @@
 import {can, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {changeSetting} from './setting.actions.ts'
 import {settingLabel, settingPage, settingsPage} from './setting.page.ts'
@@ -12,7 +12,7 @@ export function settingRoutes(router: Routes, deps: Deps): void {
   router.get('/settings', (ctx) => listSettings(ctx as Ctx, deps))
   formRoute(router, {
     path: '/settings/:key',
-    show: (ctx, given) => showSetting(ctx, deps, given),
+    show: (ctx, formState) => showSetting(ctx, deps, formState),
     submit: (ctx) => submitSetting(ctx, deps),
   })
 }
@@ -34,11 +34,11 @@ function keyOf(ctx: Ctx): SettingKey {
   return key
 }
 
-async function showSetting(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showSetting(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const key = keyOf(ctx)
   const rows = await settingRows(deps.db, key)
-  const model = settingPage(key, rows, deps.clock.today(), given, wordsFor(ctx))
-  show(ctx, deps, 'settings/setting/show', model, given.status)
+  const model = settingPage(key, rows, deps.clock.today(), formState, wordsFor(ctx))
+  show(ctx, deps, 'settings/setting/show', model, formState.status)
 }
 
 async function submitSetting(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -8,7 +8,7 @@ import type {Problem} from '#lib'
  */
 export function alsoBetween<S extends z.ZodType<object>>(
   schema: S,
-  problems: (given: Partial<z.output<S>>) => readonly Problem[],
+  problems: (input: Partial<z.output<S>>) => readonly Problem[],
 ): S {
   const check = z.core._superRefine((value: object, context) => {
     const wrong = new Set(context.issues.map(({path}) => path?.[0]))

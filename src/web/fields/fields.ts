@@ -118,14 +118,14 @@ export const flag = () =>
   z
     .union([z.boolean(), z.string()])
     .nullish()
-    .transform((given) => given === true || given === 'yes' || given === 'on' || given === 'true')
+    .transform((input) => input === true || input === 'yes' || input === 'on' || input === 'true')
 
 const answers: Readonly<Record<string, boolean>> = {yes: true, true: true, on: true, no: false, false: false}
 
 /** Yes, no, or null when unknown. */
 export const answer = () =>
   z.preprocess(
-    (given) => (typeof given === 'boolean' ? String(given) : given),
+    (input) => (typeof input === 'boolean' ? String(input) : input),
     typed.transform((text, context) => {
       if (text === '') return null
       return answers[text] ?? refuse(context, {key: 'form.choiceUnknown'})

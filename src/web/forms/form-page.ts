@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {Crumb} from '../rendering/page.ts'
 import {type FieldDefinition, type FormValues, formModel} from './form.ts'
-import type {Given} from './form-route.ts'
+import type {FormState} from './form-route.ts'
 
 export type FormPlace = {
   title: string
@@ -27,12 +27,12 @@ export type FormPlace = {
 export function formPage(
   place: FormPlace,
   fields: readonly FieldDefinition[],
-  given: Given,
+  formState: FormState,
   t: Translate,
   values: FormValues | null = {},
 ) {
   const {title, above, lead, verb, action, back, version, hidden = [], grave} = place
-  const others = meanwhile(version, fields, given, values ?? {}, t)
+  const others = meanwhile(version, fields, formState, values ?? {}, t)
   const definition = {submission: newId(), fields, ...(version === undefined ? {} : {version})}
   return {
     title,
@@ -43,13 +43,13 @@ export function formPage(
     back,
     hidden,
     grave: grave ?? false,
-    refused: given.refused && {
+    refused: formState.refused && {
       tone: 'attention',
-      title: t(given.refused.key, given.refused.values),
+      title: t(formState.refused.key, formState.refused.values),
       text: others.length > 0 ? t('form.theirs') : null,
       items: others,
     },
-    form: formModel(definition, given.values ?? values ?? {}, given.problems, t),
+    form: formModel(definition, formState.values ?? values ?? {}, formState.problems, t),
   }
 }
 
@@ -60,12 +60,12 @@ export function formPage(
 function meanwhile(
   version: number | undefined,
   fields: readonly FieldDefinition[],
-  given: Given,
+  formState: FormState,
   now: FormValues,
   t: Translate,
 ): {text: string; href: null}[] {
-  if (version === undefined || given.values === null || Number(given.values.version) === version) return []
-  const typed = given.values
+  if (version === undefined || formState.values === null || Number(formState.values.version) === version) return []
+  const typed = formState.values
   const say = ({options = []}: FieldDefinition, value: FormValues[string]) =>
     [value ?? []]
       .flat()

@@ -8,7 +8,7 @@ import type {Routes} from '../module-routes.ts'
 import {done, wantsJson} from '../rendering/page.ts'
 
 /** What a form is shown with: nothing at first, later what was submitted and why it was refused. */
-export type Given = {
+export type FormState = {
   /** As typed; null when the form is first shown. */
   values: Ctx['state']['body'] | null
   problems: Problem[]
@@ -27,12 +27,12 @@ export type FormRoute = {
   path: string
   /** Where the form is submitted, if that is another address. */
   action?: string
-  show(ctx: Ctx, given: Given): Promise<void>
+  show(ctx: Ctx, formState: FormState): Promise<void>
   /** Null when the answer was sent already: something shown once, which no address shows again. */
   submit(ctx: Ctx): Promise<Done | null>
 }
 
-export const fresh: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
+export const fresh: FormState = {values: null, problems: [], refused: null, detail: {}, status: 200}
 
 const shownAt = new WeakMap<Routes, Map<string, string>>()
 

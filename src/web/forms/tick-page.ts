@@ -7,7 +7,7 @@ import type {Ctx} from '../http/context.ts'
 import {queryOf} from '../http/query.ts'
 import type {Page} from '../rendering/page.ts'
 import {type FieldDefinition, formModel} from './form.ts'
-import type {Given} from './form-route.ts'
+import type {FormState} from './form-route.ts'
 
 export const ticksShown = 50
 
@@ -36,13 +36,13 @@ export function tickPage<P extends Place>(
   {act, heads, ...place}: P,
   rows: readonly TickRow[],
   before: number,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const from = (count: number) => `${place.address}${place.address.includes('?') ? '&' : '?'}from=${count}`
   const next = rows.length > ticksShown ? from(before + ticksShown) : null
   const [head, ...columns] = heads.map((key) => t(key))
-  const chosen = new Set([given.values?.ids ?? []].flat())
+  const chosen = new Set([formState.values?.ids ?? []].flat())
   const all: FieldDefinition = {name: 'all', kind: 'checkbox', label: 'list.tickAll', values: {count: act?.total ?? 0}}
   const fields = [all, ...(act?.fields ?? [])]
   return {
@@ -56,13 +56,13 @@ export function tickPage<P extends Place>(
       cells: row.cells.map((text, at) => ({label: columns[at], text})),
     })),
     pager: {more: next !== null || before > 0, first: before > 0 ? place.address : null, next},
-    refused: given.refused && {
+    refused: formState.refused && {
       tone: 'attention',
-      title: t(given.refused.key, given.refused.values),
+      title: t(formState.refused.key, formState.refused.values),
       text: null,
       items: [],
     },
-    form: formModel({fields, submission: newId()}, given.values ?? {}, given.problems, t),
+    form: formModel({fields, submission: newId()}, formState.values ?? {}, formState.problems, t),
   }
 }
 

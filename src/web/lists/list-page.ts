@@ -36,8 +36,8 @@ export const listPage = <P extends Place, Item extends Named>(
     ...item,
     under: item.under ?? null,
     cells: columns.map(({label, of, as = null}) => {
-      const given = of(item)
-      const [text, badge] = typeof given === 'string' ? [given, null] : [null, given]
+      const input = of(item)
+      const [text, badge] = typeof input === 'string' ? [input, null] : [null, input]
       return {label: t(label), as, text, badge}
     }),
   })),

@@ -16,7 +16,7 @@ export type Render = (view: string, model: object, lang: Lang) => string
 const refused = ['with', 'lookup', 'log', 'helperMissing', 'blockHelperMissing']
 
 /** What Handlebars calls a partial with; `hash` holds the values given by name. */
-type Given = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>}
+type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>}
 
 /** The templates in one language. Each is assembled and compiled when it is first shown. */
 function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
@@ -37,9 +37,9 @@ function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<stri
   const templates = new Map<string, Handlebars.TemplateDelegate>()
   for (const [path, source] of sources) {
     const template = once(() => handlebars.compile(compose(source, sources, t), options))
-    templates.set(path, (model, given: Given = {}) => {
-      for (const name in given.hash) present(given.hash[name], `> ${path} ${name}`)
-      return template()(model, given)
+    templates.set(path, (model, input: RenderOptions = {}) => {
+      for (const name in input.hash) present(input.hash[name], `> ${path} ${name}`)
+      return template()(model, input)
     })
   }
   handlebars.registerPartial(Object.fromEntries(templates))

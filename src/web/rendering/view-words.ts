@@ -18,8 +18,8 @@ export function present<T>(value: T | undefined, name: string): T {
 const one =
   <T>(name: string, format: (value: T) => string) =>
   (value: T | null | undefined, options?: HelperOptions) => {
-    const given = present(options && value, name)
-    return given === null ? '' : format(given)
+    const input = present(options && value, name)
+    return input === null ? '' : format(input)
   }
 
 function each(this: unknown, list: unknown, options: HelperOptions): string {
@@ -32,8 +32,8 @@ function each(this: unknown, list: unknown, options: HelperOptions): string {
 
 /** Handlebars' own `if` and `unless` take a misspelt condition for one that does not hold. */
 function holds(condition: unknown, block: string): boolean {
-  const given = present(condition, `#${block}`)
-  return Array.isArray(given) ? given.length > 0 : Boolean(given)
+  const input = present(condition, `#${block}`)
+  return Array.isArray(input) ? input.length > 0 : Boolean(input)
 }
 
 /** The helpers of one language by their names in templates. */

@@ -17,8 +17,8 @@ const write = (db: Pick<Database, 'insertInto'>, id: string) =>
     .values({id: id.padEnd(26, '-'), accountId: null, at: '2027-01-15T00:00:00.000Z', location: null})
     .execute()
 
-async function opened(t: ExecutionContext, given?: string) {
-  const url = given ?? (await freshDatabaseUrl())
+async function opened(t: ExecutionContext, input?: string) {
+  const url = input ?? (await freshDatabaseUrl())
   const [db, other] = [openDatabase(url), openDatabase(url)]
   t.teardown(() => Promise.all([db.destroy(), other.destroy()]))
   const names = async () => {

@@ -61,11 +61,11 @@ test('two who plan at once: the second is told, with both texts', async (t) => {
 
 test('an engagement beside the plan needs a reason; one that is cancelled keeps what was done and changes no more', async (t) => {
   const {chief, agency} = await opened(t)
-  const given = {title: 'ตรวจสอบกรณีร้องเรียน', agencyId: agency, kind: 'special', specialLetter: '', personDays: '10'}
-  const refused = await chief.client.post('/audit/engagements', {...given, specialReason: '', personDays: 'มาก'})
+  const input = {title: 'ตรวจสอบกรณีร้องเรียน', agencyId: agency, kind: 'special', specialLetter: '', personDays: '10'}
+  const refused = await chief.client.post('/audit/engagements', {...input, specialReason: '', personDays: 'มาก'})
   t.is(refused.status, 422)
   for (const field of ['specialReason', 'personDays']) t.regex(refused.text, new RegExp(`href="#f-${field}"`))
-  const made = await send(t, chief, '/audit/engagements', {...given, specialReason: 'ผู้ว่าราชการจังหวัดสั่ง'})
+  const made = await send(t, chief, '/audit/engagements', {...input, specialReason: 'ผู้ว่าราชการจังหวัดสั่ง'})
   t.is((await chief.client.post(`${made}/cancellation`, {reason: '', version: '1'})).status, 422)
   await send(t, chief, `${made}/cancellation`, {reason: 'เรื่องไม่มีมูล', version: '1'})
   const page = await read(chief, made)

@@ -93,8 +93,8 @@ test("an agency's answer comes to the team once its head has confirmed it, until
   t.regex((await came(auditor)).join(), /^today หน่วยรับตรวจโต้แย้ง/)
   t.deepEqual(await came(outside), [])
   const reply = `/audit/findings/${id}/reply`
-  const given = await deps.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
-  await send(t, auditor, reply, {reply: 'ยืนยันตามเดิม', answer: given.id, version: await versionAt(auditor, reply)})
+  const input = await deps.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
+  await send(t, auditor, reply, {reply: 'ยืนยันตามเดิม', answer: input.id, version: await versionAt(auditor, reply)})
   t.deepEqual(await came(auditor), [])
 })
 

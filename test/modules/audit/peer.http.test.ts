@@ -132,8 +132,8 @@ test('the chief auditor gives and takes back no other role, and none at the admi
   t.like(grant, {role: 'peer-reviewer', scopeKind: 'engagement', awaitsSecond: 0, toDay: null})
   for (const path of [`/accounts/grants/${grant.id}`, `/accounts/${peer.accountId}`, '/accounts'])
     t.true([403, 404].includes((await chief.client.get(path)).status), path)
-  const given = {role: 'auditor', unitId: '', fromDay: today, toDay: '', reason: 'x'}
-  t.true([403, 404].includes((await chief.client.post(`/accounts/${peer.accountId}/grants`, given)).status))
+  const input = {role: 'auditor', unitId: '', fromDay: today, toDay: '', reason: 'x'}
+  t.true([403, 404].includes((await chief.client.post(`/accounts/${peer.accountId}/grants`, input)).status))
 })
 
 test('ended, the account sees the engagement no more; what it was stays on the page', async (t) => {

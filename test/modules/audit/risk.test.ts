@@ -95,8 +95,8 @@ const typedBasis = (of: readonly number[], more: Record<string, unknown> = {}) =
   ...more,
 })
 
-const told = (given: object) => {
-  const read = newBasis.safeParse(given)
+const told = (input: object) => {
+  const read = newBasis.safeParse(input)
   return read.success ? [] : zodProblems(read.error)
 }
 
@@ -126,10 +126,10 @@ test('weights make exactly one, or are refused with what they make', (t) => {
 })
 
 test('every factor is scored from one to the scale, and all that is missing is told', (t) => {
-  const given = {strategy: '1', operations: '3', finance: '2', compliance: '3', knowledge: '1', reason: 'ก'}
-  t.true(newOpinion({scale: 3}).safeParse(given).success)
+  const input = {strategy: '1', operations: '3', finance: '2', compliance: '3', knowledge: '1', reason: 'ก'}
+  t.true(newOpinion({scale: 3}).safeParse(input).success)
   for (const odd of ['0', '4', '1.5', '-1', 'สูง', ' ', '1e0x', ['1', '2']])
-    t.false(newOpinion({scale: 3}).safeParse({...given, finance: odd}).success, String(odd))
+    t.false(newOpinion({scale: 3}).safeParse({...input, finance: odd}).success, String(odd))
   const none = newOpinion({scale: 5}).safeParse({})
   t.deepEqual(none.success ? [] : zodProblems(none.error).map(({field}) => field), [...factorKeys, 'reason'])
 })

@@ -38,8 +38,8 @@ test('a number spread by weights is still the number, and nothing goes where no 
 
 test('the person-days of a slot by month are those of the slot', (t) => {
   fc.assert(
-    fc.property(slot, (given) => {
-      const own = slotOf(given)
+    fc.property(slot, (input) => {
+      const own = slotOf(input)
       const months = [...personDaysByMonth(own, calendar).values()]
       t.is(
         months.reduce((sum, each) => sum + each, 0),
@@ -56,8 +56,8 @@ test('days in spans that lie over one another are counted once', (t) => {
 
 test('splitting a slot keeps its days and its person-days, and leaves neither part without work or with too much', (t) => {
   fc.assert(
-    fc.property(slot, fc.nat(58), (given, after) => {
-      const own = slotOf(given)
+    fc.property(slot, fc.nat(58), (input, after) => {
+      const own = slotOf(input)
       fc.pre(lengthOf(own) > 1 && own.personDays > 1)
       const onDay = addDays(own.fromDay, 1 + (after % (lengthOf(own) - 1)))
       const [first, second] = splitAt(own, onDay, calendar)

@@ -216,8 +216,8 @@ test('the chief auditor’s own look-back cannot be disclosed away', async (t) =
   const {id, chief, team, head, assign, cameFrom} = await office(t)
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   await cameFrom(head, agency, '2026-06-01')
-  const given = {safeguard: 'ให้ผู้อื่นสอบทาน', disclosureLetter: '1', disclosedOn: today, version: '0'}
-  const sent = await chief.client.post(`${team}/impairments/look-back.${agency}/disclosure`, given)
+  const input = {safeguard: 'ให้ผู้อื่นสอบทาน', disclosureLetter: '1', disclosedOn: today, version: '0'}
+  const sent = await chief.client.post(`${team}/impairments/look-back.${agency}/disclosure`, input)
   t.is(sent.status, 409)
   t.regex(sent.text, /ให้ผู้อื่นสอบทาน/)
   t.is((await assign(head)).status, 422)
@@ -265,13 +265,13 @@ test('the chief auditor discloses his own, with a safeguard and a letter; then h
   t.is((await assign(head)).status, 422)
   const {disclose} = linesOf(await page(), /หนึ่ง/)[0] as {disclose: string}
   t.is((await chief.client.get(disclose)).status, 200)
-  const given = {safeguard: 'ให้ผู้ตรวจสอบอื่นทำส่วนนั้น', disclosureLetter: 'มห 0017.6/40', disclosedOn: today, version: '1'}
-  t.is((await chief.client.post(disclose, {...given, safeguard: '', disclosureLetter: ''})).status, 422)
-  t.is((await chief.client.post(disclose, {...given, disclosedOn: '16/1/2570'})).status, 422)
-  t.is((await auditor.client.post(disclose, given)).status, 403)
-  t.is((await chief.client.post(disclose, {...given, version: '7'})).status, 409)
-  await send(t, chief, disclose, given)
-  t.is((await chief.client.post(disclose, {...given, version: '2'})).status, 409)
+  const input = {safeguard: 'ให้ผู้ตรวจสอบอื่นทำส่วนนั้น', disclosureLetter: 'มห 0017.6/40', disclosedOn: today, version: '1'}
+  t.is((await chief.client.post(disclose, {...input, safeguard: '', disclosureLetter: ''})).status, 422)
+  t.is((await chief.client.post(disclose, {...input, disclosedOn: '16/1/2570'})).status, 422)
+  t.is((await auditor.client.post(disclose, input)).status, 403)
+  t.is((await chief.client.post(disclose, {...input, version: '7'})).status, 409)
+  await send(t, chief, disclose, input)
+  t.is((await chief.client.post(disclose, {...input, version: '2'})).status, 409)
   t.is((await assign(head, 'lead')).status, 303)
   const {print} = linesOf(await read(governor, team), /หนึ่ง/)[0] as {print: string}
   const sheet = await governor.client.get(print)
@@ -286,22 +286,22 @@ test('kin are kept by the auditor and his head, seen by nobody else; at the agen
   const {deps, id, chief, auditor, governor, staff, unit, team, second, assign, page} = await office(t)
   const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const path = `/audit/auditors/${second}/kin`
-  const given = {
+  const input = {
     relation: 'spouse',
     name: 'นางสาวสมหญิง ใจงาม',
     agencyId: id('สำนักงานคลังจังหวัดมุกดาหาร'),
     post: 'นักวิชาการคลัง',
   }
-  const wrong = await auditor.client.post(path, {...given, relation: 'friend', name: ''})
+  const wrong = await auditor.client.post(path, {...input, relation: 'friend', name: ''})
   t.is(wrong.status, 422)
-  t.is((await auditor.client.post(path, {...given, agencyId: newId()})).status, 422)
-  await send(t, auditor, path, given)
+  t.is((await auditor.client.post(path, {...input, agencyId: newId()})).status, 422)
+  await send(t, auditor, path, input)
   t.regex((await chief.client.get(path)).text, /สมหญิง/)
   const viewed = await deps.db.selectFrom('event').select('type').where('type', 'like', '%kin.viewed').execute()
   t.is(viewed.length, 1, 'his own look is not noted, his head’s is')
   for (const who of [third, governor]) {
     t.is((await who.client.get(path)).status, 403)
-    t.is((await who.client.post(path, given)).status, 403)
+    t.is((await who.client.post(path, input)).status, 403)
     for (const place of [team, `/audit/auditors/${second}`, '/trail'])
       t.notRegex((await who.client.get(place)).text, /สมหญิง|kin"/, place)
   }

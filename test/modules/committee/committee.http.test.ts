@@ -262,13 +262,13 @@ test('an entry is corrected with what stood there before the eyes', async (t) =>
   const expert = await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1})
   const form = `/committees/${committee}/members/${expert}/change`
   t.regex((await secretary.get(form)).text, /value="1\/5\/2567"/)
-  const given = {name: 'นางสาวจันทร์ ดีงาม', post: 'ทนายความ', accountName: '', letter: '', version: '1'}
+  const input = {name: 'นางสาวจันทร์ ดีงาม', post: 'ทนายความ', accountName: '', letter: '', version: '1'}
   const days = {fromDay: '1/6/2567', toDay: ''}
-  const sent = await secretary.post(form, {...given, ...days, fields: ['law', 'management'], otherCommittees: '0'})
+  const sent = await secretary.post(form, {...input, ...days, fields: ['law', 'management'], otherCommittees: '0'})
   t.is(sent.status, 303)
   const row = await deps.db.selectFrom('committeeMember').selectAll().where('id', '=', expert).executeTakeFirst()
   t.like(row, {post: 'ทนายความ', fields: '["law","management"]', otherCommittees: 0, toDay: '2027-05-31', version: 2})
-  t.is((await secretary.post(form, {...given, ...days, fields: ['law'], otherCommittees: '0'})).status, 409)
+  t.is((await secretary.post(form, {...input, ...days, fields: ['law'], otherCommittees: '0'})).status, 409)
 })
 
 test('the list asks the database as often for many committees as for few', async (t) => {

@@ -63,9 +63,9 @@ test('minutes write themselves from the room, are remarked on, and stand once a 
   const vote = (await secretary.getJson(`${confirming.href}/resolution`)).json().form
   t.is(vote.fields.text.value, 'รับรองรายงานการประชุม ครั้งที่ 1/2570', 'the usual resolution is written already')
   const version = String((await secretary.getJson(`${minutes}/confirmation`)).json().form.version)
-  const given = {meetingId: next.split('/').at(-1) ?? '', corrections: 'เพิ่มเหตุผลในเรื่องที่ 4.2', version}
+  const input = {meetingId: next.split('/').at(-1) ?? '', corrections: 'เพิ่มเหตุผลในเรื่องที่ 4.2', version}
   await send(t, chair, `${minutes}/remarks`, {text: 'ขอให้แก้ชื่อผู้เข้าประชุม'})
-  const early = await secretary.post(`${minutes}/confirmation`, given)
+  const early = await secretary.post(`${minutes}/confirmation`, input)
   t.is(early.status, 409)
   t.regex(early.text, /ยังมีข้อสังเกตของกรรมการที่ไม่ได้ตอบ/)
   const {reply} = (await secretary.getJson(minutes)).json().remarks.find((each: {reply: string | null}) => each.reply)
@@ -76,7 +76,7 @@ test('minutes write themselves from the room, are remarked on, and stand once a 
     discussion: 'ตามแผนพัฒนาจังหวัด',
     version: `${words.form.version}`,
   })
-  await send(t, secretary, `${minutes}/confirmation`, given)
+  await send(t, secretary, `${minutes}/confirmation`, input)
   const after = await secretary.post(`${minutes}/items/${item}`, {discussion: 'อื่น', version: '9'})
   t.is(after.status, 409)
   t.regex(problemsIn(after.text), /รับรองรายงานนี้แล้ว/)

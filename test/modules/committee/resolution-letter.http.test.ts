@@ -35,24 +35,24 @@ test('a letter tells a resolution in its own words to whom it names or charges, 
   const {form} = (await secretary.getJson(`${letters}/new?to=${encodeURIComponent(name)}`)).json()
   t.regex(form.fields.addressee.value, /^นายอำเภอ/, 'a letter to an agency goes to its head')
 
-  const given = {...drafted, concerned: 'สำนักงานจังหวัด', addressee: 'หัวหน้าสำนักงานจังหวัด'}
-  const early = await secretary.post(letters, {...given, letter: 'มห 0017.2/55', sentOn: '14/1/2570'})
+  const input = {...drafted, concerned: 'สำนักงานจังหวัด', addressee: 'หัวหน้าสำนักงานจังหวัด'}
+  const early = await secretary.post(letters, {...input, letter: 'มห 0017.2/55', sentOn: '14/1/2570'})
   t.is(early.status, 422)
   t.regex(problemsIn(early.text), /ต้องไม่ก่อนวันที่มีมติ/)
-  t.regex(problemsIn((await secretary.post(letters, {...given, letter: 'มห 1'})).text), /ใส่วันที่ของหนังสือด้วย/)
-  await send(t, secretary, letters, given)
+  t.regex(problemsIn((await secretary.post(letters, {...input, letter: 'มห 1'})).text), /ใส่วันที่ของหนังสือด้วย/)
+  await send(t, secretary, letters, input)
   const {letters: written, untold: left} = await panel()
   t.is(left.length, 1)
   t.is(written[0].sent, null)
   const page = `${letters}/${written[0].edit.split('/').at(-1)}`
-  await send(t, secretary, page, {...given, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '1'})
-  t.is((await secretary.post(page, {...given, version: '1'})).status, 409, 'changed meanwhile')
+  await send(t, secretary, page, {...input, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '1'})
+  t.is((await secretary.post(page, {...input, version: '1'})).status, 409, 'changed meanwhile')
 
   const print = await secretary.get(`${page}/print`)
   for (const words of ['ลับ', 'มห 0017.2/55', '15 มกราคม พ.ศ. 2570', 'หัวหน้าสำนักงานจังหวัด', 'เห็นชอบให้ย้าย'])
     t.true(print.text.includes(words), words)
   t.is((await secretary.get(`${page}/print?as=word`)).status, 200)
-  const sent = {...given, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '2'}
+  const sent = {...input, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '2'}
   await send(t, secretary, page, {...sent, text: 'โปรดรายงานตัวภายในสิบวัน', reason: 'ลืมบอกวันรายงานตัว'})
   const corrected = (await secretary.get(`${page}/print`)).text
   t.regex(corrected, /sheet-notes[\s\S]*ลืมบอกวันรายงานตัว[\s\S]*โปรดรายงานตัวภายในสิบวัน/)

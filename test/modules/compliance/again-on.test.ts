@@ -133,8 +133,8 @@ const numbers = fc.array(
 )
 
 /** All that is stored of a result, as one text. */
-function stored(rule: Rule, given: Facts, day: Day, own: OfficeParameter[]): string {
-  const standing = standingOf(rule.subject, given, day, calendar)
+function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): string {
+  const standing = standingOf(rule.subject, input, day, calendar)
   if (!standing) throw new Error('facts that cannot be')
   const evaluation = evaluateByClosures(rule, periodsOf(rule, own), standing)
   const {outcome, dueOn, nextOn, fingerprint} = evaluation
@@ -142,17 +142,17 @@ function stored(rule: Rule, given: Facts, day: Day, own: OfficeParameter[]): str
 }
 
 /** Rules whose result is another before the day it says to look again. */
-function early(catalogue: Catalogue, given: Facts, on: Day, own: OfficeParameter[] = []): string[] {
+function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeParameter[] = []): string[] {
   return [...catalogue.rules.values()].flatMap((rule) => {
-    const standing = standingOf(rule.subject, given, on, calendar)
+    const standing = standingOf(rule.subject, input, on, calendar)
     if (!standing) throw new Error('facts that cannot be')
     const again = againOn(periodsOf(rule, own), standing, nextEvent(rule.subject, standing))
     if (again === everyDay) return []
-    const today = stored(rule, given, on, own)
+    const today = stored(rule, input, on, own)
     const days = Array.from({length: Math.max(0, daysBetween(on, again ?? addDays(on, 120)))}, (_, at) =>
       addDays(on, at),
     )
-    const other = days.find((day) => stored(rule, given, day, own) !== today)
+    const other = days.find((day) => stored(rule, input, day, own) !== today)
     return other ? [`${rule.id} is another on ${other}, before ${again}`] : []
   })
 }
@@ -182,8 +182,8 @@ test('until the day a result says to look again, nothing of it changes: every ru
   })
   const catalogue = rulesAbout('auditor')
   fc.assert(
-    fc.property(facts, near, (given, on) => {
-      t.deepEqual(early(catalogue, given as Facts, on), [])
+    fc.property(facts, near, (input, on) => {
+      t.deepEqual(early(catalogue, input as Facts, on), [])
     }),
     {numRuns: 150},
   )
@@ -207,8 +207,8 @@ test('until the day a result says to look again, nothing of it changes: every ru
     {requiredKeys: ['nationalId', 'birthDate']},
   )
   fc.assert(
-    fc.property(facts, near, (given, on) => {
-      t.deepEqual(early(catalogue, given as Facts, on), [])
+    fc.property(facts, near, (input, on) => {
+      t.deepEqual(early(catalogue, input as Facts, on), [])
     }),
     {numRuns: 150},
   )

@@ -72,7 +72,7 @@ test('each reminder follows the one before it by its own pause', (t) => {
   const pauses = fc.array(fc.integer({min: 1, max: 90}), {minLength: 3, maxLength: 3})
   const holds = fc.property(fc.nat(3000), pauses, (offset, pauses) => {
     const from = addDays('2024-01-01', offset)
-    const days = [from, ...pauses.map((_, given) => reminderDay(from, given, pauses))]
+    const days = [from, ...pauses.map((_, input) => reminderDay(from, input, pauses))]
     t.deepEqual(
       days.slice(1).map((day, at) => daysBetween(days[at] ?? '', day)),
       pauses,

@@ -43,8 +43,8 @@ async function office(t: ExecutionContext) {
   const setDay = (day: string) => void Object.assign(made.deps.clock, {today: () => day})
 
   /** A case whose matter reached the commander on 2 November 2026. */
-  async function taken(...given: Parameters<typeof made.docket>) {
-    const docket = await made.docket({receivedOn: '2026-10-30', ...given[0]}, given[1])
+  async function taken(...args: Parameters<typeof made.docket>) {
+    const docket = await made.docket({receivedOn: '2026-10-30', ...args[0]}, args[1])
     const {put, accusedIds} = docket
     await put('told', {what: 'receipt'}, '2026-10-30')
     await put('screened', {end: 'ours', proposedOn: '2026-11-02'}, '2026-11-04')

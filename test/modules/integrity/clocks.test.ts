@@ -74,13 +74,13 @@ const clocksOfRule: Record<string, ClockName[]> = {
 function judged(story: Story, id: string) {
   const [rule, dossier, asOf] = [ruleOf(catalogue, id), dossierOf(story), story.today]
   const whose = {...dossier, who: {id: 'him'}}
-  const given = {
+  const input = {
     complaint: () => complaintFacts(dossier),
     'disciplinary-case': () => caseFacts(dossier, whose, asOf),
     'penalty-order': () => penaltyFacts(dossier, whose),
     appeal: () => appealFacts(whose),
   }[rule.subject.name as 'appeal']()
-  const read = readFacts(rule.subject, given, asOf)
+  const read = readFacts(rule.subject, input, asOf)
   assert.ok(read.ok)
   return evaluateByClosures(rule, periodsOf(rule, []), {asOf, calendar, facts: read.facts})
 }

@@ -44,8 +44,8 @@ function within(t: ExecutionContext, office: Office) {
   const {deps, bySystem} = office
   const write = (id: string, step: NewStep) =>
     bySystem(async (tx) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step))
-  async function closed(...given: Parameters<Office['docket']>) {
-    const docket = await office.docket(...given)
+  async function closed(...args: Parameters<Office['docket']>) {
+    const docket = await office.docket(...args)
     await write(docket.id, shelved)
     return docket
   }

@@ -5,8 +5,8 @@ const grounds = {grounds: 'serious', words: 'มีหลักฐานกา�
 
 async function takenUp(t: ExecutionContext) {
   const office = await docketOffice(t)
-  const open = async (...given: Parameters<typeof office.docket>) => {
-    const docket = await office.docket(...given)
+  const open = async (...args: Parameters<typeof office.docket>) => {
+    const docket = await office.docket(...args)
     await docket.put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
     return docket
   }

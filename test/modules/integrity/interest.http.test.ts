@@ -106,11 +106,11 @@ test('leaving a listed post needs the notice alone, and an order that is undone 
 
 test('whoever runs the room is warned of members with a tie, and learns nothing of it', async (t) => {
   const {secretary, members, meeting} = await subcommitteeOffice(t)
-  const [, holder, given, longAgo, free] = members
-  if (!holder || !given || !longAgo || !free) throw new Error('five members')
+  const [, holder, input, longAgo, free] = members
+  if (!holder || !input || !longAgo || !free) throw new Error('five members')
   await declare(holder, holder.officialId)
   await declare(free, free.officialId, {party: 'ร้านอื่น'})
-  await given.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย'})
+  await input.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย'})
   await longAgo.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย', receivedOn: '14/1/2569'})
   const {address: path, invite, open} = await meeting()
   await send(t, secretary, `${path}/items`, {
@@ -127,11 +127,11 @@ test('whoever runs the room is warned of members with a tie, and learns nothing 
       .json()
       .tied?.items.map(({text}: {text: string}) => text)
       .sort()
-  const both = [holder.name, given.name].sort()
-  t.deepEqual([await warned(secretary), await warned(given), await warned(free)], [both, [given.name], undefined])
+  const both = [holder.name, input.name].sort()
+  t.deepEqual([await warned(secretary), await warned(input), await warned(free)], [both, [input.name], undefined])
   await send(t, secretary, `${item}/opening`)
   t.notRegex((await secretary.get(`${path}/room`)).text, /ผ้าไหม|คู่สมรส|หุ้น/)
-  await send(t, secretary, `${item}/recusals`, {memberId: given.memberId, way: 'declared', ground: 'party'})
+  await send(t, secretary, `${item}/recusals`, {memberId: input.memberId, way: 'declared', ground: 'party'})
   t.deepEqual(await warned(secretary, `${path}/room`), [holder.name])
 })
 

@@ -37,8 +37,8 @@ async function changing(t: ExecutionContext) {
       toDay: null,
       position: 'ปลัดจังหวัด',
     }
-    const given = {...order, kind, office: of, accountId, unitId: province, matters: [], agencies: [], limit: null}
-    const id = await bySystem((tx) => recordMandate(tx, deps, given as never))
+    const input = {...order, kind, office: of, accountId, unitId: province, matters: [], agencies: [], limit: null}
+    const id = await bySystem((tx) => recordMandate(tx, deps, input as never))
     await bySystem((tx) => confirmMandate(tx, id, {version: 1}))
   }
   return {...office, governor, appoint, dismiss, standIn, admin: await colleague('แอด ระบบ', ['administrator'])}

@@ -43,8 +43,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 )
 
 /** Applies the step to the model. Returns the counts that an import should report, or whether an undo should work. */
-function foresee(model: Model, given: Step) {
-  if (given.verb === 'undo') return foreseeUndo(model, given.which)
+function foresee(model: Model, input: Step) {
+  if (input.verb === 'undo') return foreseeUndo(model, input.which)
   const made = {
     created: [] as number[],
     changed: new Map<number, Said>(),
@@ -52,9 +52,9 @@ function foresee(model: Model, given: Step) {
     isUndone: false,
   }
   let unchanged = 0
-  for (const {number, said} of given.rows) {
+  for (const {number, said} of input.rows) {
     const known = model.people.get(number)
-    const wanted = {...said, phone: given.withPhone ? said.phone : (known?.phone ?? null)}
+    const wanted = {...said, phone: input.withPhone ? said.phone : (known?.phone ?? null)}
     if (!known) made.created.push(number)
     else if (JSON.stringify(plain(known)) === JSON.stringify(wanted)) {
       unchanged += 1
@@ -142,20 +142,20 @@ test('whatever is imported and taken back in whatever order, the register is wha
     await province(deps)
     const caller = await consoleCaller(deps)
     const model: Model = {people: new Map(), imports: []}
-    for (const given of steps) {
-      const expected = foresee(model, given)
-      if (given.verb === 'import') {
-        const fields = allFields.filter((field) => given.withPhone || field !== 'phone')
+    for (const input of steps) {
+      const expected = foresee(model, input)
+      if (input.verb === 'import') {
+        const fields = allFields.filter((field) => input.withPhone || field !== 'phone')
         const bytes = await fileOf(
-          given.rows.map(({number, said}) => person(number, said)),
+          input.rows.map(({number, said}) => person(number, said)),
           fields,
         )
         t.like(await importOfficials(deps, caller, bytes), {...(expected as object), refused: 0})
       } else if (expected !== null) {
-        const [id, version] = await ofImport(deps, given.which)
+        const [id, version] = await ofImport(deps, input.which)
         await transact(deps, caller, (tx) => planImport(tx, {id, version}, 'reverse'))
         await runJobs(deps)
-        const after = (await importsOf(deps))[given.which]
+        const after = (await importsOf(deps))[input.which]
         t.is(after?.state, expected ? 'reversed' : 'applied')
         t.is(after?.touched === null, expected === true)
       }

@@ -85,18 +85,18 @@ onceOf(test)('he reads the ledgers on which the papers of his sample rest, and n
 
 test('he opens what proves conformance beside each score, until it is withdrawn', async (t) => {
   const {outsider, chief, assessment} = await invited(t)
-  const given = {conforms: 'yes', words: 'คำสั่งจังหวัดที่ 12/2568', fromDay: '1/1/2570', toDay: ''}
+  const input = {conforms: 'yes', words: 'คำสั่งจังหวัดที่ 12/2568', fromDay: '1/1/2570', toDay: ''}
   const bytes = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
   const form = '/audit/quality/standards/7.2/evidence/new'
-  t.is((await chief.client.upload(form, given, {field: 'files', name: 'คำสั่ง.pdf', bytes})).status, 303)
+  t.is((await chief.client.upload(form, input, {field: 'files', name: 'คำสั่ง.pdf', bytes})).status, 303)
   await send(t, chief, `${assessment}/start`)
   const proofs = async () => (await read(outsider, `${assessment}/practices/1210.1`)).evidence.proofs
-  const proof = (await proofs()).find(({name}: {name: string}) => name === given.words)
+  const proof = (await proofs()).find(({name}: {name: string}) => name === input.words)
   t.is((await outsider.client.get(proof.files[0].href)).status, 200)
   t.is((await outsider.client.get('/audit/quality/standards/7.2')).status, 404, 'the unit’s own page')
   const [added] = (await read(chief, '/audit/quality/standards/7.2')).standards[0].evidence
   await send(t, chief, added.withdraw, {reason: 'คำสั่งถูกยกเลิก', version: '1'})
-  t.false((await proofs()).some(({name}: {name: string}) => name === given.words))
+  t.false((await proofs()).some(({name}: {name: string}) => name === input.words))
 })
 
 const subjects: Subject[] = [

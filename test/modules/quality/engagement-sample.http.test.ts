@@ -9,7 +9,7 @@ const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).so
 test('a sample is drawn by groups out of completed work, never of what was cancelled, and drawn again by its seed', async (t) => {
   const {deps, place, chief, auditor, assessment, engagements} = await assessedUnit(t)
   const cancelled = {state: 'cancelled', cancelledOn: '2026-03-01', cancelReason: 'ซ้ำ'} as const
-  const given = await engagementIn(deps, place, {...cancelled, reportDecidedOn: '2026-02-10'})
+  const input = await engagementIn(deps, place, {...cancelled, reportDecidedOn: '2026-02-10'})
   await engagementIn(deps, place, {title: 'ยังไม่เสร็จ'})
   const sample = `${assessment}/sample`
   t.regex(problemsOf((await chief.client.post(sample, draw({fromDay: '1/1/2560', toDay: '1/1/2561'}))).text), /ไม่มีงาน/)
@@ -33,7 +33,7 @@ test('a sample is drawn by groups out of completed work, never of what was cance
   await send(t, chief, sample, draw({version: '2', reason: 'ลองค่าอื่น', seed: 'อื่น', size: '4'}))
   await send(t, chief, sample, draw({version: '3', reason: 'กลับค่าเดิม'}))
   t.deepEqual(idsOf(await read(chief, sample)), first, 'the same seed, the same engagements')
-  const add = await chief.client.post(`${sample}/engagements`, {engagementId: given, reason: 'อยากดู'})
+  const add = await chief.client.post(`${sample}/engagements`, {engagementId: input, reason: 'อยากดู'})
   t.regex(problemsOf(add.text), /งานนี้ถูกยกเลิก/)
 })
 
@@ -60,10 +60,10 @@ test('an engagement that was cancelled since is shown, and another of its group 
 test('an assessor may ask for one more completed engagement, which the chief auditor opens with the reason', async (t) => {
   const {chief, outsider, assessment, others} = await invited(t)
   const [wanted = ''] = others
-  const given = {engagementId: wanted, reason: 'มีข้อร้องเรียน'}
-  t.is((await outsider.client.post(`${assessment}/sample/engagements`, given)).status, 403)
+  const input = {engagementId: wanted, reason: 'มีข้อร้องเรียน'}
+  t.is((await outsider.client.post(`${assessment}/sample/engagements`, input)).status, 403)
   t.is((await outsider.client.get(`/audit/engagements/${wanted}`)).status, 404)
-  await send(t, chief, `${assessment}/sample/engagements`, given)
+  await send(t, chief, `${assessment}/sample/engagements`, input)
   t.is((await outsider.client.get(`/audit/engagements/${wanted}`)).status, 200)
-  t.is((await chief.client.post(`${assessment}/sample/engagements`, given)).status, 422)
+  t.is((await chief.client.post(`${assessment}/sample/engagements`, input)).status, 422)
 })

@@ -171,8 +171,8 @@ test.serial('what no record can show a person adds, and may withdraw with a reas
   t.is(wrong.status, 422)
   t.is(wrong.text.match(/class="field-error"/g)?.length, 3)
   t.is((await governor.post(form, {conforms: 'yes', words: 'คำสั่ง', fromDay: '1/1/2570'})).status, 403)
-  const given = {conforms: 'yes', words: 'คำสั่งจังหวัดที่ 12/2568', fromDay: '1/1/2570', toDay: ''}
-  t.is((await chief.post(form, given)).status, 303)
+  const input = {conforms: 'yes', words: 'คำสั่งจังหวัดที่ 12/2568', fromDay: '1/1/2570', toDay: ''}
+  t.is((await chief.post(form, input)).status, 303)
   t.is((await rowsOf()).get('7.2')?.text, '100%')
   t.is((await rowsOf('&on=31/12/2569')).get('7.2')?.text, '0%')
   const [added] = (await chief.getJson('/audit/quality/standards/7.2')).json().standards[0].evidence

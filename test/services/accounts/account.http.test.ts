@@ -76,8 +76,8 @@ test('a password too short, guessable or typed twice differently is refused, all
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const {link} = (await admin.postJson('/accounts', made)).json()
-  const fields = async (given: string, again = given) =>
-    (await client.postJson(new URL(link).pathname, {password: given, passwordAgain: again})).json().error?.fields ?? {}
+  const fields = async (input: string, again = input) =>
+    (await client.postJson(new URL(link).pathname, {password: input, passwordAgain: again})).json().error?.fields ?? {}
   t.deepEqual(Object.keys(await fields('สั้น', 'ไม่เหมือน')), ['password', 'passwordAgain'])
   t.regex((await fields('12345')).password, /12/)
   for (const guessable of [

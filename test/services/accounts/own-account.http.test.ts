@@ -8,8 +8,8 @@ import {account, cookiesOf, eventTypes, type Office, office, password} from './o
 const another = 'ผ้าหมักโคลน หนองสูง'
 const change = {oldPassword: password, password: another, passwordAgain: another}
 
-const signIn = async ({client}: Office, given = password) =>
-  client.as(cookiesOf(await client.post('/sign-in', {accountName: 'malee', password: given}, {'user-agent': chrome})))
+const signIn = async ({client}: Office, input = password) =>
+  client.as(cookiesOf(await client.post('/sign-in', {accountName: 'malee', password: input}, {'user-agent': chrome})))
 
 const chrome =
   'Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/141.0.0.0 Safari/537.36'

@@ -102,7 +102,7 @@ test('waits grow, are told, end, and are forgotten with the right password', asy
   const there = await office(t)
   const {deps, client, clock} = there
   await account(deps, 'somchai')
-  const attempt = (given: string) => client.postJson('/sign-in', {accountName: 'somchai', password: given})
+  const attempt = (input: string) => client.postJson('/sign-in', {accountName: 'somchai', password: input})
   await haveFailed(there, 'pair', 'somchai 127.0.0.1', 4)
   t.is((await attempt(wrong)).status, 422)
   t.is((await attempt(password)).headers.get('retry-after'), '5')
@@ -136,8 +136,8 @@ test('a stranger who keeps guessing elsewhere does not lock the owner out', asyn
   await account(deps, 'somchai')
   await haveFailed(there, 'account', 'somchai', 50)
   await haveFailed(there, 'pair', 'somchai 203.0.113.9', 4)
-  const attempt = (address: string, given: string) =>
-    client.post('/sign-in', {accountName: 'somchai', password: given}, from(address))
+  const attempt = (address: string, input: string) =>
+    client.post('/sign-in', {accountName: 'somchai', password: input}, from(address))
   t.is((await attempt('203.0.113.9', wrong)).status, 422)
   t.is((await attempt('203.0.113.9', password)).status, 429)
   t.is((await attempt('192.0.2.1', password)).status, 303)

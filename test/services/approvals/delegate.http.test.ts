@@ -22,9 +22,9 @@ test('a delegate approves within his order, and signs with his own post on the g
 
 test('who acts for a head, and who acts in a vacant position, signs so', async (t) => {
   const office = await paperOffice(t)
-  const lines = async (kind: NewMandate['kind'], given: Partial<NewMandate>, route: string) => {
+  const lines = async (kind: NewMandate['kind'], input: Partial<NewMandate>, route: string) => {
     const acting = await office.staff(null, 'นายสมชาย ใจดี')
-    await office.confirmed(await office.mandate(acting, {kind, ...given}, await office.staff('front-office', 'หน้าห้อง')))
+    await office.confirmed(await office.mandate(acting, {kind, ...input}, await office.staff('front-office', 'หน้าห้อง')))
     const paper = await office.proposed({route})
     t.is((await sign(office, acting, paper, {outcome: 'approve'})).status, 303)
     return lastLines(office, paper)

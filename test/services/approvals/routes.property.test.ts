@@ -107,12 +107,12 @@ async function doAct(deps: Deps, id: string, {how, who, answer, returnTo, stale}
   const actor = holders[who] ?? proposer
   const {version} = await decisionAt(deps, id)
   const kind = (await stepsOf(deps.db, id)).find(({state}) => state === 'current')?.kind ?? 'decision'
-  const given = {outcome: answers[answer][kind], words: 'เหตุผล', returnTo, version: version - stale}
+  const input = {outcome: answers[answer][kind], words: 'เหตุผล', returnTo, version: version - stale}
   const signedOn = deps.clock.today()
-  if (how === 'sign') await attempt(deps, actor.caller, (tx) => sign(tx, deps, id, given))
+  if (how === 'sign') await attempt(deps, actor.caller, (tx) => sign(tx, deps, id, input))
   if (how === 'pen')
     await attempt(deps, front.caller, (tx) =>
-      recordOnPaper(tx, deps, id, {...given, signer: actor.accountId, signedOn}),
+      recordOnPaper(tx, deps, id, {...input, signer: actor.accountId, signedOn}),
     )
   if (how === 'recall' && who === 0)
     await attempt(deps, proposer.caller, (tx) => recallPaper(tx, deps, id, {reason: 'ขอคืน', version}))

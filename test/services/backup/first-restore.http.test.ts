@@ -62,15 +62,15 @@ test('a wrong code, or a file that cannot be used, leaves the new installation a
   const damaged = join(folder, 'damaged.backup')
   cpSync(file, damaged)
   writeFileSync(damaged, readFileSync(file).subarray(0, 5000))
-  for (const [given, said] of [
+  for (const [input, said] of [
     [{code: 'AAAAA-AAAAA', file}, /รหัส/],
     [{code, file: damaged}, /ไม่ใช่ไฟล์สำรองที่สมบูรณ์/],
     [{code, file: join(folder, 'none.backup')}, /ไม่พบไฟล์/],
     [{code, file: folder}, /ไม่พบไฟล์/],
     [{code: '', file: ''}, /error/],
   ] as const) {
-    const answer = await client.post(path, given)
-    t.is(answer.status, 422, JSON.stringify(given))
+    const answer = await client.post(path, input)
+    t.is(answer.status, 422, JSON.stringify(input))
     t.regex(answer.text, said)
   }
   t.is(await firstRunCode(deps), code)

@@ -133,8 +133,8 @@ const items = [
   matter({title: 'ลงโทษทางวินัย', secrecy: 'secret'}),
 ]
 
-async function committee(t: ExecutionContext, given: Parameters<typeof heldMeeting>[1]) {
-  const office = await heldMeeting(t, given)
+async function committee(t: ExecutionContext, input: Parameters<typeof heldMeeting>[1]) {
+  const office = await heldMeeting(t, input)
   const smtp = await withMail(t, office.deps)
   for (const [at, name] of [[0, 'chair'] as const, [3, 'piti'] as const])
     await giveAddress(office.deps, office.members[at]?.accountId ?? '', `${name}@example.go.th`)

@@ -65,11 +65,11 @@ test('a Word file loses its authors, also those of comments, changes and picture
         sections: [{children: [new Paragraph({children})]}],
       }),
     )
-  const given = await word(
+  const input = await word(
     new InsertedTextRun({text: 'ขอเงิน', id: 1, author: maker, date: '2026-01-01T00:00:00Z'}),
     new ImageRun({type: 'png', data: made.png(maker), transformation: {width: 1, height: 1}}),
   )
-  const {bytes, isClean} = await cleanFile('docx', given)
+  const {bytes, isClean} = await cleanFile('docx', input)
   const parts = await openParts(bytes, 1e7)
   const all = Buffer.concat(await Promise.all(parts.names.map((name) => buffer(parts.read(name)))))
   t.deepEqual([isClean, all.includes(maker), all.includes('ขอเงิน'), all.includes('ดูหน้านี้')], [true, false, true, true])

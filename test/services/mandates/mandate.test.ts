@@ -24,7 +24,7 @@ test('an order that waits for its second person is not in force; one that was en
 })
 
 test('no matter ticked means all; agencies come one or many; money is read in baht', (t) => {
-  const given = {
+  const input = {
     kind: 'delegated',
     office: 'governor',
     unitId: 'u',
@@ -35,8 +35,8 @@ test('no matter ticked means all; agencies come one or many; money is read in ba
     fromDay: '5/1/2570',
     limit: '500,000.50',
   }
-  const read = newMandate(['purchase']).parse({...given, agencies: 'one'})
+  const read = newMandate(['purchase']).parse({...input, agencies: 'one'})
   t.like(read, {matters: [], agencies: ['one'], limit: 500_000_50, orderedOn: '2027-01-04', toDay: null})
-  t.deepEqual(newMandate(['purchase']).parse({...given, agencies: ['one', 'two']}).agencies, ['one', 'two'])
-  t.false(newMandate(['purchase']).safeParse({...given, matters: 'hiring'}).success)
+  t.deepEqual(newMandate(['purchase']).parse({...input, agencies: ['one', 'two']}).agencies, ['one', 'two'])
+  t.false(newMandate(['purchase']).safeParse({...input, matters: 'hiring'}).success)
 })

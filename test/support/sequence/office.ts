@@ -102,8 +102,8 @@ export async function attempt(
 /** Opens an engagement outside the plan at an agency. @returns its id */
 export async function openAt({deps, people, unit}: Office, agencyId: string): Promise<string> {
   const caller = await callerNow(deps, {...people.chief, client: undefined as never})
-  const given = {title: 'ตรวจสอบการเบิกจ่าย', agencyId, kind: 'compliance', specialReason: 'สั่งตรวจ'} as const
-  return transact(deps, caller, (tx) => openSpecial(tx, unit, {...given, specialLetter: null, personDays: 20}))
+  const input = {title: 'ตรวจสอบการเบิกจ่าย', agencyId, kind: 'compliance', specialReason: 'สั่งตรวจ'} as const
+  return transact(deps, caller, (tx) => openSpecial(tx, unit, {...input, specialLetter: null, personDays: 20}))
 }
 
 /** Everything about an engagement on a certain day, whoever may see it. */

@@ -13,16 +13,16 @@ export type ReadFacts = {ok: true; facts: Facts} | {ok: false; problems: Problem
  * A missing fact stays unknown, or takes the value declared for it. An event dated after `asOf` has not happened: null.
  * A blank text is null where the fact allows it. `id`, `label` and `unitId` may stand beside the facts.
  */
-export function readFacts(subject: Subject, given: unknown, asOf: Day): ReadFacts {
-  if (!isObject(given)) return {ok: false, problems: [problem('facts', 'notFacts')]}
+export function readFacts(subject: Subject, input: unknown, asOf: Day): ReadFacts {
+  if (!isObject(input)) return {ok: false, problems: [problem('facts', 'notFacts')]}
   const problems: Problem[] = []
   const facts: Facts = {}
-  for (const name of Object.keys(given)) {
+  for (const name of Object.keys(input)) {
     if (Object.hasOwn(subject.facts, name) || carried.includes(name)) continue
     problems.push(unknownFact(name, subject))
   }
   for (const {name, fact} of declaredIn(subject)) {
-    const value = given[name]
+    const value = input[name]
     const wrong = value === undefined ? null : problemOf(name, fact, value)
     if (wrong) problems.push(wrong)
     else facts[name] = standing(fact, value as Value, asOf)

@@ -28,8 +28,8 @@ export const isObject = (node: unknown): node is Record<string, unknown> =>
   typeof node === 'object' && node !== null && !Array.isArray(node)
 
 /** An int fits where a number is wanted, and the other way round. */
-export const fits = (wanted: FactType, given: FactType): boolean =>
-  wanted === given || (isNumeric(wanted) && isNumeric(given))
+export const fits = (wanted: FactType, input: FactType): boolean =>
+  wanted === input || (isNumeric(wanted) && isNumeric(input))
 
 const isNumeric = (type: FactType): boolean => type === 'int' || type === 'number'
 
@@ -103,11 +103,11 @@ function readFactArgument(
 /** The name of one of the version's parameters, of a type that fits. */
 export function readParameter(written: unknown, wanted: FactType, property: string, scope: Scope): string | null {
   if (typeof written !== 'string') return fail(scope, property, 'nameOfParameter')
-  const given = scope.parameters.get(written)
-  if (!given) return unknownName(written, property, 'unknownParameter', [...scope.parameters.keys()], scope.report)
+  const input = scope.parameters.get(written)
+  if (!input) return unknownName(written, property, 'unknownParameter', [...scope.parameters.keys()], scope.report)
   scope.used.add(written)
-  if (!fits(wanted, given) || (wanted === 'int' && given === 'number'))
-    return fail(scope, property, 'wrongType', {wanted, given})
+  if (!fits(wanted, input) || (wanted === 'int' && input === 'number'))
+    return fail(scope, property, 'wrongType', {wanted, given: input})
   return written
 }
 

@@ -5,8 +5,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -32,14 +32,14 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${ledgerRoute}/tests`, (ctx) => submitAll(ctx, deps))
   formRoute(router, {
     path: `${ledgerRoute}/tests/:kind`,
-    show: (ctx, given) => showTestForm(ctx, deps, given),
+    show: (ctx, formState) => showTestForm(ctx, deps, formState),
     submit: (ctx) => submitTest(ctx, deps),
   })
   router.get(`${ledgerRoute}/samples`, (ctx) => showSamples(ctx as Ctx, deps))
   formRoute(router, {
     path: `${ledgerRoute}/samples/new`,
     action: `${ledgerRoute}/samples`,
-    show: (ctx, given) => showSampleForm(ctx, deps, given),
+    show: (ctx, formState) => showSampleForm(ctx, deps, formState),
     submit: (ctx) => submitSample(ctx, deps),
   })
   resultRoutes(router, deps)
@@ -78,12 +78,12 @@ async function likeOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   return found ? askedOf(found) : null
 }
 
-async function showTestForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const read = await testedLedger(ctx, deps, given)
+async function showTestForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const read = await testedLedger(ctx, deps, formState)
   const {kind, usual, defaults} = await testOf(ctx, deps, read)
   const like = await likeOf(ctx, deps, read)
   const asked = like?.kind === kind ? like : {kind, parameters: defaults}
-  show(ctx, deps, 'form', testForm(read, asked, usual, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', testForm(read, asked, usual, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitTest(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -103,15 +103,15 @@ async function showSamples(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/analysis/samples', samplesPage(read, results, wordsFor(ctx)))
 }
 
-async function showSampleForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const read = await testedLedger(ctx, deps, given)
+async function showSampleForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const read = await testedLedger(ctx, deps, formState)
   const like = await likeOf(ctx, deps, read)
   show(
     ctx,
     deps,
     'form',
-    sampleForm(read, like && isSample(like.kind) ? like : null, given, wordsFor(ctx)),
-    given.status,
+    sampleForm(read, like && isSample(like.kind) ? like : null, formState, wordsFor(ctx)),
+    formState.status,
   )
 }
 

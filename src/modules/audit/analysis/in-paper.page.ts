@@ -1,7 +1,7 @@
 // Results in a working paper: on its page, on paper, and the form that puts them there.
 import {type Ability, type Reader, type Translate, translator} from '#core'
 import {cell, figure, heading, type PaperBlock, text} from '#services/approvals'
-import {confirmButton, formPage, type Given} from '#web'
+import {confirmButton, type FormState, formPage} from '#web'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {WorkingPaperTable} from '../paper/tables.ts'
 import {paperPath, resultsIn} from '../paper/working-paper.ts'
@@ -131,7 +131,7 @@ type Choices = {
 }
 
 /** Offers the result `one`, or else the latest of each test. */
-export function toPaperForm(read: LedgerRead, {results, papers, one}: Choices, given: Given, t: Translate) {
+export function toPaperForm(read: LedgerRead, {results, papers, one}: Choices, formState: FormState, t: Translate) {
   const {ledger} = read
   const ended = results.filter(({hitCount}) => hitCount !== null)
   const asked = ended.filter(({id}) => id === one)
@@ -176,7 +176,7 @@ export function toPaperForm(read: LedgerRead, {results, papers, one}: Choices, g
         })),
       },
     ],
-    given,
+    formState,
     t,
     {paperId: 'new', results: offered.map(({id}) => id)},
   )

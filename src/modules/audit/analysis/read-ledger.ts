@@ -1,7 +1,7 @@
 // What every page about the tests and samples of a ledger reads from its address.
 import {can, type Deps, type Translate} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
-import type {Ctx, Given} from '#web'
+import type {Ctx, FormState} from '#web'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {ledgerPath, ledgersPath} from '../ledger/ledger.ts'
@@ -32,9 +32,9 @@ export async function readLedger(ctx: Ctx, deps: Deps) {
 }
 
 /** The same for a form. One that was refused is shown again with what was typed. @throws Refusal */
-export async function testedLedger(ctx: Ctx, deps: Deps, given?: Given): Promise<LedgerRead> {
+export async function testedLedger(ctx: Ctx, deps: Deps, formState?: FormState): Promise<LedgerRead> {
   const read = await readLedger(ctx, deps)
-  if (read.writes || given?.values) return read
+  if (read.writes || formState?.values) return read
   const isPersonal = read.why?.key.startsWith('team.') ?? true
   throw new Refusal(isPersonal ? 'forbidden' : 'conflict', read.why ?? {key: 'refusal.forbidden'})
 }

@@ -8,8 +8,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   sendWorkbook,
@@ -38,7 +38,7 @@ const resultPath = `${ledgerRoute}/results/:resultId`
 export function resultRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${ledgerRoute}/results/paper`,
-    show: (ctx, given) => showPaperForm(ctx, deps, given),
+    show: (ctx, formState) => showPaperForm(ctx, deps, formState),
     submit: (ctx) => submitPaper(ctx, deps),
   })
   router.get(resultPath, (ctx) => showResult(ctx as Ctx, deps))
@@ -95,14 +95,14 @@ async function planHits(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'export.planned'}, created: true}
 }
 
-async function showPaperForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const read = await testedLedger(ctx, deps, given)
+async function showPaperForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const read = await testedLedger(ctx, deps, formState)
   const choices = {
     results: await resultsOf(deps.db, read.ledger.id),
     papers: await paperChoices(deps.db, read.engagement.id),
-    one: String((given.values ?? queryOf(ctx)).result),
+    one: String((formState.values ?? queryOf(ctx)).result),
   }
-  show(ctx, deps, 'form', toPaperForm(read, choices, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', toPaperForm(read, choices, formState, wordsFor(ctx)), formState.status)
 }
 
 const toPaper = z.object({paperId: requiredText(26), results: ticked()})

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {type Asked, isSample, resultPath, sampleKinds, samplesPath} from './analysis.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
@@ -33,7 +33,7 @@ export function samplesPage(read: LedgerRead, results: readonly ListedResult[], 
 const usualBounds = [10_000_00, 100_000_00, 500_000_00]
 
 /** With `like`, the form begins with all that is needed to draw that sample again. */
-export function sampleForm(read: LedgerRead, like: Asked | null, given: Given, t: Translate) {
+export function sampleForm(read: LedgerRead, like: Asked | null, formState: FormState, t: Translate) {
   const back = samplesPath(read.ledger)
   const {size = '', seed = '', bounds = usualBounds} = like?.parameters ?? {}
   return formPage(
@@ -76,7 +76,7 @@ export function sampleForm(read: LedgerRead, like: Asked | null, given: Given, t
         width: 'medium',
       },
     ],
-    given,
+    formState,
     t,
     {kind: like?.kind ?? 'random', size: String(size), seed, bounds: bounds.map(formatBaht).join('\n')},
   )

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
@@ -111,7 +111,7 @@ export function stateOf(ledger: LedgerTable, result: ListedResult | undefined, t
 }
 
 /** `asked` has the parameters with which the form begins. */
-export function testForm(read: LedgerRead, asked: Asked, usual: Usual, given: Given, t: Translate) {
+export function testForm(read: LedgerRead, asked: Asked, usual: Usual, formState: FormState, t: Translate) {
   const back = testsPath(read.ledger)
   const terms = typedTerms(asked.parameters)
   return formPage(
@@ -129,7 +129,7 @@ export function testForm(read: LedgerRead, asked: Asked, usual: Usual, given: Gi
       label: `analysis.kind.${asked.kind}.term.${name}`,
       ...(name === 'limit' && {help: 'analysis.tests.limitHelp', values: {limit: usual.limit}}),
     })),
-    given,
+    formState,
     t,
     Object.fromEntries(terms.map(({name, typed}) => [name, typed])),
   )

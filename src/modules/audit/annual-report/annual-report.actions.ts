@@ -23,10 +23,10 @@ async function draftOf(tx: Tx, id: string, action: 'draft' | 'propose'): Promise
   return row
 }
 
-export async function writeAnnualReport(tx: Tx, id: string, {version, ...given}: AnnualReportText): Promise<void> {
+export async function writeAnnualReport(tx: Tx, id: string, {version, ...input}: AnnualReportText): Promise<void> {
   const row = await draftOf(tx, id, 'draft')
   assertUnchanged(row, version)
-  await annualReports.change(tx, row, given, 'edited')
+  await annualReports.change(tx, row, input, 'edited')
 }
 
 /**
@@ -37,7 +37,7 @@ export async function proposeAnnualReport(
   tx: Tx,
   deps: Deps,
   id: string,
-  given: {route: string | null; note: string | null},
+  input: {route: string | null; note: string | null},
 ): Promise<string> {
   const row = await draftOf(tx, id, 'propose')
   if (missingOf(row).length > 0) throw conflict('annualReport.problem.incomplete')
@@ -47,7 +47,7 @@ export async function proposeAnnualReport(
     figures: JSON.stringify(figures),
     document: JSON.stringify(annualReportDocument(row, figures)),
   })
-  const decisionId = await propose(tx, deps, {matter: annualReportMatter, subjectId: id, ...given})
+  const decisionId = await propose(tx, deps, {matter: annualReportMatter, subjectId: id, ...input})
   annualReports.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }

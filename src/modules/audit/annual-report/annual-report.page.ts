@@ -2,7 +2,7 @@ import {can, canSome, type Translate} from '#core'
 import {stateBadge as decisionBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given, listPage, type Panel} from '#web'
+import {type FieldDefinition, type FormState, formPage, listPage, type Panel} from '#web'
 import {reportTones} from '../approval.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
 import type {PaperRef} from '../paper-refs.ts'
@@ -141,7 +141,7 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
   }
 }
 
-export const newReportForm = (years: readonly number[], given: Given, t: Translate) =>
+export const newReportForm = (years: readonly number[], formState: FormState, t: Translate) =>
   formPage(
     {
       title: t('annualReport.new.title'),
@@ -159,11 +159,11 @@ export const newReportForm = (years: readonly number[], given: Given, t: Transla
         options: years.map((year) => ({value: String(year), label: t('audit.year', {year})})),
       },
     ],
-    given,
+    formState,
     t,
   )
 
-export function annualReportForm(row: AnnualAuditReportTable, given: Given, t: Translate) {
+export function annualReportForm(row: AnnualAuditReportTable, formState: FormState, t: Translate) {
   const path = annualReportPath(row.id)
   const fields = typedParts.map(
     (part): FieldDefinition => ({
@@ -175,14 +175,14 @@ export function annualReportForm(row: AnnualAuditReportTable, given: Given, t: T
       rows: 5,
     }),
   )
-  const theirs = given.detail.theirs as AnnualAuditReportTable | undefined
+  const theirs = formState.detail.theirs as AnnualAuditReportTable | undefined
   const words = {title: t('annualReport.edit.title'), lead: nameOf(row, t), verb: t('annualReport.edit.submit')}
   const above = [...aboveReports(t), {label: nameOf(row, t), href: path}]
   return {
     ...formPage(
       {...words, above, action: `${path}/edit`, back: path, version: row.version},
       fields,
-      given,
+      formState,
       t,
       Object.fromEntries(typedParts.map((part) => [part, row[part] ?? ''])),
     ),

@@ -4,7 +4,7 @@ import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, panelsOf, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
 import {paperRefs, proposalForm} from '../paper-refs.ts'
@@ -30,19 +30,19 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${annualReportsPath}/new`,
     action: annualReportsPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showReport(ctx as Ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => submitText(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, deps, given),
+    show: (ctx, formState) => showProposal(ctx, deps, formState),
     submit: (ctx) => submitProposal(ctx, deps),
   })
 }
@@ -61,13 +61,13 @@ async function reportOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditReportTable> {
   return row
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'AnnualAuditReport')) throw forbidden()
   const now = fiscalYearOf(deps.clock.today())
   const there = new Set((await visibleAnnualReports(deps.db, ability)).map(({fiscalYear}) => fiscalYear))
   const years = [now, now - 1, now - 2, now - 3].filter((year) => !there.has(year))
-  show(ctx, deps, 'form', newReportForm(years, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newReportForm(years, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -100,11 +100,11 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** Opens only while the report can be changed, but a refused form is always shown again with what was typed. */
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await reportOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'AnnualAuditReport', row)) throw forbidden()
-  if (given.values === null && row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
-  show(ctx, deps, 'audit/finding/form', annualReportForm(row, given, wordsFor(ctx)), given.status)
+  if (formState.values === null && row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
+  show(ctx, deps, 'audit/finding/form', annualReportForm(row, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -116,14 +116,20 @@ async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'audit.said.edited'}}
 }
 
-async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await reportOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'AnnualAuditReport', row)) throw forbidden()
   const t = wordsFor(ctx)
   const back = annualReportPath(row.id)
   const name = t('annualReport.ofYear', {year: row.fiscalYear})
   const above = [...aboveReports(t), {label: name, href: back}]
-  show(ctx, deps, 'form', proposalForm({name, back, above, routes: annualReportPaper.routes}, given, t), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    proposalForm({name, back, above, routes: annualReportPaper.routes}, formState, t),
+    formState.status,
+  )
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

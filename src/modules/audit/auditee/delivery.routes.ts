@@ -4,7 +4,7 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {successorOf} from '#modules/personnel'
 import {type Attached, filesFor, saidOf, uploadsOf} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, callerOf, type Done, formModel, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formModel, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {readerOf} from '../reader.ts'
 import {deliver} from '../request/document-request.actions.ts'
@@ -19,7 +19,7 @@ export function agencyRequestRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: agencyRequestPath(':id'),
     action: `${agencyRequestPath(':id')}/delivery`,
-    show: (ctx, given) => showRequest(ctx, deps, given),
+    show: (ctx, formState) => showRequest(ctx, deps, formState),
     submit: (ctx) => submitDelivery(ctx, deps),
   })
 }
@@ -32,7 +32,7 @@ async function requestOf(ctx: Ctx, deps: Deps): Promise<RequestRow> {
   return row
 }
 
-async function showRequest(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showRequest(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await requestOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   const {t, lang, today} = reader
@@ -81,18 +81,18 @@ async function showRequest(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
         row.withdrawnReason === null ? null : t('auditee.request.withdrawnBecause', {reason: row.withdrawnReason}),
       files: await filesFor(deps, requestSubject, row.id, t),
       delivered: row.deliveredOn !== null,
-      refused: given.refused && {
+      refused: formState.refused && {
         tone: 'attention',
-        title: t(given.refused.key, given.refused.values),
+        title: t(formState.refused.key, formState.refused.values),
         text: null,
         items: [],
       },
       action: open ? `${agencyRequestPath(row.id)}/delivery` : null,
       verb: t(row.deliveredOn === null ? 'auditee.delivery.submit' : 'auditee.delivery.more'),
       back: noticePath(row.engagementId),
-      form: formModel({fields, submission: newId()}, given.values ?? {}, given.problems, t),
+      form: formModel({fields, submission: newId()}, formState.values ?? {}, formState.problems, t),
     },
-    given.status,
+    formState.status,
   )
 }
 

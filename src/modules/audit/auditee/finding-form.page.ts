@@ -1,6 +1,6 @@
 import {acceptedFiles} from '#lib/file-kinds'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {editionOf} from '../finding/answer/answer.ts'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import type {FindingResponseTable} from '../finding/tables.ts'
@@ -49,7 +49,7 @@ const placeOf = (
 export function responseForm(
   finding: FindingRow,
   {waiting, confirmed, confirms}: ReturnType<typeof currentOf> & {confirms: boolean},
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const {lang, t} = reader
@@ -105,7 +105,7 @@ export function responseForm(
       : []),
   ]
   // only on a new form: after a refusal the box stays as he left it
-  const confirm: Record<string, string> = confirms && given.values === null ? {confirm: 'yes'} : {}
+  const confirm: Record<string, string> = confirms && formState.values === null ? {confirm: 'yes'} : {}
   const last = waiting ?? confirmed
   const values: Record<string, string> = last
     ? {
@@ -118,26 +118,37 @@ export function responseForm(
       }
     : confirm
   const place = placeOf(finding, 'responseForm', 'response', reader, waiting?.version ?? 0)
-  return formPage({...place, hidden: [{name: 'edition', value: String(editionOf(finding))}]}, fields, given, t, values)
+  return formPage(
+    {...place, hidden: [{name: 'edition', value: String(editionOf(finding))}]},
+    fields,
+    formState,
+    t,
+    values,
+  )
 }
 
-export const returnForm = (finding: FindingRow, waiting: FindingResponseTable, given: Given, reader: PageReader) =>
+export const returnForm = (
+  finding: FindingRow,
+  waiting: FindingResponseTable,
+  formState: FormState,
+  reader: PageReader,
+) =>
   formPage(
     placeOf(finding, 'returnForm', 'return', reader, waiting.version),
     [{name: 'words', kind: 'textarea', label: 'auditee.returnForm.words', max: 2000}],
-    given,
+    formState,
     reader.t,
   )
 
-export const completionReturnForm = (finding: FindingRow, given: Given, reader: PageReader) =>
+export const completionReturnForm = (finding: FindingRow, formState: FormState, reader: PageReader) =>
   formPage(
     placeOf(finding, 'completionReturnForm', 'completion/return', reader, finding.version),
     [{name: 'words', kind: 'textarea', label: 'auditee.completionReturnForm.words', max: 2000}],
-    given,
+    formState,
     reader.t,
   )
 
-export const progressForm = (finding: FindingRow, given: Given, reader: PageReader) =>
+export const progressForm = (finding: FindingRow, formState: FormState, reader: PageReader) =>
   formPage(
     placeOf(finding, 'progressForm', 'progress', reader),
     [
@@ -150,18 +161,18 @@ export const progressForm = (finding: FindingRow, given: Given, reader: PageRead
       {name: 'words', kind: 'textarea', label: 'auditee.progressForm.words', max: 8000},
       evidenceField,
     ],
-    given,
+    formState,
     reader.t,
     {percent: String(finding.percent ?? '')},
   )
 
-export const extensionForm = (finding: FindingRow, given: Given, reader: PageReader) =>
+export const extensionForm = (finding: FindingRow, formState: FormState, reader: PageReader) =>
   formPage(
     placeOf(finding, 'extensionForm', 'extension', reader),
     [
       {name: 'newDueOn', kind: 'date', label: 'auditee.extensionForm.newDueOn'},
       {name: 'words', kind: 'textarea', label: 'auditee.extensionForm.words', max: 4000},
     ],
-    given,
+    formState,
     reader.t,
   )

@@ -2,7 +2,17 @@ import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
 import {type Attached, filesForMany, saidOf, uploadsOf} from '#services/files'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, type Upload} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  type Upload,
+} from '#web'
 import {readForm} from '#web/fields'
 import {answerFiles} from '../finding/answer/answer.ts'
 import {editionsOf} from '../finding/edition/edition.store.ts'
@@ -21,7 +31,7 @@ import {
   extensionAsked,
   progressTold,
   responseConfirmed,
-  responseGiven,
+  responseInput,
   responseReturned,
 } from './response.ts'
 
@@ -32,7 +42,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showFinding(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/response`,
-    show: (ctx, given) => showResponse(ctx, deps, given),
+    show: (ctx, formState) => showResponse(ctx, deps, formState),
     submit: (ctx) => submitResponse(ctx, deps),
   })
   actionRoute(router, `${one}/response/files/:file/removal`, (ctx) =>
@@ -47,7 +57,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${one}/return`,
-    show: (ctx, given) => showReturn(ctx, deps, given),
+    show: (ctx, formState) => showReturn(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, {key: 'auditee.said.returned'}, (tx, id) =>
         returnResponse(tx, id, readForm(responseReturned, ctx.state.body)),
@@ -60,7 +70,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${one}/completion/return`,
-    show: (ctx, given) => showCompletionReturn(ctx, deps, given),
+    show: (ctx, formState) => showCompletionReturn(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, {key: 'auditee.said.returned'}, (tx, id) =>
         returnCompletion(tx, id, readForm(responseReturned, ctx.state.body)),
@@ -68,9 +78,9 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/progress`,
-    show: async (ctx, given) => {
-      const finding = await underWay(ctx, deps, given)
-      show(ctx, deps, 'form', progressForm(finding, given, readerOf(ctx, deps)), given.status)
+    show: async (ctx, formState) => {
+      const finding = await underWay(ctx, deps, formState)
+      show(ctx, deps, 'form', progressForm(finding, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       changeWithFiles(ctx, deps, 'auditee.said.progress', (tx, id, files) =>
@@ -79,9 +89,9 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/extension`,
-    show: async (ctx, given) => {
-      const finding = await underWay(ctx, deps, given)
-      show(ctx, deps, 'form', extensionForm(finding, given, readerOf(ctx, deps)), given.status)
+    show: async (ctx, formState) => {
+      const finding = await underWay(ctx, deps, formState)
+      show(ctx, deps, 'form', extensionForm(finding, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, {key: 'auditee.said.extensionAsked'}, (tx, id) =>
@@ -127,45 +137,45 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
  * The finding, for a form about its progress. Opens only while the agency works on it, but a refused form is always
  * shown again with what was typed.
  */
-async function underWay(ctx: Ctx, deps: Deps, {values}: Given): Promise<FindingRow> {
+async function underWay(ctx: Ctx, deps: Deps, {values}: FormState): Promise<FindingRow> {
   const finding = await findingOf(ctx, deps)
   if (values === null && !isUnderWay(finding))
     throw conflict(isFollowedUp(finding) ? 'auditee.problem.answerFirst' : 'auditee.problem.findingOver')
   return finding
 }
 
-async function showResponse(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showResponse(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const finding = await findingOf(ctx, deps)
   const reader = readerOf(ctx, deps)
-  if (given.values === null && !isFollowedUp(finding)) throw conflict('auditee.problem.findingOver')
+  if (formState.values === null && !isFollowedUp(finding)) throw conflict('auditee.problem.findingOver')
   const current = currentOf(await responsesOf(deps.db, finding.id))
   const confirms = can(reader.ability, 'confirm', 'Finding', finding)
-  show(ctx, deps, 'form', responseForm(finding, {...current, confirms}, given, reader), given.status)
+  show(ctx, deps, 'form', responseForm(finding, {...current, confirms}, formState, reader), formState.status)
 }
 
 async function submitResponse(ctx: Ctx, deps: Deps): Promise<Done> {
   const {confirm} = ctx.state.body
   const key = confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered'
   return changeWithFiles(ctx, deps, key, (tx, id, files) =>
-    giveResponse(tx, id, readForm(responseGiven, ctx.state.body), files),
+    giveResponse(tx, id, readForm(responseInput, ctx.state.body), files),
   )
 }
 
-async function showReturn(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReturn(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const finding = await findingOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   if (!can(reader.ability, 'confirm', 'Finding', finding)) throw forbidden()
   const {waiting} = currentOf(await responsesOf(deps.db, finding.id))
   if (!waiting) throw conflict('auditee.problem.nothingToConfirm')
-  show(ctx, deps, 'form', returnForm(finding, waiting, given, reader), given.status)
+  show(ctx, deps, 'form', returnForm(finding, waiting, formState, reader), formState.status)
 }
 
-async function showCompletionReturn(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCompletionReturn(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const finding = await findingOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   if (!can(reader.ability, 'confirm', 'Finding', finding)) throw forbidden()
-  if (given.values === null && finding.doneAwaitsHeadOn === null) throw conflict('auditee.problem.noCompletion')
-  show(ctx, deps, 'form', completionReturnForm(finding, given, reader), given.status)
+  if (formState.values === null && finding.doneAwaitsHeadOn === null) throw conflict('auditee.problem.noCompletion')
+  show(ctx, deps, 'form', completionReturnForm(finding, formState, reader), formState.status)
 }
 
 async function changeWithFiles(

@@ -7,7 +7,7 @@ import {findings} from '../finding/finding.store.ts'
 import {answers, type FindingRow, findingFor, responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
-import {currentOf, type ResponseGiven} from './response.ts'
+import {currentOf, type ResponseInput} from './response.ts'
 
 export type Asked = {seen: FindingRow; finding: FindingTable}
 
@@ -38,12 +38,12 @@ export const mayAnswerAnew = (
 export async function giveResponse(
   tx: Tx,
   id: string,
-  {confirm, version, edition, ...given}: ResponseGiven,
+  {confirm, version, edition, ...input}: ResponseInput,
   uploads: readonly Upload[] = [],
 ): Promise<Attached> {
   const {seen, finding} = await findingAsked(tx, id, 'answer')
   if (confirm) tx.require('confirm', 'Finding', seen)
-  if (given.actionDueOn !== null && given.actionDueOn < tx.today)
+  if (input.actionDueOn !== null && input.actionDueOn < tx.today)
     throw invalidField('actionDueOn', 'auditee.problem.dayPast')
   const all = await responsesOf(tx.db, id)
   const {waiting, confirmed} = currentOf(all)
@@ -51,7 +51,7 @@ export async function giveResponse(
   if ((waiting?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (!mayAnswerAnew(seen, confirmed !== null)) throw conflict('auditee.problem.reportOut')
   const said = {
-    ...given,
+    ...input,
     edition: finding.edition,
     givenBy: tx.actor.accountId,
     givenByName: tx.actor.name,

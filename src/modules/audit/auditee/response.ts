@@ -18,7 +18,7 @@ export const stances = ['agree', 'in-part', 'disagree'] as const
 const version = z.coerce.number().int().catch(0)
 
 /** `confirm`: the head of the agency answers and confirms in one step. `edition`: of the finding, as it was read. */
-export const responseGiven = alsoBetween(
+export const responseInput = alsoBetween(
   z.object({
     stance: choice(stances),
     reasons: optionalText(8000),
@@ -41,7 +41,7 @@ export const responseGiven = alsoBetween(
   },
 )
 
-export type ResponseGiven = z.output<typeof responseGiven>
+export type ResponseInput = z.output<typeof responseInput>
 
 export const responseConfirmed = z.object({version})
 export const responseReturned = z.object({words: requiredText(2000), version})

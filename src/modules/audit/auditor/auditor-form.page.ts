@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import {auditorsPath, dutyKinds} from './auditor.ts'
 
 export type Place = {
@@ -10,17 +10,17 @@ export type Place = {
   version?: number
 }
 
-function ownForm(key: string, fields: FieldDefinition[], place: Place, given: Given, t: Translate) {
+function ownForm(key: string, fields: FieldDefinition[], place: Place, formState: FormState, t: Translate) {
   const {whose, ...where} = place
   const above = [
     {label: t('audit.auditors.title'), href: auditorsPath},
     ...(whose === null ? [] : [{label: whose, href: place.back}]),
   ]
   const words = {title: t(`${key}.title`), lead: t(`${key}.lead`), verb: t(`${key}.submit`)}
-  return formPage({...words, above, ...where}, fields, given, t)
+  return formPage({...words, above, ...where}, fields, formState, t)
 }
 
-export const dutyForm = (agencies: Option[]) => (place: Place, given: Given, t: Translate) =>
+export const dutyForm = (agencies: Option[]) => (place: Place, formState: FormState, t: Translate) =>
   ownForm(
     'audit.dutyForm',
     [
@@ -43,14 +43,14 @@ export const dutyForm = (agencies: Option[]) => (place: Place, given: Given, t: 
       {name: 'toDay', kind: 'date', label: 'audit.duty.toDay', help: 'audit.duty.toDayHelp', optional: true},
     ],
     place,
-    given,
+    formState,
     t,
   )
 
-export const dutyEndForm = (place: Place, given: Given, t: Translate) =>
-  ownForm('audit.dutyEnd', [{name: 'toDay', kind: 'date', label: 'audit.duty.lastDay'}], place, given, t)
+export const dutyEndForm = (place: Place, formState: FormState, t: Translate) =>
+  ownForm('audit.dutyEnd', [{name: 'toDay', kind: 'date', label: 'audit.duty.lastDay'}], place, formState, t)
 
-export const trainingForm = (place: Place, given: Given, t: Translate) =>
+export const trainingForm = (place: Place, formState: FormState, t: Translate) =>
   ownForm(
     'audit.trainingForm',
     [
@@ -59,11 +59,11 @@ export const trainingForm = (place: Place, given: Given, t: Translate) =>
       {name: 'hours', kind: 'number', label: 'audit.training.hoursField', help: 'audit.training.hoursHelp'},
     ],
     place,
-    given,
+    formState,
     t,
   )
 
-export const confirmationForm = (place: Place, given: Given, t: Translate) =>
+export const confirmationForm = (place: Place, formState: FormState, t: Translate) =>
   ownForm(
     'audit.confirmation',
     [
@@ -77,6 +77,6 @@ export const confirmationForm = (place: Place, given: Given, t: Translate) =>
       },
     ],
     place,
-    given,
+    formState,
     t,
   )

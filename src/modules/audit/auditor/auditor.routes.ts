@@ -8,8 +8,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   panelsOf,
   type Routes,
   show,
@@ -51,16 +51,16 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/duties/new`,
     action: `${one}/duties`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const form = dutyForm(agencyOptions(await agencies(deps.db, ctx.state.caller.ability)))
-      await showForm(ctx, deps, {action: 'record', resource: 'duties', form}, given)
+      await showForm(ctx, deps, {action: 'record', resource: 'duties', form}, formState)
     },
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.dutyRecorded', (tx, id) => recordDuty(tx, id, readForm(newDuty, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/duties/:duty/end`,
-    show: (ctx, given) => showDutyEnd(ctx, deps, given),
+    show: (ctx, formState) => showDutyEnd(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.dutyEnded', (tx, id) =>
         finishDuty(tx, id, String(ctx.params.duty), readForm(dutyEnd, ctx.state.body)),
@@ -69,7 +69,8 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/trainings/new`,
     action: `${one}/trainings`,
-    show: (ctx, given) => showForm(ctx, deps, {action: 'train', resource: 'trainings', form: trainingForm}, given),
+    show: (ctx, formState) =>
+      showForm(ctx, deps, {action: 'train', resource: 'trainings', form: trainingForm}, formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.trainingRecorded', (tx, id) =>
         recordTraining(tx, id, readForm(newTraining, ctx.state.body)),
@@ -83,7 +84,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: '/audit/units/:id/confirmation',
-    show: (ctx, given) => showConfirmation(ctx, deps, given),
+    show: (ctx, formState) => showConfirmation(ctx, deps, formState),
     submit: (ctx) => submitConfirmation(ctx, deps),
   })
 }
@@ -130,15 +131,15 @@ async function showAuditor(ctx: Ctx, deps: Deps): Promise<void> {
 type NewForm = {action: Action<'Auditor'>; resource: string; form: typeof trainingForm}
 
 /** Forms are shown only to those who may submit them. */
-async function showForm(ctx: Ctx, deps: Deps, {action, resource, form}: NewForm, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, {action, resource, form}: NewForm, formState: FormState): Promise<void> {
   const row = await auditorOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Auditor', row)) throw forbidden()
   const back = auditorPath(row.id)
   const place = {action: `${back}/${resource}`, back, whose: fullName(row)}
-  show(ctx, deps, 'form', form(place, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', form(place, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showDutyEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showDutyEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await auditorOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'record', 'Auditor', row)) throw forbidden()
   const {duties} = await recordsOf(deps.db, [row.id])
@@ -146,17 +147,17 @@ async function showDutyEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!duty) throw notFound()
   const back = auditorPath(row.id)
   const place = {action: `${back}/duties/${duty.id}/end`, back, whose: fullName(row), version: duty.version}
-  const page = dutyEndForm(place, given, wordsFor(ctx))
-  show(ctx, deps, 'form', {...page, lead: `${duty.what} · ${page.lead}`}, given.status)
+  const page = dutyEndForm(place, formState, wordsFor(ctx))
+  show(ctx, deps, 'form', {...page, lead: `${duty.what} · ${page.lead}`}, formState.status)
 }
 
-async function showConfirmation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showConfirmation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const unit = (await auditUnits(deps.db)).find(({id}) => id === ctx.params.id)
   if (!unit || !can(ability, 'read', 'AuditUnit', unit)) throw notFound()
   if (!can(ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
   const place = {action: `/audit/units/${unit.id}/confirmation`, back: auditorsPath, whose: null}
-  show(ctx, deps, 'form', confirmationForm(place, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', confirmationForm(place, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitConfirmation(ctx: Ctx, deps: Deps): Promise<Done> {

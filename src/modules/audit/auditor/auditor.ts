@@ -47,9 +47,9 @@ const hours = z
     }
     if (text === '') return refuse('form.required')
     if (!/^\d{1,3}(\.\d{1,2})?$/.test(text)) return refuse('audit.problem.hoursUnreadable')
-    const given = Number(text)
-    if (given === 0 || given > mostHours || !Number.isInteger(given * 4)) return refuse('audit.problem.hoursUnreadable')
-    return given
+    const input = Number(text)
+    if (input === 0 || input > mostHours || !Number.isInteger(input * 4)) return refuse('audit.problem.hoursUnreadable')
+    return input
   })
 
 export const newTraining = z.object({topic: requiredText(255), heldOn: thaiDate(), hours})

@@ -38,12 +38,12 @@ export async function proposeCharter(
   tx: Tx,
   deps: Deps,
   id: string,
-  given: {route: string | null; note: string | null},
+  input: {route: string | null; note: string | null},
 ): Promise<string> {
   const row = await charters.held(tx, id, 'propose', null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   await charters.update(tx, row, {state: 'proposed'})
-  const decisionId = await propose(tx, deps, {matter: charterMatter, subjectId: id, ...given})
+  const decisionId = await propose(tx, deps, {matter: charterMatter, subjectId: id, ...input})
   charters.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -58,19 +58,19 @@ export async function charterEnded(tx: Tx, id: string, ended: Ended): Promise<vo
  * Records the letter that published the charter to all audited agencies.
  * @throws Refusal invalid: before its approval, or in the future
  */
-export async function publishCharter(tx: Tx, id: string, given: Publication): Promise<void> {
-  const row = await charters.held(tx, id, 'propose', given.version)
+export async function publishCharter(tx: Tx, id: string, input: Publication): Promise<void> {
+  const row = await charters.held(tx, id, 'propose', input.version)
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
-  const {publishedOn, publishedLetter} = given
+  const {publishedOn, publishedLetter} = input
   if (publishedOn > tx.today) throw invalidField('publishedOn', 'audit.problem.notYet')
   if (row.approvedOn && publishedOn < row.approvedOn) throw invalidField('publishedOn', 'audit.problem.beforeApproval')
   await charters.change(tx, row, {publishedOn, publishedLetter}, 'published')
 }
 
-export async function reviewCharter(tx: Tx, id: string, given: CharterReview): Promise<void> {
-  const row = await charters.held(tx, id, 'propose', given.version)
+export async function reviewCharter(tx: Tx, id: string, input: CharterReview): Promise<void> {
+  const row = await charters.held(tx, id, 'propose', input.version)
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
-  const {reviewedOn, result, note} = given
+  const {reviewedOn, result, note} = input
   if (reviewedOn > tx.today) throw invalidField('reviewedOn', 'audit.problem.notYet')
   if (row.approvedOn && reviewedOn < row.approvedOn) throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
   const {said} = await reviews.insert(tx, {charterId: id, reviewedOn, result, note})

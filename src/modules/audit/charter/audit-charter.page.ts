@@ -2,7 +2,7 @@ import {type Action, can, canSome, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given, listPage, type Panel} from '#web'
+import {type FieldDefinition, type FormState, formPage, listPage, type Panel} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type PaperRef, returnedNotice} from '../paper-refs.ts'
@@ -106,7 +106,7 @@ export function charterForm(
   key: 'new' | 'edit' | 'publication' | 'review',
   row: AuditCharterTable | null,
   text: string,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = row ? charterPath(row.id) : chartersPath
@@ -121,7 +121,7 @@ export function charterForm(
   }
   const action = key === 'publication' || key === 'review' ? `${back}/${key}` : back
   const version = row ? {version: row.version} : {}
-  return formPage({...words, above, action, back, ...version}, fieldsOf(key, t), given, t, {text})
+  return formPage({...words, above, action, back, ...version}, fieldsOf(key, t), formState, t, {text})
 }
 
 function fieldsOf(key: string, t: Translate): FieldDefinition[] {

@@ -8,8 +8,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   panelsOf,
   type Routes,
   show,
@@ -36,7 +36,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${chartersPath}/new`,
     action: chartersPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showCharter(ctx as Ctx, deps))
@@ -44,13 +44,13 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: (ctx, given) => showForm(ctx, deps, 'edit', given),
+    show: (ctx, formState) => showForm(ctx, deps, 'edit', formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.edited', (tx, id) => editCharter(tx, id, readForm(charterText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/publication`,
-    show: (ctx, given) => showForm(ctx, deps, 'publication', given),
+    show: (ctx, formState) => showForm(ctx, deps, 'publication', formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.published', (tx, id) =>
         publishCharter(tx, id, readForm(publication, ctx.state.body)),
@@ -58,7 +58,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/review`,
-    show: (ctx, given) => showForm(ctx, deps, 'review', given),
+    show: (ctx, formState) => showForm(ctx, deps, 'review', formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.reviewed', (tx, id) =>
         reviewCharter(tx, id, readForm(charterReview, ctx.state.body)),
@@ -66,7 +66,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, deps, given),
+    show: (ctx, formState) => showProposal(ctx, deps, formState),
     submit: (ctx) => submitProposal(ctx, deps),
   })
 }
@@ -100,11 +100,11 @@ async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/charter/show', charterPage(read, readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'AuditCharter')) throw forbidden()
   const [latest] = await visibleCharters(deps.db, ability)
-  show(ctx, deps, 'form', charterForm('new', null, latest?.text ?? '', given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', charterForm('new', null, latest?.text ?? '', formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -116,17 +116,22 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 /** Forms are shown only to those who may submit them. */
-async function showForm(ctx: Ctx, deps: Deps, key: 'edit' | 'publication' | 'review', given: Given): Promise<void> {
+async function showForm(
+  ctx: Ctx,
+  deps: Deps,
+  key: 'edit' | 'publication' | 'review',
+  formState: FormState,
+): Promise<void> {
   const row = await charterOf(ctx, deps)
   const action = key === 'edit' ? 'draft' : 'propose'
   if (!can(ctx.state.caller.ability, action, 'AuditCharter', row)) throw forbidden()
-  show(ctx, deps, 'form', charterForm(key, row, row.text, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', charterForm(key, row, row.text, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await charterOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'AuditCharter', row)) throw forbidden()
-  if (given.values === null && row.state !== 'draft') throw conflict('audit.problem.notADraft')
+  if (formState.values === null && row.state !== 'draft') throw conflict('audit.problem.notADraft')
   const t = wordsFor(ctx)
   const back = charterPath(row.id)
   const name = t('audit.charter.edition', {edition: row.edition})
@@ -135,12 +140,12 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     {label: name, href: back},
   ]
   const page = {
-    ...proposalForm({name, back, above, routes: charterPaper.routes}, given, t),
+    ...proposalForm({name, back, above, routes: charterPaper.routes}, formState, t),
     returned: returnedNotice(await paperRefs(deps.db, 'AuditCharter', row.id), row.state === 'draft', t),
     against: null,
     panels: await panelsOf(deps, ctx.state.caller, {subject: 'AuditCharter', id: row.id}, ctx.state.lang),
   }
-  show(ctx, deps, 'audit/proposal', page, given.status)
+  show(ctx, deps, 'audit/proposal', page, formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

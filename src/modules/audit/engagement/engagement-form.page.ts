@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
@@ -22,7 +22,7 @@ type Form = {key: string; place: string; fields: FieldDefinition[]; values?: Rec
 export function ownForm(
   engagement: EngagementTable,
   {key, place, fields, values = {}, version = engagement.version}: Form,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = engagementPath(engagement.id)
@@ -34,7 +34,7 @@ export function ownForm(
   return formPage(
     {...words, above: above(engagement, t), action: `${back}${place}`, back, version},
     fields,
-    given,
+    formState,
     t,
     values,
   )
@@ -124,7 +124,7 @@ export const cancellationForm: Form = {
 }
 
 /** The form that opens an engagement outside the plan. */
-export function specialForm(agencies: readonly Agency[], given: Given, t: Translate) {
+export function specialForm(agencies: readonly Agency[], formState: FormState, t: Translate) {
   const words = {
     title: t('engagement.form.special.title'),
     lead: t('engagement.form.special.lead'),
@@ -154,7 +154,7 @@ export function specialForm(agencies: readonly Agency[], given: Given, t: Transl
       {name: 'specialLetter', kind: 'text', label: 'engagement.form.special.letter', optional: true, max: 120},
       {name: 'personDays', kind: 'number', label: 'audit.planForm.item.personDays'},
     ],
-    given,
+    formState,
     t,
   )
 }

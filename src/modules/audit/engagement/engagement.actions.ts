@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, can, type Given, type Tx} from '#core'
+import {type Action, assertUnchanged, can, type NewRow, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {agencies} from '../agencies.ts'
@@ -40,7 +40,7 @@ export async function engagementOfTeam(tx: Tx, id: string, version: number | nul
   return row
 }
 
-async function open(tx: Tx, opened: Omit<Given<'engagement'>, 'number' | 'state'>): Promise<string> {
+async function open(tx: Tx, opened: Omit<NewRow<'engagement'>, 'number' | 'state'>): Promise<string> {
   const {unitId, fiscalYear, specialReason: reason} = opened
   const number = await nextNumber(tx.db, unitId, fiscalYear)
   const row = {...opened, number, state: 'planned'} as const
@@ -75,32 +75,32 @@ export async function openPlanned(tx: Tx, lineageId: string): Promise<string> {
  * Opens an engagement outside the plan, with the person who ordered it and the reason.
  * @throws Refusal invalid at `agencyId`
  */
-export async function openSpecial(tx: Tx, unitId: string, given: SpecialEngagement): Promise<string> {
+export async function openSpecial(tx: Tx, unitId: string, input: SpecialEngagement): Promise<string> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
   tx.require('lead', 'Engagement', {unitId})
-  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === given.agencyId)
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
   const problems: Problem[] = []
   if (!agency) problems.push({field: 'agencyId', message: {key: 'form.choiceUnknown'}})
   else if (agency.closedOn !== null) problems.push({field: 'agencyId', message: {key: 'audit.problem.agencyClosed'}})
   if (problems.length > 0) throw invalid(problems)
-  return open(tx, {...given, fiscalYear: fiscalYearOf(tx.today), unitId, provinceId: unit.provinceId})
+  return open(tx, {...input, fiscalYear: fiscalYearOf(tx.today), unitId, provinceId: unit.provinceId})
 }
 
 type Planned = {scope: string | null; criteria: string | null; risks: string | null; version: number}
 
-export async function planEngagement(tx: Tx, id: string, {version, ...given}: Planned): Promise<void> {
+export async function planEngagement(tx: Tx, id: string, {version, ...input}: Planned): Promise<void> {
   const row = await engagementOfTeam(tx, id, version)
-  await engagements.change(tx, row, given, 'planned')
+  await engagements.change(tx, row, input, 'planned')
 }
 
 type Agreement = {askedBy: string; askedOn: string; scope: string; version: number}
 
 /** For consulting: who asked for it, and the agreed scope. */
-export async function agreeAdvice(tx: Tx, id: string, {version, ...given}: Agreement): Promise<void> {
+export async function agreeAdvice(tx: Tx, id: string, {version, ...input}: Agreement): Promise<void> {
   const row = await engagementOfTeam(tx, id, version)
-  if (given.askedOn > tx.today) throw invalid([{field: 'askedOn', message: {key: 'audit.problem.notYet'}}])
-  await engagements.change(tx, row, given, 'advice-agreed')
+  if (input.askedOn > tx.today) throw invalid([{field: 'askedOn', message: {key: 'audit.problem.notYet'}}])
+  await engagements.change(tx, row, input, 'advice-agreed')
 }
 
 export async function giveAdvice(tx: Tx, id: string, {version, answer}: {answer: string; version: number}) {
@@ -130,11 +130,11 @@ export async function changeObjective(
   tx: Tx,
   id: string,
   objectiveId: string,
-  {version, ...given}: {objective?: string; conclusion?: string; version: number},
+  {version, ...input}: {objective?: string; conclusion?: string; version: number},
 ): Promise<void> {
   const row = await engagementOfTeam(tx, id)
   const before = await objectives.locked(tx, objectiveId, version, {engagementId: id})
-  await objectives.change(tx, before, given, 'objective-changed', {unitId: row.unitId})
+  await objectives.change(tx, before, input, 'objective-changed', {unitId: row.unitId})
 }
 
 export async function removeObjective(tx: Tx, id: string, objectiveId: string): Promise<void> {

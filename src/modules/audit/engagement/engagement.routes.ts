@@ -7,8 +7,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   isFetched,
   panelsOf,
   queryOf,
@@ -78,7 +78,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${engagementsPath}/new`,
     action: engagementsPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   actionRoute(router, `${engagementsPath}/planned/:item`, (ctx) => submitPlanned(ctx, deps))
@@ -94,7 +94,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${one}${place}`,
       action: `${one}${post}`,
-      show: (ctx, given) => showOwnForm(ctx, deps, action, of, given),
+      show: (ctx, formState) => showOwnForm(ctx, deps, action, of, formState),
       submit: (ctx) => changeEngagement(ctx, deps, said, (tx, id) => act(tx, id, ctx)),
     })
   form('/plan', 'work', planForm, (tx, id, ctx) => planEngagement(tx, id, readForm(engagementPlan, ctx.state.body)))
@@ -116,7 +116,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   const objective = (place: string, of: typeof objectiveConclusionForm, act: Act) =>
     formRoute(router, {
       path: `${one}/objectives/:objective/${place}`,
-      show: (ctx, given) => showObjectiveForm(ctx, deps, of, given),
+      show: (ctx, formState) => showObjectiveForm(ctx, deps, of, formState),
       submit: (ctx) => changeEngagement(ctx, deps, 'audit.said.edited', (tx, id) => act(tx, id, ctx)),
     })
   objective('edit', objectiveForm, (tx, id, ctx) =>
@@ -208,10 +208,10 @@ async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
   show(ctx, deps, 'audit/engagement/show', engagementPage(read, reader))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()
-  show(ctx, deps, 'form', specialForm(await agencies(deps.db, ability), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', specialForm(await agencies(deps.db, ability), formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -235,17 +235,17 @@ export async function showOwnForm(
   deps: Deps,
   action: Action<'Engagement'>,
   of: Form,
-  given: Given,
+  formState: FormState,
 ): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
-  show(ctx, deps, 'form', ownForm(engagement, of(engagement), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', ownForm(engagement, of(engagement), formState, wordsFor(ctx)), formState.status)
 }
 
-async function showObjectiveForm(ctx: Ctx, deps: Deps, of: typeof objectiveConclusionForm, given: Given) {
+async function showObjectiveForm(ctx: Ctx, deps: Deps, of: typeof objectiveConclusionForm, formState: FormState) {
   const engagement = await engagementOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const objective = (await objectivesOf(deps.db, engagement.id)).find(({id}) => id === ctx.params.objective)
   if (!objective) throw notFound()
-  show(ctx, deps, 'form', ownForm(engagement, of(objective), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', ownForm(engagement, of(objective), formState, wordsFor(ctx)), formState.status)
 }

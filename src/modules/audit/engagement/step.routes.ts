@@ -37,7 +37,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
   const step = (place: string, form: Parameters<typeof showOwnForm>[3], said: string, act: Act) =>
     formRoute(router, {
       path: `${one}${place}`,
-      show: (ctx, given) => showOwnForm(ctx, deps, 'lead', form, given),
+      show: (ctx, formState) => showOwnForm(ctx, deps, 'lead', form, formState),
       submit: (ctx) => changeEngagement(ctx, deps, said, (tx, id) => act(tx, id, ctx)),
     })
   step(

@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import {type Crumb, confirmButton, type FieldDefinition, formPage, type Given, type Panel} from '#web'
+import {type Crumb, confirmButton, type FieldDefinition, type FormState, formPage, type Panel} from '#web'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementTable, FindingEditionTable} from '../tables.ts'
@@ -122,7 +122,7 @@ export function findingPage(read: FindingRead, reader: PageReader) {
 export function findingStepPage(
   row: FindingRow,
   {key, fields, usual}: {key: string; fields: readonly FieldDefinition[]; usual?: Record<string, string>},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = findingPath(row.id)
@@ -138,7 +138,7 @@ export function findingStepPage(
       version: row.version,
     },
     fields,
-    given,
+    formState,
     t,
     usual,
   )

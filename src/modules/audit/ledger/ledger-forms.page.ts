@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {tableField} from '#services/imports'
 import {formatBaht, grouped} from '#thai'
-import {formPage, type Given, listPage} from '#web'
+import {type FormState, formPage, listPage} from '#web'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
@@ -69,7 +69,7 @@ export function ledgersPage(
   )
 }
 
-export function newLedgerPage(engagement: Engagement, given: Given, t: Translate) {
+export function newLedgerPage(engagement: Engagement, formState: FormState, t: Translate) {
   const back = ledgersPath(engagement.id)
   const options = ledgerKinds.map((value) => ({
     value,
@@ -90,13 +90,13 @@ export function newLedgerPage(engagement: Engagement, given: Given, t: Translate
       {name: 'title', kind: 'text', label: 'ledger.field.title', help: 'ledger.help.title', max: 240},
       tableField('ledger.field.fileName', mostLedgerRows),
     ],
-    given,
+    formState,
     t,
     {kind: 'payments'},
   )
 }
 
-export function tiePage(engagement: Engagement, ledger: LedgerTable, given: Given, t: Translate) {
+export function tiePage(engagement: Engagement, ledger: LedgerTable, formState: FormState, t: Translate) {
   const back = ledgerPath(ledger)
   const optional = true
   return formPage(
@@ -135,7 +135,7 @@ export function tiePage(engagement: Engagement, ledger: LedgerTable, given: Give
         optional,
       },
     ],
-    given,
+    formState,
     t,
   )
 }

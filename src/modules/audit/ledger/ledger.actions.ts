@@ -28,8 +28,8 @@ export async function ledgerIntake({db}: Deps, {ability}: Caller, about: About):
         await ledgers.change(tx, ledger, {...unread, jobId: await plan()}, 'reading-requested')
       } else {
         await requireTeam(tx, await writtenEngagement(tx, engagementId, 'work'))
-        const given = {engagementId, unitId, kind: kind as LedgerKind, title, fileName, ...unread, jobId: await plan()}
-        const {said} = await ledgers.insert(tx, given, id)
+        const input = {engagementId, unitId, kind: kind as LedgerKind, title, fileName, ...unread, jobId: await plan()}
+        const {said} = await ledgers.insert(tx, input, id)
         ledgers.tell(tx, {id, unitId}, 'sent', said)
       }
       return {location: ledgerPath({engagementId, id})}

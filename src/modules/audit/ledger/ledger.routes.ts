@@ -4,7 +4,7 @@ import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiveTable, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {paperFileHeadOf, writtenFileOf} from '../paper/read-paper.ts'
@@ -27,14 +27,20 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
   router.get(ledgersRoute, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: `${ledgersRoute}/new`,
-    show: async (ctx, given) =>
-      show(ctx, deps, 'form', newLedgerPage(await writtenFileOf(ctx, deps, given), given, wordsFor(ctx)), given.status),
+    show: async (ctx, formState) =>
+      show(
+        ctx,
+        deps,
+        'form',
+        newLedgerPage(await writtenFileOf(ctx, deps, formState), formState, wordsFor(ctx)),
+        formState.status,
+      ),
     submit: (ctx) => submitFile(ctx, deps),
   })
   router.get(ledgerRoute, (ctx) => showLedger(ctx as Ctx, deps))
   formRoute(router, {
     path: `${ledgerRoute}/confirmation`,
-    show: (ctx, given) => showTie(ctx, deps, given),
+    show: (ctx, formState) => showTie(ctx, deps, formState),
     submit: async (ctx) => {
       const ledger = await ledgerToWrite(ctx, deps)
       const tie = readForm(tieOf(ledger), ctx.state.body)
@@ -101,10 +107,10 @@ async function showLedger(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/ledger/show', ledgerPage(read, reader))
 }
 
-async function showTie(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, given)
+async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, formState)
   const ledger = await ledgerAt(ctx, deps)
-  if (given.values === null && ledger.state !== 'read')
+  if (formState.values === null && ledger.state !== 'read')
     throw conflict(ledger.state === 'confirmed' ? 'ledger.problem.confirmed' : 'ledger.problem.notRead')
-  show(ctx, deps, 'form', tiePage(engagement, ledger, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', tiePage(engagement, ledger, formState, wordsFor(ctx)), formState.status)
 }

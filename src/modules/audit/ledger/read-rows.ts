@@ -36,12 +36,12 @@ export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsA
     rows = []
   })
   if (rows.length > 0) pieces.push(pack(rows))
-  const given = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? wholeOf(answer) : [])))
+  const input = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? wholeOf(answer) : [])))
   const mayTurn = kind === 'trialBalance' ? (['credit'] as const) : (['credit', 'amount'] as const)
   const remarks = carried > 0 ? [{problem: {key: 'ledger.remark.carried', values: {rows: carried}}}] : []
   return {
     reading: {...reading, remarks: [...reading.remarks, ...remarks]},
-    fields: ledgerFields.filter((field) => given.has(field)),
+    fields: ledgerFields.filter((field) => input.has(field)),
     turned: mayTurn.filter((field) => signs[field].has(-1) && !signs[field].has(1)),
     pieces,
   }

@@ -68,18 +68,18 @@ export async function longTermPlanFor(
  * @throws Refusal invalid at `fromYear` or `toYear`: another plan covers these years, or an item needs a year outside
  * them
  */
-export async function editLongTermPlan(tx: Tx, id: string, given: LongTermPlanInput & {version: number}) {
+export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanInput & {version: number}) {
   const seen = await longTermPlans.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
   const plans = await lockedLongTermPlans(tx.db, seen.unitId)
-  const row = await longTermPlanFor(tx, id, 'draft', given.version)
-  const {fromYear, toYear, strategy} = given
+  const row = await longTermPlanFor(tx, id, 'draft', input.version)
+  const {fromYear, toYear, strategy} = input
   const inForce = inForceFrom(plans, row.fromYear)
   if (inForce && fromYear !== row.fromYear)
     throw invalidField('fromYear', 'audit.longTerm.problem.sameStart', {year: row.fromYear})
-  const taken = inTheWay(plans, given, inForce ? [id, inForce.id] : [id])
+  const taken = inTheWay(plans, input, inForce ? [id, inForce.id] : [id])
   if (taken) throw invalidField(inForce ? 'toYear' : 'fromYear', takenBy(taken).key, takenBy(taken).values)
-  await assertItemsFit(tx, id, given)
+  await assertItemsFit(tx, id, input)
   const edition = fromYear === row.fromYear ? row.edition : nextEdition(plans, fromYear)
   await longTermPlans.change(tx, row, {fromYear, toYear, strategy, edition}, 'edited')
 }
@@ -137,13 +137,13 @@ export async function proposeLongTermPlan(
   tx: Tx,
   deps: Deps,
   id: string,
-  given: {route: string | null; note: string | null},
+  input: {route: string | null; note: string | null},
 ): Promise<string> {
   const row = await longTermPlanFor(tx, id, 'propose')
   const why = whyNotProposed(await itemsOf(tx.db, id))
   if (why) throw new Refusal('conflict', why)
   await longTermPlans.update(tx, row, {state: 'proposed'})
-  const decisionId = await propose(tx, deps, {matter: longTermMatter, subjectId: id, ...given})
+  const decisionId = await propose(tx, deps, {matter: longTermMatter, subjectId: id, ...input})
   longTermPlans.tell(tx, row, 'proposed', {after: {edition: row.edition}})
   return decisionId
 }

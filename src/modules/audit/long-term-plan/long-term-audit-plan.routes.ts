@@ -3,7 +3,7 @@ import {forbidden, notFound} from '#lib'
 import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
 import {paperRefs, proposalForm, returnedNotice} from '../paper-refs.ts'
@@ -31,7 +31,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${longTermPlansPath}/new`,
     action: longTermPlansPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showPlan(ctx as Ctx, deps))
@@ -39,12 +39,12 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: (ctx, given) => showEdit(ctx, deps, given),
+    show: (ctx, formState) => showEdit(ctx, deps, formState),
     submit: (ctx) => submitEdit(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, deps, given),
+    show: (ctx, formState) => showProposal(ctx, deps, formState),
     submit: (ctx) => submitProposal(ctx, deps),
   })
   actionRoute(router, `${one}/editions`, (ctx) => submitEdition(ctx, deps))
@@ -79,10 +79,10 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/long-term-plan/show', longTermPlanPage(read, readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   requireReader(ctx)
   if (!canSome(ctx.state.caller.ability, 'draft', 'LongTermAuditPlan')) throw forbidden()
-  show(ctx, deps, 'form', longTermPlanForm(null, deps.clock.today(), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', longTermPlanForm(null, deps.clock.today(), formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -102,9 +102,9 @@ async function planFor(ctx: Ctx, deps: Deps, action: Action<'LongTermAuditPlan'>
   return row
 }
 
-async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const row = await longTermDraftOf(ctx, deps, 'draft', given)
-  show(ctx, deps, 'form', longTermPlanForm(row, deps.clock.today(), given, wordsFor(ctx)), given.status)
+async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const row = await longTermDraftOf(ctx, deps, 'draft', formState)
+  show(ctx, deps, 'form', longTermPlanForm(row, deps.clock.today(), formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -116,8 +116,8 @@ async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'audit.said.edited'}}
 }
 
-async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const row = await longTermDraftOf(ctx, deps, 'propose', given)
+async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const row = await longTermDraftOf(ctx, deps, 'propose', formState)
   const t = wordsFor(ctx)
   const back = longTermPlanPath(row.id)
   const name = longTermName(row, t)
@@ -125,10 +125,10 @@ async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     {label: t('audit.longTerm.one'), href: longTermPlansPath},
     {label: name, href: back},
   ]
-  const refused = given.refused ?? whyNotProposed(await itemsOf(deps.db, row.id))
-  const form = proposalForm({name, back, above, routes: longTermPaper.routes}, {...given, refused}, t)
+  const refused = formState.refused ?? whyNotProposed(await itemsOf(deps.db, row.id))
+  const form = proposalForm({name, back, above, routes: longTermPaper.routes}, {...formState, refused}, t)
   const returned = returnedNotice(await paperRefs(deps.db, 'LongTermAuditPlan', row.id), row.state === 'draft', t)
-  show(ctx, deps, 'audit/proposal', {...form, returned, against: null, panels: []}, given.status)
+  show(ctx, deps, 'audit/proposal', {...form, returned, against: null, panels: []}, formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

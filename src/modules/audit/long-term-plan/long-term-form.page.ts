@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {fiscalYearOf} from '#thai'
-import {confirmButton, type FieldDefinition, formPage, type Given} from '#web'
+import {confirmButton, type FieldDefinition, type FormState, formPage} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
@@ -43,7 +43,12 @@ const above = (row: LongTermAuditPlanTable | null, t: Translate) => [
 ]
 
 /** The form of a new plan, which starts with the next fiscal year, or of a draft. */
-export function longTermPlanForm(row: LongTermAuditPlanTable | null, today: string, given: Given, t: Translate) {
+export function longTermPlanForm(
+  row: LongTermAuditPlanTable | null,
+  today: string,
+  formState: FormState,
+  t: Translate,
+) {
   const back = row ? longTermPlanPath(row.id) : longTermPlansPath
   const coming = fiscalYearOf(today) + 1
   const values = {
@@ -52,13 +57,13 @@ export function longTermPlanForm(row: LongTermAuditPlanTable | null, today: stri
     strategy: row?.strategy ?? '',
   }
   const place = {...words(row ? 'edit' : 'new', t), above: above(row, t), action: back, back}
-  return formPage({...place, ...(row ? {version: row.version} : {})}, planFields, given, t, values)
+  return formPage({...place, ...(row ? {version: row.version} : {})}, planFields, formState, t, values)
 }
 
 type ItemForm = {plan: LongTermAuditPlanTable; item: LongTermItem | null; agencies: Agency[]; subject: FieldDefinition}
 
 /** The form of a new or an existing item of a draft. */
-export function longTermItemForm({plan, item, agencies, subject}: ItemForm, given: Given, t: Translate) {
+export function longTermItemForm({plan, item, agencies, subject}: ItemForm, formState: FormState, t: Translate) {
   const back = longTermPlanPath(plan.id)
   const action = item ? itemPath(plan.id, item.id) : `${back}/items`
   const values = item && {
@@ -71,7 +76,7 @@ export function longTermItemForm({plan, item, agencies, subject}: ItemForm, give
   }
   const place = {...words(item ? 'itemEdit' : 'itemNew', t), above: above(plan, t), action, back}
   const fields = [{...subject, help: 'audit.longTerm.item.subjectHelp'}, ...itemFields(plan, item, agencies, t)]
-  const page = formPage({...place, ...(item ? {version: item.version} : {})}, fields, given, t, values)
+  const page = formPage({...place, ...(item ? {version: item.version} : {})}, fields, formState, t, values)
   if (!item) return {...page, removal: null}
   const remove = {
     action: `${action}/removal`,

@@ -1,6 +1,6 @@
 import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {agencies} from '../agencies.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {readWithSubject} from '../universe/subject-choice.routes.ts'
@@ -19,7 +19,7 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${items}/new`,
     action: items,
-    show: (ctx, given) => showItem(ctx, deps, given, null),
+    show: (ctx, formState) => showItem(ctx, deps, formState, null),
     submit: (ctx) =>
       change(ctx, deps, 'audit.longTerm.said.itemAdded', async (tx, plan) => {
         const {version: _, ...input} = await readWithSubject(tx, longTermItemInput(yearsOf(plan)), ctx.state.body)
@@ -29,7 +29,7 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${items}/:item/edit`,
     action: `${items}/:item`,
-    show: (ctx, given) => showItem(ctx, deps, given, String(ctx.params.item)),
+    show: (ctx, formState) => showItem(ctx, deps, formState, String(ctx.params.item)),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.edited', async (tx, plan) =>
         changeLongTermItem(
@@ -47,15 +47,15 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-async function showItem(ctx: Ctx, deps: Deps, given: Given, id: string | null): Promise<void> {
-  const plan = await longTermDraftOf(ctx, deps, 'draft', given)
+async function showItem(ctx: Ctx, deps: Deps, formState: FormState, id: string | null): Promise<void> {
+  const plan = await longTermDraftOf(ctx, deps, 'draft', formState)
   const item = id === null ? null : (await itemsOf(deps.db, plan.id)).find((each) => each.id === id)
   if (item === undefined) throw notFound()
   const offered = await agencies(deps.db, ctx.state.caller.ability)
   const things = await subjectsFor(deps.db, plan, item ? [item] : [])
-  const subject = subjectField(things, [item?.auditableId, given.values?.auditableId], offered)
-  const page = longTermItemForm({plan, item, agencies: offered, subject}, given, wordsFor(ctx))
-  show(ctx, deps, 'audit/long-term-plan/item', page, given.status)
+  const subject = subjectField(things, [item?.auditableId, formState.values?.auditableId], offered)
+  const page = longTermItemForm({plan, item, agencies: offered, subject}, formState, wordsFor(ctx))
+  show(ctx, deps, 'audit/long-term-plan/item', page, formState.status)
 }
 
 /** Changes the plan named by the address and returns to its page. */

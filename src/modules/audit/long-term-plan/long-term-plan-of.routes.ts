@@ -1,7 +1,7 @@
 // Reads the long-term plan named by an address.
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import type {Ctx, Given} from '#web'
+import type {Ctx, FormState} from '#web'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {longTermPlans} from './long-term-audit-plan.store.ts'
 
@@ -21,10 +21,10 @@ export async function longTermDraftOf(
   ctx: Ctx,
   deps: Deps,
   action: 'draft' | 'propose',
-  given: Given,
+  formState: FormState,
 ): Promise<LongTermAuditPlanTable> {
   const row = await longTermPlanOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'LongTermAuditPlan', row)) throw forbidden()
-  if (row.state !== 'draft' && given.values === null) throw conflict('audit.problem.notADraft')
+  if (row.state !== 'draft' && formState.values === null) throw conflict('audit.problem.notADraft')
   return row
 }

@@ -1,7 +1,7 @@
 // The pages on which rows are ticked: to take them from the library or from last time, and to make procedures of them.
 
 import type {Translate} from '#core'
-import type {Given, Option} from '#web'
+import type {FormState, Option} from '#web'
 import type {Earlier} from '../engagement/earlier.store.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {Period} from '../programme/due-days.ts'
@@ -29,7 +29,7 @@ const ticks = (options: Option[]) => field('ids', 'checkboxes', {options, width:
 type Offer = {file: EngagementFile; library: readonly LibraryRow[]; subject: string | undefined}
 
 /** First the subjects; then the rows of one, all ticked. */
-export function takingPage({file, library, subject}: Offer, given: Given, t: Translate) {
+export function takingPage({file, library, subject}: Offer, formState: FormState, t: Translate) {
   const path = `${matrixPath(file.engagement.id)}/library`
   const at = (name: string) => pathWith(path, [['subject', name]])
   const free = library.filter(isNewTo(file))
@@ -42,7 +42,7 @@ export function takingPage({file, library, subject}: Offer, given: Given, t: Tra
     values: {ids: offered.map(({id}) => id)},
   }
   return {
-    ...matrixForm(file, form, given, t),
+    ...matrixForm(file, form, formState, t),
     chosen: offered.length > 0 ? (subject ?? null) : null,
     none: free.length === 0 ? t('matrix.library.allHeld') : null,
     choose: t('matrix.library.subjects'),
@@ -58,7 +58,7 @@ export function takingPage({file, library, subject}: Offer, given: Given, t: Tra
 type Last = {file: EngagementFile; earlier: readonly EarlierMatrix[]; others: readonly Earlier[]; period: Period | null}
 
 /** The rows of the closest of the earlier engagements are ticked. */
-export function copyingPage({file, earlier, others, period}: Last, given: Given, t: Translate) {
+export function copyingPage({file, earlier, others, period}: Last, formState: FormState, t: Translate) {
   const path = `${matrixPath(file.engagement.id)}/earlier`
   const chosen = earlier.find(({same}) => same === 'chosen')
   const offered = earlier.flatMap(({matrix, same, title, fiscalYear: year}) =>
@@ -78,7 +78,7 @@ export function copyingPage({file, earlier, others, period}: Last, given: Given,
     values: {ids: closest.map(({value}) => value), withProcedures: 'yes'},
   }
   return {
-    ...matrixForm(file, form, given, t),
+    ...matrixForm(file, form, formState, t),
     chosen: offered.length > 0 ? (chosen?.title ?? t('matrix.earlier.last')) : null,
     none: offered.length === 0 && earlier.length > 0 ? t('matrix.earlier.allHeld') : null,
     choose: t('matrix.earlier.others'),
@@ -93,7 +93,7 @@ export function copyingPage({file, earlier, others, period}: Last, given: Given,
 
 type Tests = {file: EngagementFile; team: Option[]; self: string | null; period: Period | null}
 
-export function testsPage({file, team, self, period}: Tests, given: Given, t: Translate) {
+export function testsPage({file, team, self, period}: Tests, formState: FormState, t: Translate) {
   const options = file.matrix
     .filter(lacksProcedure)
     .map((row) => ({value: row.id, label: rowLink(row, t).label, help: row.test ?? ''}))
@@ -105,5 +105,5 @@ export function testsPage({file, team, self, period}: Tests, given: Given, t: Tr
     fields: [ticks(options), field('officialId', 'select', who)],
     values: {ids: options.map(({value}) => value), officialId: self ?? ''},
   }
-  return matrixForm(file, form, given, t)
+  return matrixForm(file, form, formState, t)
 }

@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {type Ctx, changing, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
 import {flag, readForm, ticked} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {teamOf} from '../engagement/read-engagement.ts'
@@ -23,13 +23,13 @@ const taking = z.object({ids: ticked(), withProcedures: flag()})
 export function matrixFillingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/library`,
-    show: (ctx, given) => showTaking(ctx, deps, given),
+    show: (ctx, formState) => showTaking(ctx, deps, formState),
     submit: (ctx) =>
       fill(ctx, deps, 'taken', (tx, id) => takeFromLibrary(tx, id, readForm(taking, ctx.state.body).ids)),
   })
   formRoute(router, {
     path: `${base}/earlier`,
-    show: (ctx, given) => showCopying(ctx, deps, given),
+    show: (ctx, formState) => showCopying(ctx, deps, formState),
     submit: (ctx) =>
       fill(ctx, deps, 'copied', (tx, id) =>
         copyEarlier(tx, id, {...readForm(taking, ctx.state.body), from: queryOf(ctx).from}),
@@ -37,20 +37,20 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${base}/tests`,
-    show: (ctx, given) => showTests(ctx, deps, given),
+    show: (ctx, formState) => showTests(ctx, deps, formState),
     submit: (ctx) => plan(ctx, deps, 'made', (tx, id) => makeProcedures(tx, id, readForm(testsForm, ctx.state.body))),
   })
 }
 
-async function showTaking(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, deps, given)
+async function showTaking(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps, formState)
   const {inUse} = await libraryOf(deps.db, ctx.state.caller.ability, engagement.unitId)
-  const page = takingPage({file, library: inUse, subject: queryOf(ctx).subject}, given, wordsFor(ctx))
-  show(ctx, deps, 'audit/matrix/taking', page, given.status)
+  const page = takingPage({file, library: inUse, subject: queryOf(ctx).subject}, formState, wordsFor(ctx))
+  show(ctx, deps, 'audit/matrix/taking', page, formState.status)
 }
 
-async function showCopying(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, deps, given)
+async function showCopying(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps, formState)
   const earlier = await matricesToCopy(deps.db, engagement, queryOf(ctx).from)
   const others = await latestWithMatrix(deps.db, engagement)
   const period = await periodLeft(deps.db, engagement, deps.clock.today())
@@ -58,13 +58,13 @@ async function showCopying(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ctx,
     deps,
     'audit/matrix/taking',
-    copyingPage({file, earlier, others, period}, given, wordsFor(ctx)),
-    given.status,
+    copyingPage({file, earlier, others, period}, formState, wordsFor(ctx)),
+    formState.status,
   )
 }
 
-async function showTests(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, deps, given)
+async function showTests(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps, formState)
   const today = deps.clock.today()
   const team = teamOf(file.small, today).map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
   const asked = {
@@ -73,5 +73,5 @@ async function showTests(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     self: ctx.state.caller.actor.officialId,
     period: await periodLeft(deps.db, engagement, today),
   }
-  show(ctx, deps, 'form', testsPage(asked, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', testsPage(asked, formState, wordsFor(ctx)), formState.status)
 }

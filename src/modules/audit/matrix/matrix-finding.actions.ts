@@ -37,12 +37,12 @@ export async function draftFromRow(
   tx: Tx,
   engagementId: string,
   rowId: string,
-  given: {title: string; severity: string},
+  input: {title: string; severity: string},
 ): Promise<string> {
   const {agencyId} = await matrixFor(tx, engagementId)
   const row = await rows.locked(tx, rowId, null, {engagementId})
   const findingId = await addFinding(tx, engagementId, {
-    ...given,
+    ...input,
     agencyId,
     criteria: row.control,
     conditionFound: row.result === null ? null : row.resultNote,

@@ -1,7 +1,7 @@
 // The forms of a matrix.
 
 import type {Translate} from '#core'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {type MatrixRow, matrixPath, results, rowPath} from './matrix.ts'
 import {matrixCrumbs} from './matrix-reading.ts'
@@ -16,10 +16,10 @@ type Form = {
   /** The row it is about. */
   row?: MatrixRow
   fields: FieldDefinition[]
-  values?: Given['values']
+  values?: FormState['values']
 }
 
-export function matrixForm({engagement}: EngagementFile, form: Form, given: Given, t: Translate) {
+export function matrixForm({engagement}: EngagementFile, form: Form, formState: FormState, t: Translate) {
   const {key, action, row, fields, values, lead = t(`matrix.form.${key}.lead`)} = form
   const own = row ? [{label: t('matrix.rowTitle', {number: row.number}), href: rowPath(row)}] : []
   const place = {
@@ -31,7 +31,7 @@ export function matrixForm({engagement}: EngagementFile, form: Form, given: Give
     back: row ? rowPath(row) : matrixPath(engagement.id),
     ...(row && {version: row.version}),
   }
-  return formPage(place, fields, given, t, values)
+  return formPage(place, fields, formState, t, values)
 }
 
 function rowFields({matrix, small, procedures}: EngagementFile, subjects: readonly string[], t: Translate) {
@@ -100,7 +100,11 @@ export const draftForm = (row: MatrixRow, severities: readonly string[]): Form =
 })
 
 /** Reached from a row and from a finding; `values` has the one it was reached from. */
-export function linkForm({engagement, matrix, findings}: EngagementFile, values: Given['values'], t: Translate): Form {
+export function linkForm(
+  {engagement, matrix, findings}: EngagementFile,
+  values: FormState['values'],
+  t: Translate,
+): Form {
   const rows: Option[] = matrix.map((row) => ({
     value: row.id,
     label: [rowLink(row, t).label, row.control].filter(Boolean).join(' – '),

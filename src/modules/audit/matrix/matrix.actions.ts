@@ -21,15 +21,15 @@ export async function matrixFor(tx: Tx, id: string): Promise<EngagementTable> {
 }
 
 /** @throws Refusal invalid, with all fields at once */
-async function assertFits(tx: Tx, engagementId: string, given: RowInput, own: string | null): Promise<void> {
+async function assertFits(tx: Tx, engagementId: string, input: RowInput, own: string | null): Promise<void> {
   const problems: Problem[] = []
-  const other = (await matrixOf(tx.db, engagementId)).find((row) => row.id !== own && clashes(row, given))
+  const other = (await matrixOf(tx.db, engagementId)).find((row) => row.id !== own && clashes(row, input))
   if (other) {
-    const key = other.control === given.control ? 'twice' : other.control === null ? 'saidNone' : 'hasControl'
+    const key = other.control === input.control ? 'twice' : other.control === null ? 'saidNone' : 'hasControl'
     problems.push({field: 'control', message: {key: `matrix.problem.${key}`, values: {number: other.number}}})
   }
   const known = new Set((await proceduresInFile(tx.db, engagementId)).map(({id}) => id))
-  if (given.procedures.some((id) => !known.has(id)))
+  if (input.procedures.some((id) => !known.has(id)))
     problems.push({field: 'procedures', message: {key: 'form.choiceUnknown'}})
   if (problems.length > 0) throw invalid(problems)
 }
@@ -76,11 +76,11 @@ export async function hangProcedures(tx: Tx, engagement: EngagementTable, row: M
 }
 
 /** @returns the id of the new row */
-export async function addRow(tx: Tx, engagementId: string, given: RowInput): Promise<string> {
+export async function addRow(tx: Tx, engagementId: string, input: RowInput): Promise<string> {
   const engagement = await matrixFor(tx, engagementId)
-  await assertFits(tx, engagementId, given, null)
-  const [id = ''] = await appendRows(tx, engagement, [given])
-  await setProcedures(tx, engagement, {id, risk: given.risk}, given.procedures)
+  await assertFits(tx, engagementId, input, null)
+  const [id = ''] = await appendRows(tx, engagement, [input])
+  await setProcedures(tx, engagement, {id, risk: input.risk}, input.procedures)
   return id
 }
 
@@ -90,13 +90,13 @@ const noResult = {result: null, resultOn: null, resultByName: null}
  * A result holds for the control that was tested, so another control takes it away.
  * @returns whether it did @throws Refusal invalid; conflict: changed meanwhile
  */
-export async function changeRow(tx: Tx, engagementId: string, id: string, given: RowInput): Promise<boolean> {
+export async function changeRow(tx: Tx, engagementId: string, id: string, input: RowInput): Promise<boolean> {
   const engagement = await matrixFor(tx, engagementId)
-  const before = await rows.locked(tx, id, given.version, {engagementId})
-  await assertFits(tx, engagementId, given, id)
-  const words = wordsOf(given)
-  const relinked = await setProcedures(tx, engagement, {id, risk: given.risk}, given.procedures)
-  const untested = before.result !== null && before.control !== given.control
+  const before = await rows.locked(tx, id, input.version, {engagementId})
+  await assertFits(tx, engagementId, input, id)
+  const words = wordsOf(input)
+  const relinked = await setProcedures(tx, engagement, {id, risk: input.risk}, input.procedures)
+  const untested = before.result !== null && before.control !== input.control
   const hands = relinked || differs(before, words) ? withHand(tx, before) : before.hands
   const {risk, control, likelihood, impact} = words
   const late = afterDraft(tx, engagement, differs(before, {risk, control, likelihood, impact}))
@@ -123,15 +123,15 @@ type Result = {result: TestResult; resultNote: string; version: number}
  * Findings that were withdrawn are taken off the row, as this result stands without them.
  * @throws Refusal forbidden: impaired; conflict: before fieldwork, without a control, or changed meanwhile
  */
-export async function recordResult(tx: Tx, engagementId: string, id: string, {version, ...given}: Result) {
+export async function recordResult(tx: Tx, engagementId: string, id: string, {version, ...input}: Result) {
   const engagement = await matrixFor(tx, engagementId)
   await requireUnimpaired(tx, engagement)
   if (!hasReached(engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
   const row = await rows.locked(tx, id, version, {engagementId})
   if (row.control === null) throw conflict('matrix.problem.nothingToTest')
   const {unitId} = engagement
-  const late = afterDraft(tx, engagement, differs(row, given))
-  const changes = {...given, ...late, resultOn: tx.today, resultByName: tx.actor.name}
+  const late = afterDraft(tx, engagement, differs(row, input))
+  const changes = {...input, ...late, resultOn: tx.today, resultByName: tx.actor.name}
   await rows.change(tx, row, changes, 'result-recorded', {unitId})
   const findings = await findingsInFile(tx.db, engagementId)
   for (const link of await linksWhere(tx.db, {rowId: id}))

@@ -6,8 +6,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -41,10 +41,10 @@ type Ids = {engagementId: string; id: string}
 /** The matrix of an engagement: its rows, their results and their findings. */
 export function matrixRoutes(router: Routes, deps: Deps): void {
   const form = (make: (read: FileRead, ctx: Ctx, t: Translate, fresh: boolean) => Form | Promise<Form>) =>
-    async function showForm(ctx: Ctx, given: Given) {
-      const [read, t] = [await workedOn(ctx, deps, given), wordsFor(ctx)]
-      const made = await make(read, ctx, t, given.values === null)
-      show(ctx, deps, 'form', forms.matrixForm(read.file, made, given, t), given.status)
+    async function showForm(ctx: Ctx, formState: FormState) {
+      const [read, t] = [await workedOn(ctx, deps, formState), wordsFor(ctx)]
+      const made = await make(read, ctx, t, formState.values === null)
+      show(ctx, deps, 'form', forms.matrixForm(read.file, made, formState, t), formState.status)
     }
   const change = (act: (tx: Tx, ids: Ids, ctx: Ctx) => Promise<[location: string, said: string]>) =>
     async function submit(ctx: Ctx): Promise<Done> {
@@ -127,9 +127,9 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     path: `${base}/findings`,
     show: form(({file}, ctx, t) => forms.linkForm(file, queryOf(ctx), t)),
     submit: change(async (tx, {engagementId}, ctx) => {
-      const given = readForm(linkForm, ctx.state.body)
-      await linkFinding(tx, engagementId, given)
-      return [rowPath({engagementId, id: given.rowId}), 'linked']
+      const input = readForm(linkForm, ctx.state.body)
+      await linkFinding(tx, engagementId, input)
+      return [rowPath({engagementId, id: input.rowId}), 'linked']
     }),
   })
   actionRoute(

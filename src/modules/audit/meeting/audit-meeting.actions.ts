@@ -13,11 +13,11 @@ function assertHeld(tx: Tx, {heldOn}: Pick<MeetingInput, 'heldOn'>): void {
 export async function recordMeeting(
   tx: Tx,
   engagementId: string,
-  {version: _, ...given}: MeetingInput,
+  {version: _, ...input}: MeetingInput,
 ): Promise<string> {
   const {unitId} = await engagementOfTeam(tx, engagementId)
-  assertHeld(tx, given)
-  return meetings.add(tx, {...given, engagementId, unitId}, 'recorded')
+  assertHeld(tx, input)
+  return meetings.add(tx, {...input, engagementId, unitId}, 'recorded')
 }
 
 /** @throws Refusal conflict with `theirs`, the present row: changed meanwhile; invalid at `heldOn` */
@@ -25,12 +25,12 @@ export async function changeMeeting(
   tx: Tx,
   engagementId: string,
   id: string,
-  {version, ...given}: MeetingInput,
+  {version, ...input}: MeetingInput,
 ): Promise<void> {
   await engagementOfTeam(tx, engagementId)
   const row = await meetings.locked(tx, id, version, {engagementId})
-  assertHeld(tx, given)
-  await meetings.change(tx, row, given)
+  assertHeld(tx, input)
+  await meetings.change(tx, row, input)
 }
 
 /** Deletes a meeting that was recorded by mistake. The trail keeps its text. */

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay} from '#thai'
-import {confirmButton, type FieldDefinition, formPage, type Given} from '#web'
+import {confirmButton, type FieldDefinition, type FormState, formPage} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
 import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
@@ -55,7 +55,7 @@ const label = (name: string) => `programme.meeting.field.${name}`
 
 export function meetingPage(
   {engagement, row, kind}: {engagement: EngagementRow; row: AuditMeetingTable | null; kind: string},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const key = row ? 'edit' : 'new'
@@ -81,8 +81,8 @@ export function meetingPage(
     back,
     version: row?.version ?? 0,
   }
-  if (!row) return formPage(place, fields, given, t, {kind})
-  const page = formPage(place, fields, given, t, {
+  if (!row) return formPage(place, fields, formState, t, {kind})
+  const page = formPage(place, fields, formState, t, {
     kind: row.kind,
     heldOn: formatDay(row.heldOn, 'th', 'numeric'),
     place: row.place ?? '',

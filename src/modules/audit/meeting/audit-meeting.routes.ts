@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
@@ -23,13 +23,13 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/new`,
     action: base,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'recorded', (tx, id) => recordMeeting(tx, id, readForm(meetingForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/edit`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'changed', (tx, id) =>
         changeMeeting(tx, id, String(ctx.params.meeting), readForm(meetingForm, ctx.state.body)),
@@ -47,7 +47,7 @@ async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/meeting/index', meetingsPage(read, rows, engagementReaderOf(ctx, deps)))
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await fileOf(ctx, deps)
   assertWorks(read, engagementReaderOf(ctx, deps))
   const {engagement, file} = read
@@ -56,7 +56,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (row === undefined) throw notFound()
   // an audit has one opening meeting, so the next one is most likely the closing meeting
   const kind = file.small.meeting.some(({more}) => more === 'opening') ? 'closing' : 'opening'
-  show(ctx, deps, 'form', meetingPage({engagement, row, kind}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', meetingPage({engagement, row, kind}, formState, wordsFor(ctx)), formState.status)
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -5,9 +5,9 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -26,7 +26,7 @@ export function crossReferenceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${all}/new`,
     action: all,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'paper.said.linked', (tx, id, fromId) =>
         addReference(tx, id, fromId, String(ctx.state.body.toId ?? '')),
@@ -48,8 +48,8 @@ async function endOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<Refere
   return end
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, given)
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, formState)
   const end = await endOf(ctx, deps, engagement.id)
   const ends = await referenceEnds(deps.db, ctx.state.caller.ability, engagement.id)
   const t = wordsFor(ctx)
@@ -67,10 +67,10 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       back,
     },
     [{name: 'toId', kind: 'select', label: 'paper.link.to', options}],
-    given,
+    formState,
     t,
   )
-  show(ctx, deps, 'form', page, given.status)
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 async function change(

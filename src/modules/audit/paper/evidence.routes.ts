@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {invalidField, notFound} from '#lib'
 import {fileById, sendFile} from '#services/files'
-import {actionRoute, type Ctx, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
 import {sentFiles} from './evidence-sent.store.ts'
@@ -18,13 +18,13 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${paperRoute}/evidence/new`,
     action: `${paperRoute}/evidence`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       changePaper(ctx, deps, 'paper.said.attached', (tx, id, paperId) => addEvidence(tx, id, paperId, uploadOf(ctx))),
   })
   formRoute(router, {
     path: `${paperRoute}/evidence/sent`,
-    show: (ctx, given) => showSent(ctx, deps, given),
+    show: (ctx, formState) => showSent(ctx, deps, formState),
     submit: (ctx) =>
       changePaper(ctx, deps, 'paper.said.attached', (tx, id, paperId) =>
         useAsEvidence(tx, id, paperId, readForm(sentChosen, ctx.state.body).sent),
@@ -33,7 +33,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/file`, (ctx) => download(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/replacement`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       changePaper(ctx, deps, 'paper.said.replaced', (tx, id, paperId) =>
         replaceEvidence(tx, id, paperId, String(ctx.params.evidenceId), uploadOf(ctx)),
@@ -55,8 +55,8 @@ async function download(ctx: Ctx, deps: Deps): Promise<void> {
   await sendFile(ctx, deps, file, true)
 }
 
-async function showSent(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, given)
+async function showSent(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, formState)
   const paper = await paperOf(ctx, deps, engagement.id)
   const options = (await sentFiles(deps.db, engagement, {most: mostSent})).map((file) => ({
     value: file.id,
@@ -67,8 +67,8 @@ async function showSent(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ctx,
     deps,
     'audit/paper/sent',
-    sentEvidenceForm({engagement, paper}, options, given, wordsFor(ctx)),
-    given.status,
+    sentEvidenceForm({engagement, paper}, options, formState, wordsFor(ctx)),
+    formState.status,
   )
 }
 
@@ -78,11 +78,11 @@ function uploadOf(ctx: Ctx) {
   return upload
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, given)
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, formState)
   const paper = await paperOf(ctx, deps, engagement.id)
   const {evidenceId} = ctx.params
   const replaced = evidenceId ? (await evidenceOf(deps.db, paper.id)).find(({id}) => id === evidenceId) : null
   if (replaced === undefined) throw notFound()
-  show(ctx, deps, 'form', evidenceForm({engagement, paper}, replaced, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', evidenceForm({engagement, paper}, replaced, formState, wordsFor(ctx)), formState.status)
 }

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {EngagementTable, EvidenceTable, ReviewNoteTable} from '../engagement/tables.ts'
 import type {ReviewWay} from '../programme/review-way.ts'
 import {mostSent} from './evidence-sent.ts'
@@ -41,7 +41,11 @@ function fieldsOf(procedures: Procedures): FieldDefinition[] {
 
 type NewRead = {engagement: EngagementTable; procedures: Procedures; reference: string; procedureId: string | null}
 
-export function newPaperForm({engagement, procedures, reference, procedureId}: NewRead, given: Given, t: Translate) {
+export function newPaperForm(
+  {engagement, procedures, reference, procedureId}: NewRead,
+  formState: FormState,
+  t: Translate,
+) {
   const back = papersPath(engagement.id)
   const from = procedures.find(({id}) => id === procedureId)
   const page = formPage(
@@ -54,7 +58,7 @@ export function newPaperForm({engagement, procedures, reference, procedureId}: N
       back,
     },
     fieldsOf(procedures),
-    given,
+    formState,
     t,
     {reference, procedureId: procedureId ?? '', title: from?.subject ?? '', purpose: from?.purpose ?? ''},
   )
@@ -66,7 +70,11 @@ type EditRead = {engagement: EngagementTable; paper: PaperRow; procedures: Proce
 /**
  * If somebody else has saved the paper meanwhile, their text is shown beside what was typed, so that nothing is lost.
  */
-export function editPaperForm({engagement, paper, procedures, accountId}: EditRead, given: Given, t: Translate) {
+export function editPaperForm(
+  {engagement, paper, procedures, accountId}: EditRead,
+  formState: FormState,
+  t: Translate,
+) {
   const back = paperPath(paper)
   const others = paper.preparerId !== accountId
   const page = formPage(
@@ -80,11 +88,11 @@ export function editPaperForm({engagement, paper, procedures, accountId}: EditRe
       version: paper.version,
     },
     fieldsOf(procedures),
-    given,
+    formState,
     t,
     writtenOf(paper),
   )
-  return {...page, theirs: given.refused?.key === 'refusal.changed' ? theirsOf(paper, given, t) : []}
+  return {...page, theirs: formState.refused?.key === 'refusal.changed' ? theirsOf(paper, formState, t) : []}
 }
 
 const writtenOf = (paper: PaperRow): Record<string, string> =>
@@ -92,12 +100,13 @@ const writtenOf = (paper: PaperRow): Record<string, string> =>
     (['reference', 'title', 'procedureId', ...longTexts] as const).map((field) => [field, paper[field] ?? '']),
   )
 
-const typed = (given: Given, field: string): string => String(given.values?.[field] ?? '').replaceAll('\r\n', '\n')
+const typed = (formState: FormState, field: string): string =>
+  String(formState.values?.[field] ?? '').replaceAll('\r\n', '\n')
 
 /** The other person's text, for each field where it differs from what was typed. */
-const theirsOf = (paper: PaperRow, given: Given, t: Translate) =>
+const theirsOf = (paper: PaperRow, formState: FormState, t: Translate) =>
   (['reference', 'title', ...longTexts] as const)
-    .filter((field) => (paper[field] ?? '') !== typed(given, field).trim())
+    .filter((field) => (paper[field] ?? '') !== typed(formState, field).trim())
     .map((field) => ({
       label: t(field === 'title' ? 'paper.titleField' : `paper.${field}`),
       text: paper[field],
@@ -111,7 +120,7 @@ const placeOf = ({engagement, paper}: Of, t: Translate) => ({
   back: paperPath(paper),
 })
 
-export function sentEvidenceForm(of: Of, options: Option[], given: Given, t: Translate) {
+export function sentEvidenceForm(of: Of, options: Option[], formState: FormState, t: Translate) {
   const place = placeOf(of, t)
   const words = {
     title: t('answer.evidence.title'),
@@ -125,12 +134,12 @@ export function sentEvidenceForm(of: Of, options: Option[], given: Given, t: Tra
     action: {label: t('answer.evidence.back'), href: place.back},
   }
   return {
-    ...formPage({...place, ...words, action: `${place.back}/evidence/sent`}, fields, given, t),
-    empty: options.length === 0 && given.values === null ? nothing : null,
+    ...formPage({...place, ...words, action: `${place.back}/evidence/sent`}, fields, formState, t),
+    empty: options.length === 0 && formState.values === null ? nothing : null,
   }
 }
 
-export function evidenceForm(of: Of, replaced: EvidenceTable | null, given: Given, t: Translate) {
+export function evidenceForm(of: Of, replaced: EvidenceTable | null, formState: FormState, t: Translate) {
   const place = placeOf(of, t)
   return formPage(
     {
@@ -149,12 +158,12 @@ export function evidenceForm(of: Of, replaced: EvidenceTable | null, given: Give
         accept: acceptedFiles(),
       },
     ],
-    given,
+    formState,
     t,
   )
 }
 
-export function noteForm(of: Of, given: Given, t: Translate) {
+export function noteForm(of: Of, formState: FormState, t: Translate) {
   const place = placeOf(of, t)
   return formPage(
     {
@@ -165,12 +174,12 @@ export function noteForm(of: Of, given: Given, t: Translate) {
       action: `${place.back}/notes`,
     },
     [{name: 'note', kind: 'textarea', label: 'paper.note.one', max: 4000, rows: 5}],
-    given,
+    formState,
     t,
   )
 }
 
-export function answerForm(of: Of, note: ReviewNoteTable, given: Given, t: Translate) {
+export function answerForm(of: Of, note: ReviewNoteTable, formState: FormState, t: Translate) {
   const place = placeOf(of, t)
   return formPage(
     {
@@ -182,13 +191,13 @@ export function answerForm(of: Of, note: ReviewNoteTable, given: Given, t: Trans
       version: note.version,
     },
     [{name: 'answer', kind: 'textarea', label: 'paper.note.answer', max: 4000, rows: 5}],
-    given,
+    formState,
     t,
     {answer: note.answer ?? ''},
   )
 }
 
-export function reviewForm(of: Of, way: ReviewWay, given: Given, t: Translate) {
+export function reviewForm(of: Of, way: ReviewWay, formState: FormState, t: Translate) {
   const place = placeOf(of, t)
   const checklist: FieldDefinition = {
     name: 'checklist',
@@ -210,7 +219,7 @@ export function reviewForm(of: Of, way: ReviewWay, given: Given, t: Translate) {
       ...(way === 'second-look' ? [checklist] : []),
       {name: 'note', kind: 'textarea', label: 'paper.review.note', optional: true, max: 2000, rows: 3},
     ],
-    given,
+    formState,
     t,
   )
 }

@@ -1,7 +1,7 @@
 // Reads everything that the page and the print of one working paper need.
 import {type Ability, type Actor, can, type Deps, type Reader} from '#core'
 import {forbidden, idPattern, type Message, notFound, Refusal} from '#lib'
-import type {Ctx, Given} from '#web'
+import type {Ctx, FormState} from '#web'
 import {
   type EngagementHead,
   type EngagementRow,
@@ -49,9 +49,13 @@ async function fileOf<E extends EngagementHead>(
  * with everything that was typed.
  * @throws Refusal
  */
-export async function writtenFileOf(ctx: Ctx, deps: Deps, given: Pick<Given, 'values'>): Promise<EngagementRow> {
+export async function writtenFileOf(
+  ctx: Ctx,
+  deps: Deps,
+  formState: Pick<FormState, 'values'>,
+): Promise<EngagementRow> {
   const {engagement, writes} = await paperFileOf(ctx, deps)
-  if (writes || given.values !== null) return engagement
+  if (writes || formState.values !== null) return engagement
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const why = whyNotWritten(engagement)
   throw why ? new Refusal('conflict', why) : forbidden('team.problem.notMember')

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {actionRoute, type Ctx, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {answerForm, noteForm} from './paper-form.page.ts'
 import {changePaper, paperRoute} from './paper-route.ts'
@@ -16,7 +16,7 @@ export function reviewNoteRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${paperRoute}/notes/new`,
     action: `${paperRoute}/notes`,
-    show: (ctx, given) => showNote(ctx, deps, given),
+    show: (ctx, formState) => showNote(ctx, deps, formState),
     submit: (ctx) =>
       changePaper(ctx, deps, 'paper.said.noted', (tx, id, paperId) =>
         addNote(tx, id, paperId, readForm(newNote, ctx.state.body)),
@@ -24,7 +24,7 @@ export function reviewNoteRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/answer`,
-    show: (ctx, given) => showAnswer(ctx, deps, given),
+    show: (ctx, formState) => showAnswer(ctx, deps, formState),
     submit: (ctx) =>
       changePaper(ctx, deps, 'paper.said.answered', (tx, id, paperId) =>
         answerNote(tx, id, paperId, String(ctx.params.noteId), readForm(noteAnswer, ctx.state.body)),
@@ -37,17 +37,17 @@ export function reviewNoteRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-async function showNote(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNote(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {engagement} = await paperFileOf(ctx, deps)
   const paper = await paperOf(ctx, deps, engagement.id)
   if (!can(ctx.state.caller.ability, 'review', 'WorkingPaper', paper)) throw forbidden('paper.problem.noWay')
-  show(ctx, deps, 'form', noteForm({engagement, paper}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', noteForm({engagement, paper}, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showAnswer(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, given)
+async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, formState)
   const paper = await paperOf(ctx, deps, engagement.id)
   const note = (await notesOf(deps.db, paper.id)).find(({id}) => id === ctx.params.noteId)
   if (!note) throw notFound()
-  show(ctx, deps, 'form', answerForm({engagement, paper}, note, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', answerForm({engagement, paper}, note, formState, wordsFor(ctx)), formState.status)
 }

@@ -30,8 +30,8 @@ export function readSampleAsked({body, uploads}: Pick<State, 'body' | 'uploads'>
   need('numbers', 'count', String(body.count ?? '').trim() !== '')
   need('list', 'lines', linesOf(body.lines).length > 0)
   need('workbook', 'file', uploads.length > 0)
-  const given = readForm(form, body, missing)
-  return {...given, seed: given.seed ?? madeSeed()}
+  const input = readForm(form, body, missing)
+  return {...input, seed: input.seed ?? madeSeed()}
 }
 
 /** A population that was typed into the form. */
@@ -48,8 +48,8 @@ function counted(of: Omit<Population, 'count'> & {lines: string[]}, field: strin
 }
 
 /** The lines that are not blank, trimmed. */
-const linesOf = (given: unknown): string[] =>
-  String(given ?? '')
+const linesOf = (input: unknown): string[] =>
+  String(input ?? '')
     .split(/\r\n?|\n/)
     .map((line) => cleanText(line))
     .filter(Boolean)

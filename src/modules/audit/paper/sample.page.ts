@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {tableField} from '#services/imports'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import {mostLines, sampleMethods} from './sample.ts'
@@ -12,7 +12,7 @@ const populations = ['numbers', 'list', 'workbook'] as const
 /** The form: the population in one of three forms, and how to draw from it. */
 export function sampleForm(
   {engagement, paper}: {engagement: EngagementTable; paper: PaperRow},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = paperPath(paper)
@@ -72,7 +72,7 @@ export function sampleForm(
         width: 'medium',
       },
     ],
-    given,
+    formState,
     t,
     {population: 'numbers', method: 'random'},
   )

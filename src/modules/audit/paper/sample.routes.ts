@@ -3,7 +3,7 @@ import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {receiveTable} from '#services/imports'
-import {type Ctx, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {samplePrint} from './paper-print.page.ts'
 import {changePaper, paperRoute, unitNameOf} from './paper-route.ts'
 import {paperFileOf, paperOf, readPaper, writtenFileOf} from './read-paper.ts'
@@ -17,26 +17,26 @@ import {papers} from './working-paper.store.ts'
 export function sampleRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${paperRoute}/sample`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => submitForm(ctx, deps),
   })
   router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx as Ctx, deps))
   router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx as Ctx, deps))
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, given)
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, formState)
   const paper = await paperOf(ctx, deps, engagement.id)
-  show(ctx, deps, 'audit/paper/sample', sampleForm({engagement, paper}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'audit/paper/sample', sampleForm({engagement, paper}, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await writtenFileOf(ctx, deps, {values: null})
-  const given = readSampleAsked(ctx.state)
-  const {size, method, seed, version, column} = given
+  const input = readSampleAsked(ctx.state)
+  const {size, method, seed, version, column} = input
   const drawing = {size, method, seed, version}
-  if (given.population !== 'workbook') {
-    const asked = {...typedPopulation(given), ...drawing}
+  if (input.population !== 'workbook') {
+    const asked = {...typedPopulation(input), ...drawing}
     return changePaper(ctx, deps, 'paper.said.sampled', (tx, _, paperId) => samplePaper(tx, id, paperId, asked))
   }
   const {id: paperId} = await paperOf(ctx, deps, id)

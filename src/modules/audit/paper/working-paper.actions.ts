@@ -71,17 +71,17 @@ async function procedureNamed(tx: Tx, engagementId: string, procedureId: string 
 export async function openPaper(
   tx: Tx,
   engagementId: string,
-  {version: _version, ...given}: PaperInput,
+  {version: _version, ...input}: PaperInput,
 ): Promise<string> {
   const engagement = await writtenEngagement(tx, engagementId, 'work')
   await requireTeam(tx, engagement)
-  const after = await procedureNamed(tx, engagementId, given.procedureId)
+  const after = await procedureNamed(tx, engagementId, input.procedureId)
   const {accountId} = tx.actor
   const row = {
     engagementId,
     unitId: engagement.unitId,
-    ...given,
-    referenceKey: referenceKey(given.reference),
+    ...input,
+    referenceKey: referenceKey(input.reference),
     state: 'draft',
     preparerId: accountId,
     editedById: accountId,
@@ -95,13 +95,13 @@ export async function editPaper(
   tx: Tx,
   engagementId: string,
   paperId: string,
-  {version, ...given}: PaperInput,
+  {version, ...input}: PaperInput,
 ): Promise<void> {
   const {paper} = await paperToWrite(tx, engagementId, paperId, version)
-  const is = await procedureNamed(tx, engagementId, given.procedureId)
+  const is = await procedureNamed(tx, engagementId, input.procedureId)
   const was = await procedureNamed(tx, engagementId, paper.procedureId)
-  const said = await writeInPaper(tx, paper, {...given, referenceKey: referenceKey(given.reference)})
-  const moved = given.procedureId !== paper.procedureId
+  const said = await writeInPaper(tx, paper, {...input, referenceKey: referenceKey(input.reference)})
+  const moved = input.procedureId !== paper.procedureId
   papers.tell(tx, paper, 'edited', moved ? {before: {...said.before, ...was}, after: {...said.after, ...is}} : said)
 }
 

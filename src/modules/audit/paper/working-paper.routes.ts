@@ -2,7 +2,7 @@ import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {resultsInPrint, resultsOfPage} from '../analysis/in-paper.page.ts'
 import {wayOf} from '../programme/review-way.ts'
@@ -40,14 +40,14 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${papersRoute}/new`,
     action: papersRoute,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(paperRoute, (ctx) => showPaper(ctx as Ctx, deps))
   router.get(`${paperRoute}/print`, (ctx) => printPaper(ctx as Ctx, deps))
   formRoute(router, {
     path: `${paperRoute}/edit`,
-    show: (ctx, given) => showEdit(ctx, deps, given),
+    show: (ctx, formState) => showEdit(ctx, deps, formState),
     submit: (ctx) =>
       changePaper(ctx, deps, 'paper.said.saved', (tx, id, paperId) =>
         editPaper(tx, id, paperId, readForm(workingPaper, ctx.state.body)),
@@ -60,7 +60,7 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${paperRoute}/review`,
-    show: (ctx, given) => showReview(ctx, deps, given),
+    show: (ctx, formState) => showReview(ctx, deps, formState),
     submit: (ctx) =>
       changePaper(ctx, deps, 'paper.said.reviewed', (tx, id, paperId) =>
         reviewPaper(tx, id, paperId, readForm(paperReviewed, ctx.state.body)),
@@ -121,14 +121,14 @@ async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {
   )
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, given)
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, formState)
   const procedures = await procedureChoices(deps.db, engagement.id)
   const asked = String(ctx.query.procedure ?? '')
   const procedureId = procedures.find(({id}) => id === asked)?.id ?? null
   const reference = nextReference(await lastReference(deps.db, engagement.id))
-  const page = newPaperForm({engagement, procedures, reference, procedureId}, given, wordsFor(ctx))
-  show(ctx, deps, 'audit/paper/edit', page, given.status)
+  const page = newPaperForm({engagement, procedures, reference, procedureId}, formState, wordsFor(ctx))
+  show(ctx, deps, 'audit/paper/edit', page, formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -156,16 +156,16 @@ async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'audit/paper/print', paperPrint(read, unitName, annex))
 }
 
-async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, given)
+async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, formState)
   const paper = await paperOf(ctx, deps, engagement.id)
   const procedures = await procedureChoices(deps.db, engagement.id)
   const {accountId} = ctx.state.caller.actor
-  const page = editPaperForm({engagement, paper, procedures, accountId}, given, wordsFor(ctx))
-  show(ctx, deps, 'audit/paper/edit', page, given.status)
+  const page = editPaperForm({engagement, paper, procedures, accountId}, formState, wordsFor(ctx))
+  show(ctx, deps, 'audit/paper/edit', page, formState.status)
 }
 
-async function showReview(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReview(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability, actor} = ctx.state.caller
   const {engagement} = await paperFileOf(ctx, deps)
   const paper = await paperOf(ctx, deps, engagement.id)
@@ -174,7 +174,7 @@ async function showReview(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const way = wayOf(asked, actor.accountId)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (way === null) throw forbidden('paper.problem.noWay')
-  show(ctx, deps, 'form', reviewForm({engagement, paper}, way, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', reviewForm({engagement, paper}, way, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -53,15 +53,15 @@ export async function draftOf(tx: Tx, planId: string, action: 'draft' | 'propose
 }
 
 /** Saves the basis and the capacity of the plan. @throws Refusal invalid at `longTermPlanId`; conflict */
-export async function settleFoundation(tx: Tx, planId: string, {version, ...given}: PlanFoundation): Promise<void> {
+export async function settleFoundation(tx: Tx, planId: string, {version, ...input}: PlanFoundation): Promise<void> {
   const {plan, edition} = await draftOf(tx, planId)
   assertUnchanged(edition, version)
   const known = await longTermPlansFor(tx.db, plan.unitId, plan.fiscalYear)
-  if (given.longTermPlanId !== null && !known.some(({id}) => id === given.longTermPlanId))
+  if (input.longTermPlanId !== null && !known.some(({id}) => id === input.longTermPlanId))
     throw invalidField('longTermPlanId', 'form.choiceUnknown')
-  if (given.earlierOn !== null && given.earlierOn > tx.today) throw invalidField('earlierOn', 'audit.problem.notYet')
+  if (input.earlierOn !== null && input.earlierOn > tx.today) throw invalidField('earlierOn', 'audit.problem.notYet')
   // only a first edition can have been approved before the office used this program
-  const changes = edition.number === 1 ? given : {...given, ...notEarlier}
+  const changes = edition.number === 1 ? input : {...input, ...notEarlier}
   await editions.change(tx, edition, changes, 'foundation-settled')
 }
 
@@ -73,7 +73,7 @@ export async function proposePlan(
   tx: Tx,
   deps: Deps,
   planId: string,
-  given: {route: string | null; note: string | null},
+  input: {route: string | null; note: string | null},
 ): Promise<string> {
   const {plan, edition} = await draftOf(tx, planId, 'propose')
   const planned = await itemsOf(tx.db, edition.id)
@@ -81,7 +81,7 @@ export async function proposePlan(
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
   await freezeAssessment(tx, plan)
   await editions.update(tx, edition, {state: 'proposed'})
-  const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...given})
+  const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})
   plans.tell(tx, plan, 'proposed', {after: {edition: edition.number, decisionId}})
   return decisionId
 }

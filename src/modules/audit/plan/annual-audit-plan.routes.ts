@@ -8,9 +8,9 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -45,7 +45,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${plansPath}/new`,
     action: plansPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showPlan(ctx as Ctx, deps))
@@ -53,7 +53,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/foundation`,
-    show: (ctx, given) => showFoundation(ctx, deps, given),
+    show: (ctx, formState) => showFoundation(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.edited', (tx, id) =>
         settleFoundation(tx, id, readForm(planFoundation, ctx.state.body)),
@@ -62,7 +62,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/editions/new`,
     action: `${one}/editions`,
-    show: (ctx, given) => showOwnForm(ctx, deps, 'draft', given, editionForm),
+    show: (ctx, formState) => showOwnForm(ctx, deps, 'draft', formState, editionForm),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.editionBegun', (tx, id) =>
         beginEdition(tx, id, readForm(newEdition, ctx.state.body)),
@@ -70,7 +70,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/publication`,
-    show: (ctx, given) => showOwnForm(ctx, deps, 'propose', given, publicationForm),
+    show: (ctx, formState) => showOwnForm(ctx, deps, 'propose', formState, publicationForm),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.published', (tx, id) =>
         publishPlan(tx, id, readForm(planPublication, ctx.state.body)),
@@ -78,7 +78,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, deps, given),
+    show: (ctx, formState) => showProposal(ctx, deps, formState),
     submit: (ctx) => submitProposal(ctx, deps),
   })
   planItemRoutes(router, deps)
@@ -118,12 +118,12 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   await showIssued(ctx, deps, planSheet, plan.id, {drafting: latest?.state !== 'approved'})
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'draft', 'AnnualAuditPlan')) throw forbidden()
   const now = fiscalYearOf(deps.clock.today())
   const there = new Set((await visiblePlans(deps.db, ctx.state.caller.ability)).map(({fiscalYear}) => fiscalYear))
   const years = [now + 1, now, now - 1, now - 2, now - 3].filter((year) => !there.has(year))
-  show(ctx, deps, 'form', planYearForm(years, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', planYearForm(years, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -134,8 +134,8 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
 
-async function showFoundation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const plan = await draftedPlan(ctx, deps, given)
+async function showFoundation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const plan = await draftedPlan(ctx, deps, formState)
   const [edition] = await editionsOfPlans(deps.db, [plan.id])
   if (!edition) throw notFound()
   const t = wordsFor(ctx)
@@ -143,22 +143,26 @@ async function showFoundation(ctx: Ctx, deps: Deps, given: Given): Promise<void>
     value: id,
     label: t('audit.plan.longTermOf', {from: fromYear, to: toYear}),
   }))
-  show(ctx, deps, 'form', foundationForm({plan, edition, longTerm}, given, t), given.status)
+  show(ctx, deps, 'form', foundationForm({plan, edition, longTerm}, formState, t), formState.status)
 }
 
-type OwnForm = (plan: AnnualAuditPlanTable, given: Given, t: ReturnType<typeof wordsFor>) => ReturnType<typeof formPage>
+type OwnForm = (
+  plan: AnnualAuditPlanTable,
+  formState: FormState,
+  t: ReturnType<typeof wordsFor>,
+) => ReturnType<typeof formPage>
 
 /** Forms are shown only to those who may submit them. */
 async function showOwnForm(
   ctx: Ctx,
   deps: Deps,
   action: Action<'AnnualAuditPlan'>,
-  given: Given,
+  formState: FormState,
   form: OwnForm,
 ): Promise<void> {
   const plan = await planOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'AnnualAuditPlan', plan)) throw forbidden()
-  show(ctx, deps, 'form', form(plan, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', form(plan, formState, wordsFor(ctx)), formState.status)
 }
 
 const above = (plan: AnnualAuditPlanTable, t: ReturnType<typeof wordsFor>) => [
@@ -166,32 +170,37 @@ const above = (plan: AnnualAuditPlanTable, t: ReturnType<typeof wordsFor>) => [
   {label: t('audit.plan.ofYear', {year: plan.fiscalYear}), href: planPath(plan.id)},
 ]
 
-async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {caller, lang} = ctx.state
   const plan = await planOf(ctx, deps)
   if (!can(caller.ability, 'propose', 'AnnualAuditPlan', plan)) throw forbidden()
   const read = await readPlan(deps, caller, plan, {lang, number: null})
   const isDraft = read.edition.state === 'draft'
-  if (given.values === null && !isDraft) throw conflict('audit.problem.notADraft')
+  if (formState.values === null && !isDraft) throw conflict('audit.problem.notADraft')
   const t = wordsFor(ctx)
   const name = t('audit.plan.ofYear', {year: plan.fiscalYear})
   const page = {
-    ...proposalForm({name, back: planPath(plan.id), above: above(plan, t), routes: planPaper.routes}, given, t),
+    ...proposalForm({name, back: planPath(plan.id), above: above(plan, t), routes: planPaper.routes}, formState, t),
     returned: returnedNotice(read.inner?.papers ?? [], isDraft, t),
     against: objectionsTo(read, await thingsOfItems(deps.db, read.edition.id), t),
     panels: read.inner?.panels ?? [],
   }
-  show(ctx, deps, 'audit/proposal', page, given.status)
+  show(ctx, deps, 'audit/proposal', page, formState.status)
 }
 
-const publicationForm: OwnForm = (plan, given, t) => {
+const publicationForm: OwnForm = (plan, formState, t) => {
   const back = planPath(plan.id)
   const words = {
     title: t('audit.planForm.publication.title'),
     lead: t('audit.planForm.publication.lead', {year: plan.fiscalYear}),
     verb: t('audit.planForm.publication.submit'),
   }
-  return formPage({...words, above: above(plan, t), action: `${back}/publication`, back}, publicationFields, given, t)
+  return formPage(
+    {...words, above: above(plan, t), action: `${back}/publication`, back},
+    publicationFields,
+    formState,
+    t,
+  )
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -46,9 +46,9 @@ export const planFoundation = alsoBetween(
     version,
   }),
   ({earlierOn, earlierBy, earlierLetter}) => {
-    const given = {earlierOn, earlierBy, earlierLetter}
-    if (Object.values(given).every((each) => each == null)) return []
-    return Object.entries(given).flatMap(([field, each]) => (each === null ? [problemAt(field, 'form.required')] : []))
+    const input = {earlierOn, earlierBy, earlierLetter}
+    if (Object.values(input).every((each) => each == null)) return []
+    return Object.entries(input).flatMap(([field, each]) => (each === null ? [problemAt(field, 'form.required')] : []))
   },
 )
 

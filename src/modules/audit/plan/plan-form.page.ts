@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatBaht, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import {approvers} from '../approver.ts'
 import {auditKinds} from '../audit-kind.ts'
@@ -22,7 +22,7 @@ const place = (plan: AnnualAuditPlanTable, key: string, action: string, t: Trans
   ...(version === undefined ? {} : {version}),
 })
 
-export const planYearForm = (years: readonly number[], given: Given, t: Translate) =>
+export const planYearForm = (years: readonly number[], formState: FormState, t: Translate) =>
   formPage(
     {
       title: t('audit.planForm.new.title'),
@@ -40,13 +40,13 @@ export const planYearForm = (years: readonly number[], given: Given, t: Translat
         options: years.map((year) => ({value: String(year), label: t('audit.year', {year})})),
       },
     ],
-    given,
+    formState,
     t,
   )
 
 export function foundationForm(
   {plan, edition, longTerm}: {plan: AnnualAuditPlanTable; edition: PlanEditionTable; longTerm: Option[]},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const number = (name: string, help?: string): FieldDefinition => ({
@@ -95,7 +95,7 @@ export function foundationForm(
     earlierBy: edition.earlierBy ?? '',
     earlierLetter: edition.earlierLetter ?? '',
   }
-  return formPage(place(plan, 'foundation', 'foundation', t, edition.version), fields, given, t, values)
+  return formPage(place(plan, 'foundation', 'foundation', t, edition.version), fields, formState, t, values)
 }
 
 const earlierFields = (t: Translate): FieldDefinition[] => [
@@ -125,7 +125,7 @@ export function itemForm(
     thing,
     choices,
   }: {plan: AnnualAuditPlanTable; item: PlanItemTable | null; thing: AuditableTable | null; choices: ItemChoices},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const options = (values: readonly string[], key: string): Option[] =>
@@ -170,7 +170,7 @@ export function itemForm(
   const values = item
     ? valuesOf(item)
     : {...blank, ...(thing ? {auditableId: thing.id, what: thing.name.slice(0, 240), agencyId: thing.agencyId} : {})}
-  return formPage(place(plan, item ? 'edit' : 'item', action, t, item?.version ?? 0), fields, given, t, values)
+  return formPage(place(plan, item ? 'edit' : 'item', action, t, item?.version ?? 0), fields, formState, t, values)
 }
 
 const blank: Values = {times: '1', budget: '0'}
@@ -196,7 +196,7 @@ export const omissionForm = (
   plan: AnnualAuditPlanTable,
   thing: AuditableTable,
   reason: string,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) =>
   formPage(
@@ -210,12 +210,12 @@ export const omissionForm = (
         max: 2000,
       },
     ],
-    given,
+    formState,
     t,
     {reason},
   )
 
-export const editionForm = (plan: AnnualAuditPlanTable, given: Given, t: Translate) =>
+export const editionForm = (plan: AnnualAuditPlanTable, formState: FormState, t: Translate) =>
   formPage(
     place(plan, 'edition', 'editions', t),
     [
@@ -227,6 +227,6 @@ export const editionForm = (plan: AnnualAuditPlanTable, given: Given, t: Transla
         max: 4000,
       },
     ],
-    given,
+    formState,
     t,
   )

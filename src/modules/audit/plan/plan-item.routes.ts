@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {agencies} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
@@ -25,7 +25,7 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/items/new`,
     action: `${one}/items`,
-    show: (ctx, given) => showItem(ctx, deps, given),
+    show: (ctx, formState) => showItem(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.itemAdded', async (tx, id) =>
         addItem(tx, id, await readWithSubject(tx, planItem, ctx.state.body)),
@@ -33,7 +33,7 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/items/:item/edit`,
-    show: (ctx, given) => showItem(ctx, deps, given),
+    show: (ctx, formState) => showItem(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.edited', async (tx, id) =>
         changeItem(tx, id, String(ctx.params.item), await readWithSubject(tx, planItem, ctx.state.body)),
@@ -44,7 +44,7 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${one}/omissions/:thing`,
-    show: (ctx, given) => showOmission(ctx, deps, given),
+    show: (ctx, formState) => showOmission(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'audit.said.explained', (tx, id) =>
         leaveOut(tx, id, String(ctx.params.thing), readForm(omission, ctx.state.body)),
@@ -52,10 +52,10 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showItem(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showItem(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const plan = await draftedPlan(ctx, deps, given)
+  const plan = await draftedPlan(ctx, deps, formState)
   const [edition] = await editionsOfPlans(db, [plan.id])
   const items = edition ? await itemsOf(db, edition.id) : []
   const item = ctx.params.item ? items.find(({id}) => id === ctx.params.item) : null
@@ -65,19 +65,19 @@ async function showItem(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const known = await agencies(db, ability)
   const choices = {
     agencies: known,
-    subject: subjectField(all, [asked, item?.auditableId, given.values?.auditableId], known),
+    subject: subjectField(all, [asked, item?.auditableId, formState.values?.auditableId], known),
     auditors: (await visibleAuditors(db, ability)).map((row) => ({value: row.id, label: fullName(row)})),
   }
   const thing = all.find(({id}) => id === asked) ?? null
-  show(ctx, deps, 'form', itemForm({plan, item, thing, choices}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', itemForm({plan, item, thing, choices}, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showOmission(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const plan = await draftedPlan(ctx, deps, given)
+async function showOmission(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const plan = await draftedPlan(ctx, deps, formState)
   const id = String(ctx.params.thing)
   const thing = idPattern.test(id) ? await visibleAuditable(deps.db, ctx.state.caller.ability, id) : undefined
   const [edition] = await editionsOfPlans(deps.db, [plan.id])
   if (!thing || !edition) throw notFound()
   const before = (await omissionsOf(deps.db, edition.id)).find(({auditableId}) => auditableId === id)
-  show(ctx, deps, 'form', omissionForm(plan, thing, before?.reason ?? '', given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', omissionForm(plan, thing, before?.reason ?? '', formState, wordsFor(ctx)), formState.status)
 }

@@ -83,13 +83,13 @@ const basisFields = z.object({
 })
 
 /** The weights must add up to 100, and the limit for high risk must be on the scale. */
-export const newBasis = alsoBetween(basisFields, (given) => {
+export const newBasis = alsoBetween(basisFields, (input) => {
   const problems = []
-  const weights = factorKeys.map((key) => given[key])
+  const weights = factorKeys.map((key) => input[key])
   const sum = weights.reduce<number>((total, weight) => total + (weight ?? 0), 0)
   if (weights.every((weight) => weight !== undefined) && sum !== 100)
     problems.push(problemAt('knowledge', 'audit.problem.weights', {sum: (sum / 100).toFixed(2)}))
-  const {highFrom, scale} = given
+  const {highFrom, scale} = input
   if (highFrom !== undefined && scale !== undefined && (highFrom < 100 || highFrom > Number(scale) * 100))
     problems.push(problemAt('highFrom', 'audit.problem.highFrom'))
   return problems

@@ -4,7 +4,7 @@ import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {holidayCalendar} from '#services/settings'
 import type {Lang} from '#thai'
-import {type Ctx, type Given, panelsOf} from '#web'
+import {type Ctx, type FormState, panelsOf} from '#web'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import {longTermPlanById, longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
@@ -31,7 +31,7 @@ export async function planOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditPlanTable
  * The plan, for a form that edits its draft. Opens only for a draft, but a refused form is always shown again with what
  * was typed.
  */
-export async function draftedPlan(ctx: Ctx, deps: Deps, {values}: Given): Promise<AnnualAuditPlanTable> {
+export async function draftedPlan(ctx: Ctx, deps: Deps, {values}: FormState): Promise<AnnualAuditPlanTable> {
   const plan = await planOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'AnnualAuditPlan', plan)) throw forbidden()
   const [latest] = await editionsOfPlans(deps.db, [plan.id])

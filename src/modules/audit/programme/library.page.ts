@@ -1,7 +1,7 @@
 // The library of procedures: its own page, and the page on which a programme takes from it.
 import {can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import {confirmButton, formModel, type Given} from '#web'
+import {confirmButton, type FormState, formModel} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
@@ -138,7 +138,7 @@ export const mostOffered = 100
 
 type Taking = Found & {engagement: EngagementRow; period: Period | null; held: readonly Words[]}
 
-export function takingPage(found: Taking, given: Given, t: Translate) {
+export function takingPage(found: Taking, formState: FormState, t: Translate) {
   const {engagement, rows, held, total} = found
   const title = t('programme.form.library.title')
   const back = programmePath(engagement.id)
@@ -164,13 +164,13 @@ export function takingPage(found: Taking, given: Given, t: Translate) {
     back,
     more: total > rows.length ? t('programme.library.more', {count: total - rows.length}) : null,
     held: rows.length > free.length ? t('programme.library.held', {count: rows.length - free.length}) : null,
-    refused: given.refused && {
+    refused: formState.refused && {
       tone: 'attention',
-      title: t(given.refused.key, given.refused.values),
+      title: t(formState.refused.key, formState.refused.values),
       text: null,
       items: [],
     },
-    form: formModel({fields: [field], submission: newId()}, given.values ?? {}, given.problems, t),
+    form: formModel({fields: [field], submission: newId()}, formState.values ?? {}, formState.problems, t),
     any: free.length > 0,
     empty: {
       why: t(rows.length > 0 ? 'programme.library.allHeld' : 'programme.library.noneFound'),

@@ -6,8 +6,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -33,13 +33,13 @@ export function libraryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${libraryPath}/new`,
     action: libraryPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: (ctx, given) => showEdit(ctx, deps, given),
+    show: (ctx, formState) => showEdit(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'templateChanged', (tx, id) => changeTemplate(tx, id, readForm(templateForm, ctx.state.body))),
   })
@@ -69,9 +69,9 @@ async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/procedure/index', page)
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'ProcedureTemplate')) throw forbidden()
-  show(ctx, deps, 'form', templatePage(null, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', templatePage(null, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -91,8 +91,8 @@ async function templateOf(ctx: Ctx, deps: Deps) {
   return row
 }
 
-async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await templateOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', 'ProcedureTemplate', row)) throw forbidden()
-  show(ctx, deps, 'form', templatePage(row, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', templatePage(row, formState, wordsFor(ctx)), formState.status)
 }

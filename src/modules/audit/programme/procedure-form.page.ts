@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay} from '#thai'
-import {type Crumb, type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type Crumb, type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {AuditProcedureTable, ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {Period} from './due-days.ts'
@@ -55,7 +55,7 @@ export const periodSaid = (period: Period | null, t: Translate): string =>
 
 type Of = {engagement: EngagementRow; row: AuditProcedureTable | null; team: Option[]}
 
-export function procedurePage({engagement, row, team}: Of, given: Given, t: Translate) {
+export function procedurePage({engagement, row, team}: Of, formState: FormState, t: Translate) {
   const key = row ? 'edit' : 'new'
   const back = programmePath(engagement.id)
   const fields: FieldDefinition[] = [
@@ -87,10 +87,10 @@ export function procedurePage({engagement, row, team}: Of, given: Given, t: Tran
         dueOn: row.dueOn ? formatDay(row.dueOn, 'th', 'numeric') : '',
       }
     : {}
-  return formPage(place, fields, given, t, values)
+  return formPage(place, fields, formState, t, values)
 }
 
-export function notDonePage(engagement: EngagementRow, row: AuditProcedureTable, given: Given, t: Translate) {
+export function notDonePage(engagement: EngagementRow, row: AuditProcedureTable, formState: FormState, t: Translate) {
   const back = programmePath(engagement.id)
   return formPage(
     {
@@ -103,13 +103,13 @@ export function notDonePage(engagement: EngagementRow, row: AuditProcedureTable,
       version: row.version,
     },
     [{name: 'reason', kind: 'textarea', label: label('reason'), max: 2000}],
-    given,
+    formState,
     t,
     {reason: row.notDoneReason ?? ''},
   )
 }
 
-export function templatePage(row: ProcedureTemplateTable | null, given: Given, t: Translate) {
+export function templatePage(row: ProcedureTemplateTable | null, formState: FormState, t: Translate) {
   const key = row ? 'editTemplate' : 'newTemplate'
   const place = {
     title: t(`programme.form.${key}.title`),
@@ -120,5 +120,5 @@ export function templatePage(row: ProcedureTemplateTable | null, given: Given, t
     back: libraryPath,
     version: row?.version ?? 0,
   }
-  return formPage(place, wordFields('populationKindHelp'), given, t, row ? valuesOf(row) : {})
+  return formPage(place, wordFields('populationKindHelp'), formState, t, row ? valuesOf(row) : {})
 }

@@ -8,10 +8,10 @@ import {library, sameTemplate, visibleTemplates} from './procedure-template.stor
 import type {TemplateInput} from './procedure-template.ts'
 
 /** Adds a procedure to the library. @returns its id @throws Refusal forbidden; conflict: the library has it already */
-export async function addTemplate(tx: Tx, unitId: string, given: Words): Promise<string> {
+export async function addTemplate(tx: Tx, unitId: string, input: Words): Promise<string> {
   tx.require('keep', 'ProcedureTemplate', {unitId})
-  if (await sameTemplate(tx.db, unitId, given)) throw conflict('programme.problem.inLibrary')
-  const words = wordsOf(given)
+  if (await sameTemplate(tx.db, unitId, input)) throw conflict('programme.problem.inLibrary')
+  const words = wordsOf(input)
   return library.add(tx, 'keep', {unitId, sortKey: sortKey(words.subject, ''), ...words, withdrawn: 0})
 }
 
@@ -19,11 +19,11 @@ export async function addTemplate(tx: Tx, unitId: string, given: Words): Promise
  * Changes a procedure in the library. Programmes that took it over earlier stay as they are.
  * @throws Refusal conflict with `theirs`: changed meanwhile
  */
-export async function changeTemplate(tx: Tx, id: string, {version, ...given}: TemplateInput): Promise<void> {
+export async function changeTemplate(tx: Tx, id: string, {version, ...input}: TemplateInput): Promise<void> {
   const row = await library.held(tx, id, 'keep', version)
-  const same = await sameTemplate(tx.db, row.unitId, given)
+  const same = await sameTemplate(tx.db, row.unitId, input)
   if (same && same.id !== id) throw conflict('programme.problem.inLibrary')
-  await library.change(tx, row, {...given, sortKey: sortKey(given.subject, '')})
+  await library.change(tx, row, {...input, sortKey: sortKey(input.subject, '')})
 }
 
 /**

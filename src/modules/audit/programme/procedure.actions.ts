@@ -37,12 +37,12 @@ async function assertOnTeam(
 export async function addProcedure(
   tx: Tx,
   engagementId: string,
-  {version: _, ...given}: ProcedureInput,
+  {version: _, ...input}: ProcedureInput,
 ): Promise<string> {
   const engagement = await programmeFor(tx, engagementId)
-  await assertOnTeam(tx, engagement, given, null)
+  await assertOnTeam(tx, engagement, input, null)
   const position = ((await proceduresInFile(tx.db, engagementId)).at(-1)?.position ?? 0) + 1
-  const row = {...given, engagementId, position, draftedBy: tx.actor.accountId}
+  const row = {...input, engagementId, position, draftedBy: tx.actor.accountId}
   return procedures.add(tx, row, 'procedure-added', {unitId: engagement.unitId})
 }
 
@@ -51,20 +51,20 @@ export async function changeProcedure(
   tx: Tx,
   engagementId: string,
   id: string,
-  {version, ...given}: ProcedureInput,
+  {version, ...input}: ProcedureInput,
 ): Promise<void> {
   const engagement = await programmeFor(tx, engagementId)
   const before = await procedures.locked(tx, id, version, {engagementId})
-  await assertOnTeam(tx, engagement, given, before.officialId)
-  const changes = {...given, ...redrafted(tx, before, given)}
+  await assertOnTeam(tx, engagement, input, before.officialId)
+  const changes = {...input, ...redrafted(tx, before, input)}
   await procedures.change(tx, before, changes, 'procedure-changed', {unitId: engagement.unitId})
   await approveWhereFree(tx, engagement)
 }
 
 /** Records who changed the text. A new assignee or due date does not count. */
-function redrafted(tx: Tx, before: AuditProcedureTable, given: Words): Partial<AuditProcedureTable> {
+function redrafted(tx: Tx, before: AuditProcedureTable, input: Words): Partial<AuditProcedureTable> {
   const {accountId} = tx.actor
-  if (JSON.stringify(wordsOf(before)) === JSON.stringify(wordsOf(given))) return {}
+  if (JSON.stringify(wordsOf(before)) === JSON.stringify(wordsOf(input))) return {}
   const drafters = draftersOf(before)
   if (accountId === null || drafters.includes(accountId)) return {}
   const later = drafters.filter((each) => each !== before.draftedBy)

@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {cleanText} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {choices, optionalText, requiredText} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
@@ -23,7 +23,7 @@ export const returnForm = z.object({note: requiredText(2000), content})
 type Of = {engagement: EngagementRow; way: ReviewWay; content: string; edition: number; count: number; risks: number}
 
 /** The form for a reviewer's signature, in the way that is open to him. */
-export function reviewPage({engagement, way, content, edition, count, risks}: Of, given: Given, t: Translate) {
+export function reviewPage({engagement, way, content, edition, count, risks}: Of, formState: FormState, t: Translate) {
   const back = programmePath(engagement.id)
   const checks: FieldDefinition = {
     name: 'checks',
@@ -52,7 +52,7 @@ export function reviewPage({engagement, way, content, edition, count, risks}: Of
       hidden: [{name: 'content', value: content}],
     },
     way === 'second-look' ? [checks, note] : [note],
-    given,
+    formState,
     t,
   )
 }
@@ -60,7 +60,7 @@ export function reviewPage({engagement, way, content, edition, count, risks}: Of
 /** The form for returning a programme, with the reason. */
 export function returnPage(
   {engagement, content, edition}: Omit<Of, 'way' | 'count' | 'risks'>,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = programmePath(engagement.id)
@@ -83,7 +83,7 @@ export function returnPage(
         max: 2000,
       },
     ],
-    given,
+    formState,
     t,
   )
 }

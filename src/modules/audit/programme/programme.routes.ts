@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath, hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
@@ -49,13 +49,13 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/procedures/new`,
     action: `${base}/procedures`,
-    show: (ctx, given) => showProcedure(ctx, deps, given),
+    show: (ctx, formState) => showProcedure(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'added', (tx, id) => addProcedure(tx, id, readForm(procedureForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${row}/edit`,
-    show: (ctx, given) => showProcedure(ctx, deps, given),
+    show: (ctx, formState) => showProcedure(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'changed', (tx, id) =>
         changeProcedure(tx, id, procedureIn(ctx), readForm(procedureForm, ctx.state.body)),
@@ -63,7 +63,7 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${row}/not-done`,
-    show: (ctx, given) => showNotDone(ctx, deps, given),
+    show: (ctx, formState) => showNotDone(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'leftUndone', (tx, id) =>
         leaveUndone(tx, id, procedureIn(ctx), readForm(notDone, ctx.state.body)),
@@ -85,7 +85,7 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${base}/library`,
-    show: (ctx, given) => showTaking(ctx, deps, given),
+    show: (ctx, formState) => showTaking(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'taken', (tx, id) => takeFromLibrary(tx, id, readForm(taking, ctx.state.body).ids)),
   })
@@ -94,13 +94,13 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${base}/effect`, (ctx) => change(ctx, deps, 'effected', effectProgramme))
   formRoute(router, {
     path: `${base}/review`,
-    show: (ctx, given) => showReview(ctx, deps, given),
+    show: (ctx, formState) => showReview(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'approved', (tx, id) => reviewProgramme(tx, id, readForm(reviewForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/return`,
-    show: (ctx, given) => showReturn(ctx, deps, given),
+    show: (ctx, formState) => showReturn(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'returned', (tx, id) => returnProgramme(tx, id, readForm(returnForm, ctx.state.body))),
   })
@@ -149,7 +149,7 @@ function rowIn(ctx: Ctx, {file}: FileRead) {
   return found
 }
 
-async function showProcedure(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showProcedure(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await workedOn(ctx, deps)
   const found = ctx.params.procedure ? rowIn(ctx, read) : null
   const {small} = read.file
@@ -157,17 +157,17 @@ async function showProcedure(ctx: Ctx, deps: Deps, given: Given): Promise<void> 
   const before = small.member.find(({who}) => who === found?.officialId)
   const people = before && !on.some(({who}) => who === before.who) ? [...on, before] : on
   const team = people.map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
-  const page = procedurePage({engagement: read.engagement, row: found, team}, given, wordsFor(ctx))
-  show(ctx, deps, 'form', page, given.status)
+  const page = procedurePage({engagement: read.engagement, row: found, team}, formState, wordsFor(ctx))
+  show(ctx, deps, 'form', page, formState.status)
 }
 
-async function showNotDone(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNotDone(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await workedOn(ctx, deps)
-  const page = notDonePage(read.engagement, rowIn(ctx, read), given, wordsFor(ctx))
-  show(ctx, deps, 'form', page, given.status)
+  const page = notDonePage(read.engagement, rowIn(ctx, read), formState, wordsFor(ctx))
+  show(ctx, deps, 'form', page, formState.status)
 }
 
-async function showTaking(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showTaking(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {engagement, file} = await workedOn(ctx, deps)
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ProcedureTemplate')) throw forbidden()
@@ -179,18 +179,22 @@ async function showTaking(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     total: await countTemplates(deps.db, ability, filter),
   }
   const period = await periodLeft(deps.db, engagement, deps.clock.today())
-  const page = takingPage({...found, engagement, period, held: file.procedures}, given, wordsFor(ctx))
-  show(ctx, deps, 'audit/programme/library', page, given.status)
+  const page = takingPage({...found, engagement, period, held: file.procedures}, formState, wordsFor(ctx))
+  show(ctx, deps, 'audit/programme/library', page, formState.status)
 }
 
-async function showReview(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReview(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {file, ...reviewed} = await reviewedBy(ctx, deps)
-  const page = reviewPage({...reviewed, count: file.procedures.length, risks: file.matrix.length}, given, wordsFor(ctx))
-  show(ctx, deps, 'form', page, given.status)
+  const page = reviewPage(
+    {...reviewed, count: file.procedures.length, risks: file.matrix.length},
+    formState,
+    wordsFor(ctx),
+  )
+  show(ctx, deps, 'form', page, formState.status)
 }
 
-async function showReturn(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  show(ctx, deps, 'form', returnPage(await reviewedBy(ctx, deps), given, wordsFor(ctx)), given.status)
+async function showReturn(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  show(ctx, deps, 'form', returnPage(await reviewedBy(ctx, deps), formState, wordsFor(ctx)), formState.status)
 }
 
 /** For readers to whom a way of review is open. The programme's page tells the others why none is. */

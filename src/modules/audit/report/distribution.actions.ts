@@ -13,7 +13,7 @@ const longest = 240
  * @throws Refusal not-found, forbidden; conflict: not issued yet, or over; invalid: no recipient, or a day before the
  * issue
  */
-export async function distribute(tx: Tx, id: string, paper: IssuedPaper, given: NewDistribution): Promise<void> {
+export async function distribute(tx: Tx, id: string, paper: IssuedPaper, input: NewDistribution): Promise<void> {
   const engagement = await engagements.held(tx, id, 'work', null)
   await requireTeam(tx, engagement)
   // papers about the follow-up are also sent after an engagement is closed
@@ -25,7 +25,7 @@ export async function distribute(tx: Tx, id: string, paper: IssuedPaper, given: 
     throw conflict('distribution.problem.over')
   const since = issuedSince(engagement, paper)
   if (since === null) throw conflict('distribution.problem.notIssued')
-  const recipients = allRecipients(given)
+  const recipients = allRecipients(input)
   const problems: Problem[] = []
   if (recipients.length === 0) problems.push({field: 'others', message: {key: 'distribution.problem.nobody'}})
   const long = recipients.find((name) => name.length > longest)
@@ -34,11 +34,11 @@ export async function distribute(tx: Tx, id: string, paper: IssuedPaper, given: 
       field: 'others',
       message: {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max: longest}},
     })
-  if (given.sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'audit.problem.notYet'}})
-  else if (given.sentOn < since)
+  if (input.sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'audit.problem.notYet'}})
+  else if (input.sentOn < since)
     problems.push({field: 'sentOn', message: {key: 'distribution.problem.beforeIssue', values: {day: since}}})
   if (problems.length > 0) throw invalid(problems)
-  const {letter, sentOn, way} = given
+  const {letter, sentOn, way} = input
   await distributions.insertAll(
     tx,
     recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way})),

@@ -1,7 +1,7 @@
 import {can, type Translate, translator} from '#core'
 import {cell, type PaperDocument} from '#services/approvals'
 import {formatDay} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
@@ -62,7 +62,7 @@ export function distributionPage({engagement, rows, usual}: Read, {ability, lang
 type Asked = {engagement: EngagementRow; paper: IssuedPaper; usual: string[]; given: string[]}
 
 /** All usual recipients who have not received it are ticked in advance. */
-export function distributionForm({engagement, paper, usual, given: had}: Asked, given: Given, t: Translate) {
+export function distributionForm({engagement, paper, usual, given: had}: Asked, formState: FormState, t: Translate) {
   const named = namedRecipients(usual, engagement)
   const path = distributionPath(engagement.id)
   return formPage(
@@ -105,7 +105,7 @@ export function distributionForm({engagement, paper, usual, given: had}: Asked, 
         options: ways.map((way) => ({value: way, label: t(`distribution.way.${way}`)})),
       },
     ],
-    given,
+    formState,
     t,
     {recipients: withoutPaper(named, had), way: 'letter'},
   )

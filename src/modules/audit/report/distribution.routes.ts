@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {readerOf} from '../reader.ts'
@@ -29,7 +29,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/:paper/new`,
     action: `${one}/:paper`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => submit(ctx, deps),
   })
 }
@@ -57,11 +57,12 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'audit/finding/sheet', {title: 'บัญชีการแจกจ่ายเอกสาร', crumbs: [], document, back})
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const engagement = await inspectedEngagement(ctx, deps)
   const paper = paperOf(ctx)
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-  if (given.values === null && issuedSince(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
+  if (formState.values === null && issuedSince(engagement, paper) === null)
+    throw conflict('distribution.problem.notIssued')
   const rows = await distributionsOf(deps.db, engagement.id)
   const asked = {
     engagement,
@@ -69,7 +70,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     usual: await readSetting(deps.db, usualRecipients(paper), deps.clock.today()),
     given: rows.filter((row) => row.paper === paper).map(({recipient}) => recipient),
   }
-  show(ctx, deps, 'form', distributionForm(asked, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', distributionForm(asked, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submit(ctx: Ctx, deps: Deps): Promise<Done> {

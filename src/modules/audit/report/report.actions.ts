@@ -33,9 +33,9 @@ async function draftOf(tx: Tx, engagementId: string, action: 'work' | 'propose')
 }
 
 /** Saves the text of the report. The first time, this creates its first edition. */
-export async function writeReport(tx: Tx, engagementId: string, given: ReportText): Promise<void> {
+export async function writeReport(tx: Tx, engagementId: string, input: ReportText): Promise<void> {
   const {engagement, report} = await draftOf(tx, engagementId, 'work')
-  const {summary, rating, version} = given
+  const {summary, rating, version} = input
   const ratings = await readSetting(tx.db, 'audit.ratings', tx.today)
   if (rating !== null && !ratings.includes(rating) && rating !== report?.rating)
     throw invalidField('rating', 'form.choiceUnknown')
@@ -54,18 +54,18 @@ async function writtenDraft(tx: Tx, engagementId: string) {
   return {engagement, report}
 }
 
-export async function putOrder(tx: Tx, engagementId: string, given: ReportOrder, orderId: string | null) {
+export async function putOrder(tx: Tx, engagementId: string, input: ReportOrder, orderId: string | null) {
   const {engagement, report} = await writtenDraft(tx, engagementId)
-  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === given.agencyId)
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.problem.agencyClosed')
-  if (given.byWhen !== null && given.byWhen < tx.today) throw invalidField('byWhen', 'report.problem.past')
+  if (input.byWhen !== null && input.byWhen < tx.today) throw invalidField('byWhen', 'report.problem.past')
   const {id: reportId} = report
   const its = {subjectId: engagementId, unitId: engagement.unitId}
   if (orderId !== null)
-    return orders.change(tx, await orders.locked(tx, orderId, null, {reportId}), given, 'order-changed', its)
+    return orders.change(tx, await orders.locked(tx, orderId, null, {reportId}), input, 'order-changed', its)
   const position = ((await ordersOf(tx.db, reportId)).at(-1)?.position ?? 0) + 1
-  await orders.add(tx, {reportId, position, ...given}, 'order-added', its)
+  await orders.add(tx, {reportId, position, ...input}, 'order-added', its)
 }
 
 export async function removeOrder(tx: Tx, engagementId: string, orderId: string): Promise<void> {
@@ -83,7 +83,7 @@ export async function proposeReport(
   tx: Tx,
   deps: Deps,
   engagementId: string,
-  given: {route: string | null; note: string | null},
+  input: {route: string | null; note: string | null},
 ): Promise<string> {
   const {engagement, report} = await draftOf(tx, engagementId, 'propose')
   if (!report) throw conflict('report.problem.notWritten')
@@ -100,7 +100,7 @@ export async function proposeReport(
       atReportOf({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
     ),
   })
-  const decisionId = await propose(tx, deps, {matter: reportMatter, subjectId: engagementId, ...given})
+  const decisionId = await propose(tx, deps, {matter: reportMatter, subjectId: engagementId, ...input})
   engagements.tell(tx, engagement, 'report-proposed', {after: {edition: report.edition, decisionId}})
   return decisionId
 }

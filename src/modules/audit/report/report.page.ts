@@ -1,7 +1,7 @@
 import {type Action, can, type Translate} from '#core'
 import {stateBadge as decisionBadge} from '#services/approvals'
 import {formatDay} from '#thai'
-import {confirmButton, type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {confirmButton, type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import {reportTones} from '../approval.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
@@ -125,7 +125,7 @@ const place = (engagement: EngagementRow, key: string, action: string, t: Transl
   back: reportPath(engagement.id),
 })
 
-export function reportForm({engagement, report, ratings}: Asked, given: Given, t: Translate) {
+export function reportForm({engagement, report, ratings}: Asked, formState: FormState, t: Translate) {
   const known = report?.rating && !ratings.includes(report.rating) ? [...ratings, report.rating] : ratings
   const fields: FieldDefinition[] = [
     {
@@ -148,9 +148,9 @@ export function reportForm({engagement, report, ratings}: Asked, given: Given, t
           } satisfies FieldDefinition,
         ]),
   ]
-  const theirs = given.detail.theirs as EngagementReportTable | undefined
+  const theirs = formState.detail.theirs as EngagementReportTable | undefined
   return {
-    ...formPage({...place(engagement, 'write', 'edit', t), version: report?.version ?? 0}, fields, given, t, {
+    ...formPage({...place(engagement, 'write', 'edit', t), version: report?.version ?? 0}, fields, formState, t, {
       summary: report?.summary ?? '',
       rating: report?.rating ?? '',
     }),
@@ -165,7 +165,7 @@ export function reportForm({engagement, report, ratings}: Asked, given: Given, t
 
 type AskedOrder = {engagement: EngagementRow; order: OrderRow | null; agencies: Option[]}
 
-export function orderForm({engagement, order, agencies}: AskedOrder, given: Given, t: Translate) {
+export function orderForm({engagement, order, agencies}: AskedOrder, formState: FormState, t: Translate) {
   const action = order ? `orders/${order.id}/edit` : 'orders'
   return formPage(
     place(engagement, order ? 'orderEdit' : 'order', action, t),
@@ -174,7 +174,7 @@ export function orderForm({engagement, order, agencies}: AskedOrder, given: Give
       {name: 'what', kind: 'textarea', label: 'report.order.what', max: 4000},
       {name: 'byWhen', kind: 'date', label: 'report.order.byWhen', optional: true},
     ],
-    given,
+    formState,
     t,
     {
       agencyId: order?.agencyId ?? engagement.agencyId,

@@ -9,8 +9,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -47,20 +47,20 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/draft-letter`, (ctx) => showLetter(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: (ctx, given) => showWriting(ctx, deps, given),
+    show: (ctx, formState) => showWriting(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'report.said.written', (tx, id) => writeReport(tx, id, readForm(reportText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/orders/new`,
     action: `${one}/orders`,
-    show: (ctx, given) => showOrder(ctx, deps, given),
+    show: (ctx, formState) => showOrder(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'report.said.order', (tx, id) => putOrder(tx, id, readForm(reportOrder, ctx.state.body), null)),
   })
   formRoute(router, {
     path: `${one}/orders/:order/edit`,
-    show: (ctx, given) => showOrder(ctx, deps, given),
+    show: (ctx, formState) => showOrder(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'report.said.order', (tx, id) =>
         putOrder(tx, id, readForm(reportOrder, ctx.state.body), String(ctx.params.order)),
@@ -71,7 +71,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, deps, given),
+    show: (ctx, formState) => showProposal(ctx, deps, formState),
     submit: (ctx) => submitProposal(ctx, deps),
   })
 }
@@ -124,37 +124,37 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
  * For those who write the report. Opens only while it can be changed, but a refused form is always shown again with
  * what was typed.
  */
-async function drafted(ctx: Ctx, deps: Deps, given: Given) {
+async function drafted(ctx: Ctx, deps: Deps, formState: FormState) {
   const engagement = await inspectedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const [report] = await reportsOf(deps.db, engagement.id)
-  if (given.values === null && report && report.state !== 'draft') throw conflict('report.problem.notADraft')
+  if (formState.values === null && report && report.state !== 'draft') throw conflict('report.problem.notADraft')
   return {engagement, report}
 }
 
-async function showWriting(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showWriting(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const ratings = await readSetting(deps.db, 'audit.ratings', deps.clock.today())
-  const asked = {...(await drafted(ctx, deps, given)), ratings}
-  show(ctx, deps, 'audit/finding/form', reportForm(asked, given, wordsFor(ctx)), given.status)
+  const asked = {...(await drafted(ctx, deps, formState)), ratings}
+  show(ctx, deps, 'audit/finding/form', reportForm(asked, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showOrder(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const {engagement, report} = await drafted(ctx, deps, given)
+async function showOrder(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const {engagement, report} = await drafted(ctx, deps, formState)
   if (!report) throw conflict('report.problem.notWritten')
   const order = ctx.params.order ? (await ordersOf(deps.db, report.id)).find(({id}) => id === ctx.params.order) : null
   if (order === undefined) throw notFound()
   const known = agencyOptions(await agencies(deps.db, ctx.state.caller.ability), order?.agencyId ?? null)
-  show(ctx, deps, 'form', orderForm({engagement, order, agencies: known}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', orderForm({engagement, order, agencies: known}, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const engagement = await inspectedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'Engagement', engagement)) throw forbidden()
   const t = wordsFor(ctx)
   const back = reportPath(engagement.id)
   const above = [...crumbsTo(engagement, t), {label: t('report.one'), href: back}]
   const asked = {name: t('report.one'), back, above, routes: reportPaper.routes}
-  show(ctx, deps, 'form', proposalForm(asked, given, t), given.status)
+  show(ctx, deps, 'form', proposalForm(asked, formState, t), formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -61,9 +61,9 @@ export async function withdrawRequest(tx: Tx, engagementId: string, id: string, 
 type ByHand = {deliveredOn: string; deliveredByName: string; note: string | null; version: number}
 
 /** Records documents that came by hand or by letter. @throws Refusal invalid at `deliveredOn` */
-export async function recordDelivery(tx: Tx, engagementId: string, id: string, {version, ...given}: ByHand) {
+export async function recordDelivery(tx: Tx, engagementId: string, id: string, {version, ...input}: ByHand) {
   const row = await openRequest(tx, engagementId, id, version)
-  const {deliveredOn, deliveredByName, note} = given
+  const {deliveredOn, deliveredByName, note} = input
   if (deliveredOn > tx.today) throw invalidField('deliveredOn', 'audit.problem.notYet')
   if (deliveredOn < row.askedOn) throw invalidField('deliveredOn', 'auditee.problem.beforeAsked', {day: row.askedOn})
   await requests.change(tx, row, {deliveredOn, deliveredByName, deliveryNote: note}, 'delivery-recorded')

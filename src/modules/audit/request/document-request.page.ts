@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {linePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {agencyRequestPath} from '../auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
@@ -74,7 +74,7 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
   }
 }
 
-export function askForm(engagement: EngagementRow, given: Given, t: Translate, today: string) {
+export function askForm(engagement: EngagementRow, formState: FormState, t: Translate, today: string) {
   const back = requestsPath(engagement.id)
   return formPage(
     {
@@ -91,7 +91,7 @@ export function askForm(engagement: EngagementRow, given: Given, t: Translate, t
       {name: 'askedOn', kind: 'date', label: 'auditee.askForm.askedOn'},
       {name: 'dueOn', kind: 'date', label: 'auditee.askForm.dueOn'},
     ],
-    given,
+    formState,
     t,
     {askedOn: today},
   )
@@ -112,15 +112,15 @@ const placeOf = ({engagement, row}: Place, form: 'withdrawalForm' | 'handForm', 
   }
 }
 
-export const withdrawalForm = (place: Place, given: Given, t: Translate) =>
+export const withdrawalForm = (place: Place, formState: FormState, t: Translate) =>
   formPage(
     placeOf(place, 'withdrawalForm', 'withdrawal', t),
     [{name: 'reason', kind: 'textarea', label: 'auditee.withdrawalForm.reason', max: 2000}],
-    given,
+    formState,
     t,
   )
 
-export const handForm = (place: Place, given: Given, t: Translate, today: string) =>
+export const handForm = (place: Place, formState: FormState, t: Translate, today: string) =>
   formPage(
     placeOf(place, 'handForm', 'delivery', t),
     [
@@ -128,7 +128,7 @@ export const handForm = (place: Place, given: Given, t: Translate, today: string
       {name: 'deliveredByName', kind: 'text', label: 'auditee.handForm.by', max: 240},
       {name: 'note', kind: 'textarea', label: 'auditee.handForm.note', optional: true, max: 4000},
     ],
-    given,
+    formState,
     t,
     {deliveredOn: today},
   )

@@ -2,7 +2,7 @@ import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
@@ -20,15 +20,15 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${all}/new`,
     action: all,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(all, (ctx) => showAll(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/withdrawal`,
-    show: async (ctx, given) => {
-      const place = await placeOf(ctx, deps, given)
-      show(ctx, deps, 'form', withdrawalForm(place, given, wordsFor(ctx)), given.status)
+    show: async (ctx, formState) => {
+      const place = await placeOf(ctx, deps, formState)
+      show(ctx, deps, 'form', withdrawalForm(place, formState, wordsFor(ctx)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'auditee.said.withdrawn', (tx, id, request) =>
@@ -37,10 +37,10 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/delivery`,
-    show: async (ctx, given) => {
-      const place = await placeOf(ctx, deps, given)
+    show: async (ctx, formState) => {
+      const place = await placeOf(ctx, deps, formState)
       const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
-      show(ctx, deps, 'form', handForm(place, given, wordsFor(ctx), today), given.status)
+      show(ctx, deps, 'form', handForm(place, formState, wordsFor(ctx), today), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'auditee.said.deliveryRecorded', (tx, id, request) =>
@@ -78,12 +78,12 @@ async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** The engagement, for a form that could succeed. A refused form is always shown again with what was typed. */
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
   if (!mayAsk(ctx, engagement)) throw forbidden()
-  if (given.values === null && engagement.notifiedOn === null) throw conflict('auditee.problem.notNotified')
+  if (formState.values === null && engagement.notifiedOn === null) throw conflict('auditee.problem.notNotified')
   const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
-  show(ctx, deps, 'form', askForm(engagement, given, wordsFor(ctx), today), given.status)
+  show(ctx, deps, 'form', askForm(engagement, formState, wordsFor(ctx), today), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -96,14 +96,14 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'auditee.said.asked', values: {count}}, created: true}
 }
 
-async function placeOf(ctx: Ctx, deps: Deps, given: Given) {
+async function placeOf(ctx: Ctx, deps: Deps, formState: FormState) {
   const engagement = await engagementOf(ctx, deps)
   if (!mayAsk(ctx, engagement)) throw forbidden()
   const rows = await requestsOf(deps.db, ctx.state.caller.ability, engagement.id)
   const row = rows.find(({id}) => id === ctx.params.request)
   if (!row) throw notFound()
-  if (given.values === null && row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
-  if (given.values === null && row.deliveredOn !== null) throw conflict('auditee.problem.delivered')
+  if (formState.values === null && row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
+  if (formState.values === null && row.deliveredOn !== null) throw conflict('auditee.problem.delivered')
   return {engagement, row}
 }
 

@@ -22,20 +22,20 @@ export async function yearToScore(tx: Tx, unitId: string, year: number): Promise
 }
 
 /** Saves an auditor's own scores for an item. They replace his earlier ones, or a score that was carried on. */
-export async function giveOpinion(tx: Tx, auditableId: string, given: NewOpinion): Promise<void> {
+export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion): Promise<void> {
   const seen = await auditables.one(tx.db, tx.ability, auditableId)
   if (!seen) throw notFound()
   const basis = await yearToScore(tx, seen.unitId, seen.fiscalYear)
-  await keepScores(tx, await auditables.held(tx, auditableId, 'draft', null), basis, given)
+  await keepScores(tx, await auditables.held(tx, auditableId, 'draft', null), basis, input)
   await countYear(tx.db, seen.unitId, seen.fiscalYear)
 }
 
 /** The same for a locked item of a year that is open. The year must be counted afterwards. */
-export async function keepScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, given: NewOpinion): Promise<void> {
+export async function keepScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: NewOpinion): Promise<void> {
   const auditableId = row.id
   const {accountId, name} = tx.actor
   if (accountId === null) throw notFound()
-  const {reason, evidence, ...scores} = given
+  const {reason, evidence, ...scores} = input
   const opinion: RiskOpinionTable = {
     id: newId(),
     auditableId,
@@ -99,13 +99,13 @@ export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: nu
  * Sets the planning basis from a fiscal year on.
  * @throws Refusal invalid at `fromYear`: risks of that year or a later one were already scored by the old basis
  */
-export async function settleBasis(tx: Tx, unitId: string, given: NewBasis): Promise<void> {
+export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Promise<void> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('settle', 'PlanningBasis', {unitId})
-  const {fromYear, scale, highFrom, sources, reason} = given
+  const {fromYear, scale, highFrom, sources, reason} = input
   if (await isAssessedSince(tx.db, unitId, fromYear)) throw invalidField('fromYear', 'audit.problem.scoredAlready')
-  const factors = factorKeys.map((key) => ({key, weight: given[key]}))
+  const factors = factorKeys.map((key) => ({key, weight: input[key]}))
   const later = (await basesOf(tx.db, unitId)).map((each) => each.fromYear).filter((year) => year > fromYear)
   const row = {
     unitId,

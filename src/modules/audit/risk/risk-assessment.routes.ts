@@ -8,8 +8,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   panelsOf,
   type Routes,
   show,
@@ -39,18 +39,18 @@ export function riskRoutes(router: Routes, deps: Deps): void {
   router.get(`${riskPath}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${riskPath}/conclusion`,
-    show: (ctx, given) => showConclusion(ctx, deps, given),
+    show: (ctx, formState) => showConclusion(ctx, deps, formState),
     submit: (ctx) => submitConclusion(ctx, deps),
   })
   actionRoute(router, `${riskPath}/reopening/:year`, (ctx) => submitReopening(ctx, deps))
   formRoute(router, {
     path: `${riskPath}/basis`,
-    show: (ctx, given) => showBasis(ctx, deps, given),
+    show: (ctx, formState) => showBasis(ctx, deps, formState),
     submit: (ctx) => submitBasis(ctx, deps),
   })
   formRoute(router, {
     path: `${universePath}/:id/risk`,
-    show: (ctx, given) => showOpinion(ctx, deps, given),
+    show: (ctx, formState) => showOpinion(ctx, deps, formState),
     submit: (ctx) => submitOpinion(ctx, deps),
   })
 }
@@ -115,19 +115,19 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showConclusion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showConclusion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {unit, year} = await yearAsked(ctx, deps)
   if (!can(ctx.state.caller.ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
   const assessment = auditYearOf(await auditYears(deps.db, unit.id), unit.id, year)
-  show(ctx, deps, 'form', conclusionForm(assessment, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', conclusionForm(assessment, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitConclusion(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const given = readForm(conclusion, ctx.state.body)
-    await concludeAssessment(tx, unit.id, given)
-    return `${riskPath}?year=${given.year}`
+    const input = readForm(conclusion, ctx.state.body)
+    await concludeAssessment(tx, unit.id, input)
+    return `${riskPath}?year=${input.year}`
   })
   return {location, said: {key: 'audit.said.concluded'}}
 }
@@ -135,35 +135,35 @@ async function submitConclusion(ctx: Ctx, deps: Deps): Promise<Done> {
 async function submitReopening(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const given = readForm(reopening, {year: String(ctx.params.year)})
-    await reopenAssessment(tx, unit.id, given)
-    return `${riskPath}?year=${given.year}`
+    const input = readForm(reopening, {year: String(ctx.params.year)})
+    await reopenAssessment(tx, unit.id, input)
+    return `${riskPath}?year=${input.year}`
   })
   return {location, said: {key: 'audit.said.reopened'}}
 }
 
-async function showBasis(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showBasis(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {unit, year, basis} = await yearAsked(ctx, deps)
   if (!can(ctx.state.caller.ability, 'settle', 'PlanningBasis', {unitId: unit.id})) throw forbidden()
   const rows = await basesOf(deps.db, unit.id)
-  show(ctx, deps, 'form', basisForm({basis, year, rows}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', basisForm({basis, year, rows}, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitBasis(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'settle', 'PlanningBasis')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const given = readForm(newBasis, ctx.state.body)
-    await settleBasis(tx, unit.id, given)
-    return `${riskPath}?year=${given.fromYear}`
+    const input = readForm(newBasis, ctx.state.body)
+    await settleBasis(tx, unit.id, input)
+    return `${riskPath}?year=${input.fromYear}`
   })
   return {location, said: {key: 'audit.said.settled'}}
 }
 
-async function showOpinion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showOpinion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {caller} = ctx.state
   const row = await auditableOf(ctx, deps)
   if (!can(caller.ability, 'draft', 'Auditable', row)) throw forbidden()
-  await assertYearOpen(deps, row, given)
+  await assertYearOpen(deps, row, formState)
   const own = (await opinionsOf(deps.db, row.id)).find(({accountId}) => accountId === caller.actor.accountId)
   const basis = await basisOfYear(deps.db, row.unitId, row.fiscalYear)
   const things = await auditablesOfYear(deps.db, row.unitId, row.fiscalYear)
@@ -171,8 +171,8 @@ async function showOpinion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!grounds) throw notFound()
   const officeId = (await agenciesById(deps.db, caller.ability)).get(row.agencyId)?.officeId ?? row.agencyId
   const panels = await riskPanels(ctx, deps, 'AuditedAgency', officeId)
-  const page = opinionForm({row, basis, own, grounds}, given, wordsFor(ctx))
-  show(ctx, deps, 'audit/risk/opinion', {...page, panels}, given.status)
+  const page = opinionForm({row, basis, own, grounds}, formState, wordsFor(ctx))
+  show(ctx, deps, 'audit/risk/opinion', {...page, panels}, formState.status)
 }
 
 async function submitOpinion(ctx: Ctx, deps: Deps): Promise<Done> {

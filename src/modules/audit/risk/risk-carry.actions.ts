@@ -9,15 +9,15 @@ import {yearToScore} from './risk-assessment.actions.ts'
  * Lets things that nobody has scored this year keep their last score, which only the head can do.
  * @throws Refusal not-found, forbidden; conflict: concluded or frozen; invalid at `things`: scored by now, or never
  */
-export async function carryScores(tx: Tx, unitId: string, given: {year: number; things: string[]; reason: string}) {
-  const {year, reason} = given
+export async function carryScores(tx: Tx, unitId: string, input: {year: number; things: string[]; reason: string}) {
+  const {year, reason} = input
   tx.require('conclude', 'RiskAssessment', {unitId})
   await yearToScore(tx, unitId, year)
   const things = new Map((await auditablesOfYear(tx.db, unitId, year)).map((thing) => [thing.id, thing]))
   const lastOf = await lastScores(tx.db, unitId, year)
   const problems: Problem[] = []
   const wrong = (key: string, name = '') => problems.push({field: 'things', message: {key, values: {name}}})
-  for (const id of given.things) {
+  for (const id of input.things) {
     const thing = things.get(id)
     const last = thing && lastOf(thing)
     if (!thing) wrong('risk.problem.gone')

@@ -5,9 +5,9 @@ import {
   callerOf,
   type Done,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -28,7 +28,7 @@ import {carryScores} from './risk-carry.actions.ts'
 export function riskCarryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: carryPath,
-    show: (ctx, given) => showCarry(ctx, deps, given),
+    show: (ctx, formState) => showCarry(ctx, deps, formState),
     submit: (ctx) => submitCarry(ctx, deps),
   })
 }
@@ -36,13 +36,14 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
 /** The rest are offered once these are done. */
 const mostOffered = 500
 
-async function showCarry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCarry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   const {unit, year} = await yearAsked(ctx, deps)
   if (!can(ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
-  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, given)
-  if (!given.values && (await assessmentOf(db, unit.id, year))?.completedOn) throw conflict('audit.problem.concluded')
+  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, formState)
+  if (!formState.values && (await assessmentOf(db, unit.id, year))?.completedOn)
+    throw conflict('audit.problem.concluded')
   const t = wordsFor(ctx)
   const unscored = (await auditablesOfYear(db, unit.id, year)).filter(({risk}) => risk === null)
   const [lastOf, trackOf] = [await lastScores(db, unit.id, year), await readTrackRecords(db, unit.id)]
@@ -71,15 +72,21 @@ async function showCarry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     {name: 'things', kind: 'checkboxes', label: 'risk.carry.things', options},
     {name: 'reason', kind: 'textarea', label: 'audit.risk.reason', help: 'risk.carry.reasonHelp', max: 2000},
   ]
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {things: options.map(({value}) => value)}), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, fields, formState, t, {things: options.map(({value}) => value)}),
+    formState.status,
+  )
 }
 
 async function submitCarry(ctx: Ctx, deps: Deps): Promise<Done> {
   const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
-  const given = readForm(carrying, ctx.state.body)
+  const input = readForm(carrying, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await carryScores(tx, unit.id, given)
-    return `${riskPath}?year=${given.year}`
+    await carryScores(tx, unit.id, input)
+    return `${riskPath}?year=${input.year}`
   })
-  return {location, said: {key: 'risk.carry.said', values: {count: given.things.length}}}
+  return {location, said: {key: 'risk.carry.said', values: {count: input.things.length}}}
 }

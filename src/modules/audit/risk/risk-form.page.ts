@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {budgetSources, factorKeys, type PlanningBasis, scales} from '../plan/planning-basis.ts'
 import type {PlanningBasisTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import type {AuditableRow} from '../universe/auditable.store.ts'
@@ -17,7 +17,7 @@ export function opinionForm(
     own,
     grounds: {last, track, suggested},
   }: {row: AuditableRow; basis: PlanningBasis; own: RiskOpinionTable | undefined; grounds: Grounded},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = auditablePath(row.id)
@@ -71,7 +71,7 @@ export function opinionForm(
       back,
     },
     fields,
-    given,
+    formState,
     t,
     values,
   )
@@ -93,9 +93,9 @@ function helpOf(
 }
 
 /** While things have no score, it says so and leads to both ways of giving them one. */
-export function conclusionForm(assessment: RiskAssessmentTable, given: Given, t: Translate) {
+export function conclusionForm(assessment: RiskAssessmentTable, formState: FormState, t: Translate) {
   const year = assessment.fiscalYear
-  const page = summaryForm(year, given, t)
+  const page = summaryForm(year, formState, t)
   const title = assessment.completedOn || assessment.frozenAt ? null : notWhole(assessment, t)
   const items = [
     {text: t('risk.grid.title'), href: gridPathOf(year, {show: 'none'})},
@@ -104,7 +104,7 @@ export function conclusionForm(assessment: RiskAssessmentTable, given: Given, t:
   return title ? {...page, refused: {tone: 'attention', title, text: t('risk.problem.notWhole'), items}} : page
 }
 
-const summaryForm = (year: number, given: Given, t: Translate) =>
+const summaryForm = (year: number, formState: FormState, t: Translate) =>
   formPage(
     {
       title: t('audit.risk.conclude'),
@@ -125,14 +125,14 @@ const summaryForm = (year: number, given: Given, t: Translate) =>
         rows: 6,
       },
     ],
-    given,
+    formState,
     t,
   )
 
 /** The form of the planning basis from a fiscal year on, filled with the present one. */
 export function basisForm(
   {basis, year, rows}: {basis: PlanningBasis; year: number; rows: PlanningBasisTable[]},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const decimal = (hundredths: number) => (hundredths / 100).toFixed(2)
@@ -188,7 +188,7 @@ export function basisForm(
       back,
     },
     fields,
-    given,
+    formState,
     t,
     values,
   )

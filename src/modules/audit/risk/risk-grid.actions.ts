@@ -32,8 +32,8 @@ export async function scoreGrid(tx: Tx, unitId: string, year: number, body: Stat
   }
   if (problems.length > 0) throw invalid(problems)
   for (const {id, said} of fresh) {
-    const given = {...said, reason: said.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
-    await keepScores(tx, await auditables.held(tx, id, 'draft', null), basis, given)
+    const input = {...said, reason: said.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
+    await keepScores(tx, await auditables.held(tx, id, 'draft', null), basis, input)
   }
   if (fresh.length > 0) await countYear(tx.db, unitId, year)
 }

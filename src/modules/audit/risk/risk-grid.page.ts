@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {formatBaht} from '#thai'
-import {type FieldDefinition, formModel, type Given} from '#web'
+import {type FieldDefinition, type FormState, formModel} from '#web'
 import type {Agency} from '../agencies.ts'
 import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {PageReader} from '../reader.ts'
@@ -28,13 +28,13 @@ type GridRead = {
   scorer: string | null
 }
 
-export function gridPage(read: GridRead, given: Given, {ability, t}: PageReader) {
+export function gridPage(read: GridRead, formState: FormState, {ability, t}: PageReader) {
   const {assessment, basis, filter, rows, scorer} = read
   const {fiscalYear: year, things, assessed, completedOn, frozenAt} = assessment
   const title = t('risk.grid.title')
   const closed = frozenAt ? t('audit.risk.frozen') : completedOn && t('audit.problem.concluded')
   // a grid that was refused keeps its fields, with what was typed
-  const edits = scorer !== null && (!closed || given.values !== null)
+  const edits = scorer !== null && (!closed || formState.values !== null)
   const last = read.more ? (rows.at(-1)?.thing.id ?? null) : null
   const concludes =
     !closed && things > 0 && assessed === things && can(ability, 'conclude', 'RiskAssessment', assessment)
@@ -55,7 +55,7 @@ export function gridPage(read: GridRead, given: Given, {ability, t}: PageReader)
         current: show === filter.show,
       })),
     search: {action: gridPath, q: filter.q, show: filter.show},
-    closed: given.refused ? t(given.refused.key, given.refused.values) : closed,
+    closed: formState.refused ? t(formState.refused.key, formState.refused.values) : closed,
     conclude: concludes ? `${riskPath}/conclusion?year=${year}` : null,
     edits,
     scale: basis.scale,
@@ -67,8 +67,8 @@ export function gridPage(read: GridRead, given: Given, {ability, t}: PageReader)
       suggested: t(`risk.suggested.${key}`),
       weight,
     })),
-    items: rows.map((row) => itemOf(row, read, edits ? given : null, t)),
-    errors: errorsOf(rows, given, t),
+    items: rows.map((row) => itemOf(row, read, edits ? formState : null, t)),
+    errors: errorsOf(rows, formState, t),
     last,
     pager: {
       more: last !== null || filter.after !== '',
@@ -84,7 +84,7 @@ export function gridPage(read: GridRead, given: Given, {ability, t}: PageReader)
 }
 
 /** The summary of a refused grid, which names the thing and the column of each problem. */
-function errorsOf(rows: readonly Grounded[], {problems}: Given, t: Translate) {
+function errorsOf(rows: readonly Grounded[], {problems}: FormState, t: Translate) {
   const fields = problems.flatMap(({field}): FieldDefinition[] => {
     const [id, key = ''] = field.split('.')
     const name = rows.find(({thing}) => thing.id === id)?.thing.name
@@ -95,10 +95,10 @@ function errorsOf(rows: readonly Grounded[], {problems}: Given, t: Translate) {
 }
 
 /** One thing. `given` is null for a reader who cannot score, to whom all opinions are those of others. */
-function itemOf(row: Grounded, read: GridRead, given: Given | null, t: Translate) {
+function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: Translate) {
   const {thing, track, last, suggested} = row
   const opinions = read.opinions.get(thing.id) ?? []
-  const own = given ? opinions.find(({accountId}) => accountId === read.scorer) : undefined
+  const own = formState ? opinions.find(({accountId}) => accountId === read.scorer) : undefined
   const differs = differing(opinions)
   const cells = (scores: Record<FactorKey, number | null> | null, marked: readonly FactorKey[] = []) =>
     factorKeys.map((key) => ({text: sayScore(scores?.[key] ?? null), differs: marked.includes(key)}))
@@ -115,7 +115,7 @@ function itemOf(row: Grounded, read: GridRead, given: Given | null, t: Translate
       .map((opinion) => line(opinion.accountName, 'colleague', opinion.risk, cells(scoresOf(opinion), differs))),
     ...(last ? [line(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
     // a suggestion follows today's records, which those who scored a closed year did not have
-    ...(given ? [line(t('risk.grid.suggested'), 'suggested', null, cells(suggested))] : []),
+    ...(formState ? [line(t('risk.grid.suggested'), 'suggested', null, cells(suggested))] : []),
   ]
   return {
     id: thing.id,
@@ -131,7 +131,7 @@ function itemOf(row: Grounded, read: GridRead, given: Given | null, t: Translate
       ...[changeOf({risk: thing.risk, lastRisk: last?.risk ?? null}, t)?.label ?? []].flat(),
       ...(differs.length > 0 ? [t('risk.grid.differs', {count: differs.length})] : []),
     ].join(' · '),
-    own: given && ownOf(row, own, given, t),
+    own: formState && ownOf(row, own, formState, t),
     lines,
     span: lines.length + 1,
   }
@@ -140,13 +140,13 @@ function itemOf(row: Grounded, read: GridRead, given: Given | null, t: Translate
 const sayScore = (score: number | null): string => (score === null ? '–' : String(Math.round(score * 10) / 10))
 
 /** The reader's fields. A row that was refused because of another tab takes that tab's mark, so that he may overrule it. */
-function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, given: Given, t: Translate) {
+function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, formState: FormState, t: Translate) {
   const stored: Record<string, unknown> = own ? {...scoresOf(own), reason: own.reason, was: markOfOpinion(own)} : {}
-  const problems = given.problems.filter(({field}) => field.startsWith(`${thing.id}.`))
+  const problems = formState.problems.filter(({field}) => field.startsWith(`${thing.id}.`))
   const field = (key: string) => {
     const name = `${thing.id}.${key}`
     const wrong = problems.some((problem) => problem.field === name)
-    const typed = given.values && !(wrong && key === 'was') ? given.values[name] : stored[key]
+    const typed = formState.values && !(wrong && key === 'was') ? formState.values[name] : stored[key]
     return {id: `f-${thing.id}-${key}`, name, value: String(typed ?? ''), wrong}
   }
   return {
@@ -156,6 +156,7 @@ function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, 
     risk: own ? sayRisk(own.risk) : '',
     error: [...new Set(problems.map(({message}) => t(message.key, message.values)))].join(' '),
     unsaved:
-      given.values !== null && [...factorKeys, 'reason'].some((key) => field(key).value !== String(stored[key] ?? '')),
+      formState.values !== null &&
+      [...factorKeys, 'reason'].some((key) => field(key).value !== String(stored[key] ?? '')),
   }
 }

@@ -1,6 +1,6 @@
 import {can, type Deps, transact} from '#core'
 import {searchText} from '#thai'
-import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
 import {auditYearOf, auditYears} from '../audit-year.store.ts'
@@ -20,12 +20,12 @@ import {groundsOf} from './risk-grounds.store.ts'
 export function riskGridRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: gridPath,
-    show: (ctx, given) => showGrid(ctx, deps, given),
+    show: (ctx, formState) => showGrid(ctx, deps, formState),
     submit: (ctx) => submitGrid(ctx, deps),
   })
 }
 
-async function showGrid(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showGrid(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
   const {unit, year, basis} = await yearAsked(ctx, deps)
@@ -47,7 +47,7 @@ async function showGrid(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     .slice(things.findIndex(({id}) => id === filter.after) + 1)
     .filter((thing) => (filter.thing ? thing.id === filter.thing : views[filter.show](thing) && isSought(thing)))
   // a refused grid comes back with the rows that were sent, whatever the filter finds by now
-  const sent = given.values && new Set(thingsSent(given.values))
+  const sent = formState.values && new Set(thingsSent(formState.values))
   const shown = sent ? things.filter(({id}) => sent.has(id)) : found.slice(0, gridPageSize)
   const read = {
     assessment: auditYearOf(years, unit.id, year),
@@ -62,7 +62,7 @@ async function showGrid(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
   }
   const panels = await riskPanels(ctx, deps, 'RiskAssessment', unit.id)
-  show(ctx, deps, 'audit/risk/grid', {...gridPage(read, given, readerOf(ctx, deps)), panels}, given.status)
+  show(ctx, deps, 'audit/risk/grid', {...gridPage(read, formState, readerOf(ctx, deps)), panels}, formState.status)
 }
 
 async function submitGrid(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import type {AuditorLeaveTable} from '../engagement/tables.ts'
@@ -17,15 +17,15 @@ export function leaveRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${leavesPath}/new`,
     action: leavesPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const leave = await leaveOf(ctx, deps)
-      show(ctx, deps, 'form', leaveForm(leave, given, wordsFor(ctx)), given.status)
+      show(ctx, deps, 'form', leaveForm(leave, formState, wordsFor(ctx)), formState.status)
     },
     submit: (ctx) => submitChange(ctx, deps),
   })
@@ -43,20 +43,20 @@ async function leaveOf(ctx: Ctx, {db}: Deps): Promise<AuditorLeaveTable> {
   return leave
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'leave', 'Auditor')) throw forbidden()
   const all = await visibleAuditors(deps.db, ability)
   const own = all.filter((row) => can(ability, 'leave', 'Auditor', row))
-  show(ctx, deps, 'form', newLeaveForm(own, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newLeaveForm(own, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'leave', 'Auditor')) throw forbidden()
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const given = readForm(newLeave, ctx.state.body)
-    await recordLeave(tx, given)
-    return scheduleOf(fiscalYearOf(given.fromDay))
+    const input = readForm(newLeave, ctx.state.body)
+    await recordLeave(tx, input)
+    return scheduleOf(fiscalYearOf(input.fromDay))
   })
   return {location, said: {key: 'schedule.said.leaveRecorded'}, created: true}
 }
@@ -64,9 +64,9 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
 async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await leaveOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const given = readForm(leaveChange, ctx.state.body)
-    await changeLeave(tx, id, given)
-    return scheduleOf(fiscalYearOf(given.fromDay))
+    const input = readForm(leaveChange, ctx.state.body)
+    await changeLeave(tx, id, input)
+    return scheduleOf(fiscalYearOf(input.fromDay))
   })
   return {location, said: {key: 'schedule.said.leaveChanged'}}
 }

@@ -45,8 +45,8 @@ async function asked(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditUnit')) throw notFound()
   const unit = await ownAuditUnit(db, ability, 'read', 'AuditUnit')
-  const given = Number(ctx.query.year)
-  const year = Number.isInteger(given) && given > 2400 && given < 2700 ? given : fiscalYearOf(clock.today())
+  const input = Number(ctx.query.year)
+  const year = Number.isInteger(input) && input > 2400 && input < 2700 ? input : fiscalYearOf(clock.today())
   return {ability, unit, year, span: {fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)}}
 }
 

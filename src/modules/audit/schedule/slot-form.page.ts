@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {type Day, formatDay, fullName} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import type {AuditorLeaveTable} from '../engagement/tables.ts'
 import {type LeaveKind, leaveKinds, leavePath, leavesPath} from './leave.ts'
@@ -35,7 +35,7 @@ const dayFields: readonly FieldDefinition[] = [
 ]
 
 /** The warnings raised when the form was sent. Each has to be ticked, and a reason given. */
-function warningFields({detail}: Given, t: Translate): FieldDefinition[] {
+function warningFields({detail}: FormState, t: Translate): FieldDefinition[] {
   const warnings = (detail.warnings ?? []) as Warning[]
   if (warnings.length === 0) return []
   const options = warnings.map(({kind, message}) => ({value: kind, label: t(message.key, message.values)}))
@@ -50,7 +50,7 @@ export type Placeable = {value: string; label: string; fromDay: Day | null; toDa
 
 export type NewSlot = {placeables: readonly Placeable[]; chosen: Placeable | null; auditors: readonly AuditorRow[]}
 
-export function newSlotForm({placeables, chosen, auditors}: NewSlot, given: Given, t: Translate) {
+export function newSlotForm({placeables, chosen, auditors}: NewSlot, formState: FormState, t: Translate) {
   const what: FieldDefinition = {
     name: 'what',
     kind: 'select',
@@ -67,8 +67,8 @@ export function newSlotForm({placeables, chosen, auditors}: NewSlot, given: Give
   }
   return formPage(
     {...wordsOf('place', t), above: above(t), action: `${schedulePath}/slots`, back: schedulePath},
-    [what, auditorField(auditors), ...dayFields, ...warningFields(given, t)],
-    given,
+    [what, auditorField(auditors), ...dayFields, ...warningFields(formState, t)],
+    formState,
     t,
     values,
   )
@@ -80,12 +80,12 @@ const ofSlot = (slot: SlotRow, t: Translate) => ({
   version: slot.version,
 })
 
-export function moveForm(slot: SlotRow, auditors: readonly AuditorRow[], given: Given, t: Translate) {
+export function moveForm(slot: SlotRow, auditors: readonly AuditorRow[], formState: FormState, t: Translate) {
   const {officialId, fromDay, toDay, personDays, reason} = slot
   return formPage(
     {...wordsOf('move', t), ...ofSlot(slot, t), action: slotPath(slot.id)},
-    [auditorField(auditors), ...dayFields, ...warningFields(given, t)],
-    given,
+    [auditorField(auditors), ...dayFields, ...warningFields(formState, t)],
+    formState,
     t,
     {
       officialId,
@@ -97,11 +97,11 @@ export function moveForm(slot: SlotRow, auditors: readonly AuditorRow[], given: 
   )
 }
 
-export const splitForm = (slot: SlotRow, given: Given, t: Translate) =>
+export const splitForm = (slot: SlotRow, formState: FormState, t: Translate) =>
   formPage(
     {...wordsOf('split', t), ...ofSlot(slot, t), action: `${slotPath(slot.id)}/split`},
     [{...date('onDay', 'schedule.slot.splitDay'), help: 'schedule.slot.splitHelp'}],
-    given,
+    formState,
     t,
   )
 
@@ -118,16 +118,16 @@ const leaveFields = (t: Translate): FieldDefinition[] => [
 ]
 
 /** `auditors`: those whose leave the reader may record. */
-export const newLeaveForm = (auditors: readonly AuditorRow[], given: Given, t: Translate) =>
+export const newLeaveForm = (auditors: readonly AuditorRow[], formState: FormState, t: Translate) =>
   formPage(
     {...wordsOf('leave', t), above: above(t), action: leavesPath, back: schedulePath},
     [auditorField(auditors), ...leaveFields(t)],
-    given,
+    formState,
     t,
     {officialId: auditors.length === 1 ? (auditors[0]?.id ?? '') : ''},
   )
 
-export const leaveForm = (leave: AuditorLeaveTable, given: Given, t: Translate) =>
+export const leaveForm = (leave: AuditorLeaveTable, formState: FormState, t: Translate) =>
   formPage(
     {
       ...wordsOf('leaveChange', t),
@@ -137,7 +137,7 @@ export const leaveForm = (leave: AuditorLeaveTable, given: Given, t: Translate) 
       version: leave.version,
     },
     leaveFields(t),
-    given,
+    formState,
     t,
     {kind: leave.kind, fromDay: typed(leave.fromDay), toDay: typed(leave.toDay), note: leave.note ?? ''},
   )

@@ -2,7 +2,7 @@ import {can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {isOver} from '../engagement/engagement.ts'
@@ -24,26 +24,26 @@ export function slotRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${slots}/new`,
     action: slots,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showSlot(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: async (ctx, given) => {
-      const slot = await slotToChange(ctx, deps, given)
+    show: async (ctx, formState) => {
+      const slot = await slotToChange(ctx, deps, formState)
       const auditors = await auditorsOf(ctx, deps, slot.unitId)
-      show(ctx, deps, 'form', moveForm(slot, auditors, given, wordsFor(ctx)), given.status)
+      show(ctx, deps, 'form', moveForm(slot, auditors, formState, wordsFor(ctx)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'schedule.said.moved', (tx, id) => moveSlot(tx, id, readForm(slotChange, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/split`,
-    show: async (ctx, given) => {
-      const slot = await slotToChange(ctx, deps, given)
-      show(ctx, deps, 'form', splitForm(slot, given, wordsFor(ctx)), given.status)
+    show: async (ctx, formState) => {
+      const slot = await slotToChange(ctx, deps, formState)
+      show(ctx, deps, 'form', splitForm(slot, formState, wordsFor(ctx)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'schedule.said.split', (tx, id) => splitSlot(tx, id, readForm(slotSplit, ctx.state.body))),
@@ -61,7 +61,7 @@ async function slotOf(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
 }
 
 /** The form, for those who may submit it. A refused form is always shown again with what was typed. */
-async function slotToChange(ctx: Ctx, deps: Deps, {values}: Given): Promise<SlotRow> {
+async function slotToChange(ctx: Ctx, deps: Deps, {values}: FormState): Promise<SlotRow> {
   const slot = await slotOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'lead', 'Engagement', slot)) throw forbidden()
   if (values === null && isOver(slot)) throw forbidden('engagement.problem.over')
@@ -78,7 +78,7 @@ async function showSlot(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(deps.db), readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db, clock} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()
@@ -92,7 +92,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const placeables = placeablesOf(await engagementsToPlace(db, ability, unit.id, null), unopened, wordsFor(ctx))
   const chosen = placeables.find(({value}) => value === `engagement.${engagement}` || value === `item.${item}`) ?? null
   const read = {placeables, chosen, auditors: await auditorsOf(ctx, deps, unit.id)}
-  show(ctx, deps, 'form', newSlotForm(read, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newSlotForm(read, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

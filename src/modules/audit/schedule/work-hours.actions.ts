@@ -13,15 +13,15 @@ const leads = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 
  * @throws Refusal forbidden: another person's; invalid: a day in the future, not on the team then, or more than 24
  * hours in a day
  */
-export async function recordHours(tx: Tx, engagementId: string, given: HoursInput): Promise<string> {
+export async function recordHours(tx: Tx, engagementId: string, input: HoursInput): Promise<string> {
   const engagement = await engagementOfTeam(tx, engagementId)
   const own = tx.actor.officialId
-  const officialId = given.officialId ?? own
+  const officialId = input.officialId ?? own
   if (officialId === null) throw forbidden('programme.problem.noOfficial')
   if (officialId !== own && !leads(tx, engagement)) throw forbidden('programme.problem.othersHours')
-  const problems = await problemsOf(tx, engagement, officialId, given)
+  const problems = await problemsOf(tx, engagement, officialId, input)
   if (problems.length > 0) throw invalid(problems)
-  const {workedOn: day, hours: minutes, what} = given
+  const {workedOn: day, hours: minutes, what} = input
   const row = {engagementId, unitId: engagement.unitId, officialId, workedOn: day, minutes, what}
   return workHours.add(tx, row, 'recorded', {after: {hours: minutes / 60}})
 }

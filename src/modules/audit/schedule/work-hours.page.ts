@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {hoursPath, isRemovable, sayDays, sayHours, workedBy} from './work-hours.ts'
@@ -54,7 +54,7 @@ const label = (name: string) => `programme.hours.field.${name}`
 type New = {engagement: EngagementRow; people: Option[]; own: string | null; today: Day}
 
 /** `people`: those whose hours the reader may record, if there is a choice. */
-export function newHoursPage({engagement, people, own, today}: New, given: Given, t: Translate) {
+export function newHoursPage({engagement, people, own, today}: New, formState: FormState, t: Translate) {
   const back = hoursPath(engagement.id)
   const who: FieldDefinition = {name: 'officialId', kind: 'select', label: label('officialId'), options: people}
   const fields: FieldDefinition[] = [
@@ -73,7 +73,7 @@ export function newHoursPage({engagement, people, own, today}: New, given: Given
       back,
     },
     fields,
-    given,
+    formState,
     t,
     {officialId: own ?? '', workedOn: formatDay(today, 'th', 'numeric')},
   )
@@ -81,7 +81,7 @@ export function newHoursPage({engagement, people, own, today}: New, given: Given
 
 type Taken = {engagement: EngagementRow; id: string; workedOn: Day; minutes: number; name: string}
 
-export function hoursRemovalPage({engagement, id, workedOn, minutes, name}: Taken, given: Given, t: Translate) {
+export function hoursRemovalPage({engagement, id, workedOn, minutes, name}: Taken, formState: FormState, t: Translate) {
   const back = hoursPath(engagement.id)
   return formPage(
     {
@@ -93,7 +93,7 @@ export function hoursRemovalPage({engagement, id, workedOn, minutes, name}: Take
       back,
     },
     [{name: 'reason', kind: 'textarea', label: 'programme.field.reason', max: 2000}],
-    given,
+    formState,
     t,
   )
 }

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {assertWorks, engagementOf, engagementReaderOf, type FileRead, fileOf} from '../programme/programme-reading.ts'
@@ -19,13 +19,13 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/new`,
     action: base,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'recorded', (tx, id) => recordHours(tx, id, readForm(hoursForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/:hours/removal`,
-    show: (ctx, given) => showRemoval(ctx, deps, given),
+    show: (ctx, formState) => showRemoval(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'removed', (tx, id) =>
         removeHours(tx, id, String(ctx.params.hours), readForm(hoursRemoval, ctx.state.body)),
@@ -43,7 +43,7 @@ async function workedOn(ctx: Ctx, deps: Deps): Promise<FileRead> {
   return read
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {engagement, file} = await workedOn(ctx, deps)
   const {ability, actor} = ctx.state.caller
   const names = new Map(file.small.member.map(({who, whoName}) => [who ?? '', whoName ?? '']))
@@ -51,11 +51,11 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (own !== null && !names.has(own)) names.set(own, actor.name)
   const leads = can(ability, 'lead', 'Engagement', engagement)
   const people = leads ? [...names].map(([value, label]) => ({value, label})) : []
-  const page = newHoursPage({engagement, people, own, today: deps.clock.today()}, given, wordsFor(ctx))
-  show(ctx, deps, 'form', page, given.status)
+  const page = newHoursPage({engagement, people, own, today: deps.clock.today()}, formState, wordsFor(ctx))
+  show(ctx, deps, 'form', page, formState.status)
 }
 
-async function showRemoval(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showRemoval(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {engagement, file} = await workedOn(ctx, deps)
   const row = file.small.hours.find(({id}) => id === ctx.params.hours)
   if (!row) throw notFound()
@@ -66,5 +66,5 @@ async function showRemoval(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     minutes: Number(row.amount ?? 0),
     name: row.whoName ?? '',
   }
-  show(ctx, deps, 'form', hoursRemovalPage(taken, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', hoursRemovalPage(taken, formState, wordsFor(ctx)), formState.status)
 }

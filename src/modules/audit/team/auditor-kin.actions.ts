@@ -17,11 +17,11 @@ async function auditorFor(tx: Tx, officialId: string, action: Action<'AuditorKin
 type NewKin = {relation: (typeof relations)[number]; name: string; agencyId: string; post: string | null}
 
 /** Records a relative of an auditor who works at an agency. @throws Refusal invalid at `agencyId` */
-export async function recordKin(tx: Tx, officialId: string, given: NewKin): Promise<void> {
+export async function recordKin(tx: Tx, officialId: string, input: NewKin): Promise<void> {
   const {unitId} = await auditorFor(tx, officialId, 'keep')
-  if (!(await agencies(tx.db, tx.ability)).some(({id}) => id === given.agencyId))
+  if (!(await agencies(tx.db, tx.ability)).some(({id}) => id === input.agencyId))
     throw invalidField('agencyId', 'form.choiceUnknown')
-  await kin.add(tx, {officialId, ...given}, 'recorded', {unitId})
+  await kin.add(tx, {officialId, ...input}, 'recorded', {unitId})
 }
 
 /** Records the last day on which the relative worked there. @throws Refusal conflict: changed meanwhile */

@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {type Day, formatDay, fullName} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {auditorPath, auditorsPath} from '../auditor/auditor.ts'
@@ -50,7 +50,7 @@ function kinFormPage(auditor: AuditorRow, key: string, place: string, version: n
   }
 }
 
-export const newKinForm = (auditor: AuditorRow, agencies: readonly Agency[], given: Given, t: Translate) =>
+export const newKinForm = (auditor: AuditorRow, agencies: readonly Agency[], formState: FormState, t: Translate) =>
   formPage(
     kinFormPage(auditor, 'kin', '', 0, t),
     [
@@ -64,15 +64,15 @@ export const newKinForm = (auditor: AuditorRow, agencies: readonly Agency[], giv
       {name: 'agencyId', kind: 'select', label: 'team.field.agency', options: agencyOptions(agencies)},
       {name: 'post', kind: 'text', label: 'team.field.post', optional: true, max: 160},
     ],
-    given,
+    formState,
     t,
   )
 
-export const kinEndForm = (auditor: AuditorRow, kin: KinRow, today: Day, given: Given, t: Translate) =>
+export const kinEndForm = (auditor: AuditorRow, kin: KinRow, today: Day, formState: FormState, t: Translate) =>
   formPage(
     kinFormPage(auditor, 'kinEnd', `/${kin.id}/end`, kin.version, t),
     [{name: 'endedOn', kind: 'date', label: 'team.field.kinLastDay'}],
-    given,
+    formState,
     t,
     {endedOn: formatDay(today, 'th', 'numeric')},
   )

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, recordSeen, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {agencies} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
@@ -19,13 +19,13 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${kin}/new`,
     action: kin,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'team.said.kinRecorded', (tx, id) => recordKin(tx, id, readForm(newKin, ctx.state.body))),
   })
   formRoute(router, {
     path: `${kin}/:kin/end`,
-    show: (ctx, given) => showEnd(ctx, deps, given),
+    show: (ctx, formState) => showEnd(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'team.said.kinEnded', (tx, id) =>
         endKin(tx, id, String(ctx.params.kin), readForm(kinEnd, ctx.state.body)),
@@ -53,17 +53,17 @@ async function showKin(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/auditor/kin', kinPage(row, await kinOf(deps.db, row.id), readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await auditorOf(ctx, deps, 'keep')
   const all = await agencies(deps.db, ctx.state.caller.ability)
-  show(ctx, deps, 'form', newKinForm(row, all, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newKinForm(row, all, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await auditorOf(ctx, deps, 'keep')
   const one = (await kinOf(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
   if (!one) throw notFound()
-  show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), formState, wordsFor(ctx)), formState.status)
 }
 
 async function change(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<void>): Promise<Done> {

@@ -56,7 +56,7 @@ export async function discloseImpairment(
   tx: Tx,
   id: string,
   key: string,
-  {version, ...given}: Disclosure,
+  {version, ...input}: Disclosure,
 ): Promise<string> {
   const row = await engagementFor(tx, id, 'lead', null)
   const officialId = tx.actor.officialId ?? ''
@@ -65,9 +65,9 @@ export async function discloseImpairment(
   if (!impairment) throw notFound()
   if (impairment.kind === 'look-back') throw conflict('team.problem.lookBackAlwaysBars')
   if (impairment.disclosed) throw conflict('team.problem.disclosedAlready')
-  if (given.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
-  const disclosed = await keepDisclosure(tx, row, impairment, version, given)
-  engagements.tell(tx, row, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: given.disclosedOn}})
+  if (input.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
+  const disclosed = await keepDisclosure(tx, row, impairment, version, input)
+  engagements.tell(tx, row, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: input.disclosedOn}})
   return disclosed
 }
 
@@ -76,13 +76,13 @@ async function keepDisclosure(
   {id: engagementId, unitId}: {id: string; unitId: string},
   {officialId, kind, reference, what, row}: Impairment,
   version: number,
-  given: Omit<Disclosure, 'version'>,
+  input: Omit<Disclosure, 'version'>,
 ): Promise<string> {
   if (row) {
     assertUnchanged(row, version)
-    await impairments.change(tx, row, given, 'disclosed', {unitId})
+    await impairments.change(tx, row, input, 'disclosed', {unitId})
     return row.id
   }
-  const stated = {engagementId, officialId, kind, reference, what, declaredOn: given.disclosedOn}
-  return impairments.add(tx, {...stated, ...given}, 'disclosed', {unitId})
+  const stated = {engagementId, officialId, kind, reference, what, declaredOn: input.disclosedOn}
+  return impairments.add(tx, {...stated, ...input}, 'disclosed', {unitId})
 }

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {type Day, formatDay, fullName} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
@@ -22,7 +22,7 @@ export type TeamForm = {
 export function teamForm(
   engagement: EngagementRow,
   {key, place, fields, values = {}, version = 0, also = []}: TeamForm,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = teamPath(engagement.id)
@@ -41,7 +41,7 @@ export function teamForm(
       version,
     },
     fields,
-    given,
+    formState,
     t,
     values,
   )

@@ -21,11 +21,11 @@ type NewMember = {officialId: string; role: MemberRole; fromDay: Day}
  * @throws Refusal invalid at `officialId`: not an auditor of this unit, on the team already, or barred, with the
  * reason; at `role`: the team has a lead
  */
-export async function assignMember(tx: Tx, id: string, given: NewMember): Promise<void> {
+export async function assignMember(tx: Tx, id: string, input: NewMember): Promise<void> {
   const row = await engagementFor(tx, id, 'lead', null)
-  const auditor = await visibleAuditor(tx.db, tx.ability, given.officialId)
+  const auditor = await visibleAuditor(tx.db, tx.ability, input.officialId)
   if (!auditor || auditor.unitId !== row.unitId) throw invalidField('officialId', 'form.choiceUnknown')
-  const team = (await membersOf(tx.db, id)).filter((member) => isOnFrom(member, given.fromDay))
+  const team = (await membersOf(tx.db, id)).filter((member) => isOnFrom(member, input.fromDay))
   const problems: Problem[] = (await impairmentsOf(tx.db, row, [auditor.id], tx.today))
     .filter(({bars}) => bars)
     .map(({message}) => ({
@@ -34,11 +34,11 @@ export async function assignMember(tx: Tx, id: string, given: NewMember): Promis
     }))
   if (team.some(({officialId}) => officialId === auditor.id))
     problems.push({field: 'officialId', message: {key: 'team.problem.memberAlready'}})
-  if (given.role === 'lead' && team.some(({role}) => role === 'lead'))
+  if (input.role === 'lead' && team.some(({role}) => role === 'lead'))
     problems.push({field: 'role', message: {key: 'team.problem.leadAlready'}})
   if (problems.length > 0) throw invalid(problems)
   const after = {auditor: fullName(auditor)}
-  await members.add(tx, {engagementId: id, ...given}, 'member-assigned', {unitId: row.unitId, after})
+  await members.add(tx, {engagementId: id, ...input}, 'member-assigned', {unitId: row.unitId, after})
 }
 
 /** Makes a present member the lead. The previous lead stays as a member. @throws Refusal conflict: changed meanwhile */
@@ -95,18 +95,18 @@ const role = 'peer-reviewer'
  * Opens the engagement to an auditor from outside, through the account the administrator created for him.
  * @throws Refusal invalid at `accountName`: no such account, one of this unit or of the agency, or a reviewer already
  */
-export async function namePeer(tx: Tx, id: string, given: NewPeer): Promise<void> {
+export async function namePeer(tx: Tx, id: string, input: NewPeer): Promise<void> {
   const row = await engagementFor(tx, id, 'lead', null)
-  const accountId = await accountIdOf(tx.db, given.accountName.toLowerCase())
+  const accountId = await accountIdOf(tx.db, input.accountName.toLowerCase())
   const account = accountId === null ? undefined : await officialOfAccount(tx.db, accountId)
   if (!accountId || !account) throw invalidField('accountName', 'team.problem.noAccount')
   const isOurs = account.unitId !== null && [row.unitId, row.agencyId].includes(account.unitId)
   if (isOurs || accountId === tx.actor.accountId) throw invalidField('accountName', 'team.problem.notOutside')
-  if (given.toDay !== null && given.toDay < tx.today) throw invalidField('toDay', 'team.problem.overAlready')
+  if (input.toDay !== null && input.toDay < tx.today) throw invalidField('toDay', 'team.problem.overAlready')
   const there = (await peersOf(tx.db, id)).filter((each) => each.accountId === accountId)
-  if (there.some((peer) => peer.reason === null && overlaps(peer, given)))
+  if (there.some((peer) => peer.reason === null && overlaps(peer, input)))
     throw invalidField('accountName', 'team.problem.peerAlready')
-  const {office, fromDay, toDay} = given
+  const {office, fromDay, toDay} = input
   const grant = {role, scopeKind: 'engagement', scopeId: id, fromDay, toDay, reason: office} as const
   await grantOverRecord(tx, accountId, grant, row.unitId)
   const peer = {engagementId: id, accountId, name: account.name, office, fromDay, toDay}

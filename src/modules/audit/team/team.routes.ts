@@ -2,7 +2,7 @@ import {type Action, can, type Deps, type Subject, type Tx, transact} from '#cor
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementOf} from '../engagement/engagement.routes.ts'
@@ -47,7 +47,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${team}${place}`,
       action: `${team}${post}`,
-      show: (ctx, given) => showForm(ctx, deps, of, given),
+      show: (ctx, formState) => showForm(ctx, deps, of, formState),
       submit: (ctx) => changeTeam(ctx, deps, said, act),
     })
   form('/members/new', '/members', 'team.said.assigned', newMemberForm, (tx, id, ctx) =>
@@ -112,11 +112,11 @@ async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/engagement/team', teamPage(read, tied, ownId, reader))
 }
 
-async function showForm(ctx: Ctx, deps: Deps, of: Form, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, of: Form, formState: FormState): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
   const {officialId} = ctx.state.caller.actor
   const form = await of({ctx, deps, engagement, ownId: officialId, ...readerOf(ctx, deps)})
-  show(ctx, deps, 'form', teamForm(engagement, form, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', teamForm(engagement, form, formState, wordsFor(ctx)), formState.status)
 }
 
 function allowed<S extends Subject>(

@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {formatBaht, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {StepKind, TortStepTable} from './tables.ts'
 import {type TortRead, tortCrumb} from './tort.page.ts'
 import {counting, moneyOf, nextStage, tortPath} from './tort.ts'
@@ -13,14 +13,14 @@ type Form = {
   verb: string
   end: string
   fields: FieldDefinition[]
-  values?: Given['values']
+  values?: FormState['values']
 }
 
-function formOf({finding, row}: TortRead, {end, fields, values, ...words}: Form, given: Given, t: Translate) {
+function formOf({finding, row}: TortRead, {end, fields, values, ...words}: Form, formState: FormState, t: Translate) {
   const back = tortPath(finding.id)
   const above = [tortCrumb(t), {label: finding.title, href: back}]
   const place = {...words, above, action: `${back}/${end}`, back, version: row?.version ?? 0}
-  return formPage(place, fields, given, t, values)
+  return formPage(place, fields, formState, t, values)
 }
 
 function stepFields(kind: StepKind, t: Translate): FieldDefinition[] {
@@ -68,7 +68,7 @@ function stepFields(kind: StepKind, t: Translate): FieldDefinition[] {
 const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'tort.form.grounds', max: 2000, rows: 3}
 
 /** A new step. The report and the order begin with the amount and the persons known so far. */
-export function newStepPage(read: TortRead, kind: StepKind, given: Given, t: Translate) {
+export function newStepPage(read: TortRead, kind: StepKind, formState: FormState, t: Translate) {
   const taken = counting(read.steps)
   const {amount, outstanding} = moneyOf(read.finding, taken)
   const judged = taken.findLast(({outcome}) => outcome !== null)
@@ -84,12 +84,12 @@ export function newStepPage(read: TortRead, kind: StepKind, given: Given, t: Tra
     verb: t('tort.form.submit'),
     end: `steps/new/${kind}`,
     fields: stepFields(kind, t),
-    values: given.values === null ? known : {},
+    values: formState.values === null ? known : {},
   }
-  return formOf(read, form, given, t)
+  return formOf(read, form, formState, t)
 }
 
-export function stepCorrectionPage(read: TortRead, step: TortStepTable, given: Given, t: Translate) {
+export function stepCorrectionPage(read: TortRead, step: TortStepTable, formState: FormState, t: Translate) {
   const day = (of: string | null) => of && formatDay(of, 'th', 'numeric')
   const {letter, outcome, persons, words} = step
   const amount = step.amount === null ? null : formatBaht(step.amount)
@@ -103,24 +103,24 @@ export function stepCorrectionPage(read: TortRead, step: TortStepTable, given: G
     fields: [...stepFields(step.kind, t), {...reason, label: 'followUp.otherForm.reason'}],
     values: Object.fromEntries(stored.map(([name, value]) => [name, value ?? ''])),
   }
-  return formOf(read, form, given, t)
+  return formOf(read, form, formState, t)
 }
 
-export function stepWithdrawalPage(read: TortRead, given: Given, t: Translate) {
+export function stepWithdrawalPage(read: TortRead, formState: FormState, t: Translate) {
   const last = counting(read.steps).at(-1)
   const title = t('tort.withdrawal.title')
   const lead = last
     ? t('tort.withdrawal.lead', {what: t(`tort.kind.${last.kind}`), day: last.onDay})
     : t('tort.problem.noStep')
-  return formOf(read, {title, lead, verb: title, end: 'withdrawal', fields: [reason]}, given, t)
+  return formOf(read, {title, lead, verb: title, end: 'withdrawal', fields: [reason]}, formState, t)
 }
 
-export function handoverPage(read: TortRead, auditors: Option[], given: Given, t: Translate) {
+export function handoverPage(read: TortRead, auditors: Option[], formState: FormState, t: Translate) {
   const fields: FieldDefinition[] = [
     {name: 'auditorId', kind: 'radios', label: 'tort.field.auditorId', options: auditors},
     reason,
   ]
   const [title, lead] = [t('tort.handover.title'), t('tort.handover.lead')]
   const values = {auditorId: read.row?.auditorId ?? ''}
-  return formOf(read, {title, lead, verb: t('tort.form.submit'), end: 'handover', fields, values}, given, t)
+  return formOf(read, {title, lead, verb: t('tort.form.submit'), end: 'handover', fields, values}, formState, t)
 }

@@ -63,7 +63,7 @@ export function stepInput(kind: StepKind, around: Around): z.ZodType<StepInput> 
     nextDueOn: of('nextDueOn', thaiDate(), optionalThaiDate()),
     words: text('words'),
   })
-  return alsoBetween(schema, (given) => [...dayProblems(kind, given, around), ...amountProblems(kind, given, around)])
+  return alsoBetween(schema, (input) => [...dayProblems(kind, input, around), ...amountProblems(kind, input, around)])
 }
 
 type Read = Partial<StepInput>

@@ -67,10 +67,10 @@ export async function recordStep(
   if (!possibleSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
   const early = kind === 'closed' && nextStage(finding, taken) !== 'closing'
   if (early && !can(tx.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
-  const given = readForm(stepInput(kind, {before: taken, later: [], today: tx.today}), body)
+  const input = readForm(stepInput(kind, {before: taken, later: [], today: tx.today}), body)
   const row = there ?? (await open(tx, finding))
-  const {id, said} = await steps.insert(tx, {caseId: row.id, kind, ...given})
-  await cases.change(tx, row, {closedOn: kind === 'closed' ? given.onDay : null}, 'step-recorded', said)
+  const {id, said} = await steps.insert(tx, {caseId: row.id, kind, ...input})
+  await cases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', said)
   return attach(tx, row, id, files)
 }
 
@@ -91,12 +91,12 @@ export async function correctStep(
   if (!row || !step) throw notFound()
   const around = {before: taken.slice(0, at), later: taken.slice(at + 1), today: tx.today}
   const why = withReason.safeParse({...body})
-  const given = readForm(stepInput(step.kind, around), body, why.success ? [] : zodProblems(why.error))
-  if (row.closedOn !== null && step.kind !== 'closed' && given.amount !== step.amount)
+  const input = readForm(stepInput(step.kind, around), body, why.success ? [] : zodProblems(why.error))
+  if (row.closedOn !== null && step.kind !== 'closed' && input.amount !== step.amount)
     throw invalidField('amount', 'tort.problem.closedAmount')
-  if (!differs(step, given) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
-  const said = {...(await steps.update(tx, step, given)), reason: readForm(withReason, body).reason}
-  await cases.change(tx, row, step.kind === 'closed' ? {closedOn: given.onDay} : {}, 'step-corrected', said)
+  if (!differs(step, input) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
+  const said = {...(await steps.update(tx, step, input)), reason: readForm(withReason, body).reason}
+  await cases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', said)
   return attach(tx, row, stepId, files)
 }
 

@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound} from '#lib'
 import {filesForMany, uploadsOf} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, changing, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
@@ -31,7 +31,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showCase(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/steps/new/:kind`,
-    show: (ctx, given) => showNewStep(ctx, deps, given),
+    show: (ctx, formState) => showNewStep(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'recorded', (tx, id) =>
         recordStep(tx, id, kindOf(ctx), ctx.state.body, {uploads: uploadsOf(ctx.state.uploads), keys: deps.keys}),
@@ -39,7 +39,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/steps/:step`,
-    show: (ctx, given) => showCorrection(ctx, deps, given),
+    show: (ctx, formState) => showCorrection(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'corrected', (tx, id) =>
         correctStep(tx, id, String(ctx.params.step), ctx.state.body, {
@@ -50,16 +50,16 @@ export function tortRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/withdrawal`,
-    show: async (ctx, given) => {
-      const page = stepWithdrawalPage(await toChange(ctx, deps, 'keep'), given, wordsFor(ctx))
-      show(ctx, deps, 'form', page, given.status)
+    show: async (ctx, formState) => {
+      const page = stepWithdrawalPage(await toChange(ctx, deps, 'keep'), formState, wordsFor(ctx))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'withdrawn', (tx, id) => withdrawStep(tx, id, readForm(withReason, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/handover`,
-    show: (ctx, given) => showHandover(ctx, deps, given),
+    show: (ctx, formState) => showHandover(ctx, deps, formState),
     submit: (ctx) => change(ctx, deps, 'handedOver', (tx, id) => handOver(tx, id, readForm(handover, ctx.state.body))),
   })
 }
@@ -136,33 +136,33 @@ async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/tort/show', tortPage(read, beside, reader))
 }
 
-async function showNewStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNewStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const kind = kindOf(ctx)
   // who was second to begin a case is not in charge of it, and still gets back what he typed
-  const read = given.values === null ? await toChange(ctx, deps, 'keep') : await readTort(ctx, deps)
+  const read = formState.values === null ? await toChange(ctx, deps, 'keep') : await readTort(ctx, deps)
   const taken = counting(read.steps)
-  if (given.values === null) {
+  if (formState.values === null) {
     if (!possibleSteps(read.finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
     const early = kind === 'closed' && nextStage(read.finding, taken) !== 'closing'
     if (early && !can(ctx.state.caller.ability, 'settle', 'TortCase', read.of))
       throw forbidden('tort.problem.endsEarly')
     if (kind === 'order') await noteViewed(ctx, deps, read)
   }
-  show(ctx, deps, 'form', newStepPage(read, kind, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newStepPage(read, kind, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await toChange(ctx, deps, 'keep')
-  const step = (given.values === null ? counting(read.steps) : read.steps).find(({id}) => id === ctx.params.step)
+  const step = (formState.values === null ? counting(read.steps) : read.steps).find(({id}) => id === ctx.params.step)
   if (!step) throw notFound()
   await noteViewed(ctx, deps, {...read, steps: [step]})
-  show(ctx, deps, 'form', stepCorrectionPage(read, step, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', stepCorrectionPage(read, step, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showHandover(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showHandover(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await toChange(ctx, deps, 'settle')
   const auditors = (await visibleAuditors(deps.db, ctx.state.caller.ability))
     .filter(({unitId}) => unitId === read.of.unitId)
     .map((auditor) => ({value: auditor.id, label: fullName(auditor)}))
-  show(ctx, deps, 'form', handoverPage(read, auditors, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', handoverPage(read, auditors, formState, wordsFor(ctx)), formState.status)
 }

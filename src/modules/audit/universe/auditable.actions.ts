@@ -1,4 +1,4 @@
-import {can, type Given, type Tx} from '#core'
+import {can, type NewRow, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {type Agency, agencies} from '../agencies.ts'
@@ -42,7 +42,7 @@ const isWithin = (source: string | null, {sources}: PlanningBasis): boolean =>
   source === null || sources.some((each) => each === source)
 
 /** A new item, whose risk is yet to be assessed. */
-export const newRow = (unitId: string, year: number, columns: ReturnType<typeof columnsOf>): Given<'auditable'> => ({
+export const newRow = (unitId: string, year: number, columns: ReturnType<typeof columnsOf>): NewRow<'auditable'> => ({
   unitId,
   fiscalYear: year,
   ...columns,

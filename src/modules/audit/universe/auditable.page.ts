@@ -2,7 +2,7 @@ import {can, type Translate} from '#core'
 import {keptFor} from '#lib'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import {confirmButton, type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {confirmButton, type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {budgetSources, factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
@@ -197,7 +197,7 @@ export function auditableForm(
   row: AuditableRow | null,
   year: number,
   agencies: readonly Agency[],
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = row ? auditablePath(row.id) : `${universePath}?year=${year}`
@@ -229,5 +229,5 @@ export function auditableForm(
   const version = row ? {version: row.version} : {}
   const hidden = row ? [] : [{name: 'year', value: String(year)}]
   const fields = fieldsOf(agencies, row?.agencyId ?? null, t)
-  return formPage({...words, above, action, back, hidden, ...version}, fields, given, t, values)
+  return formPage({...words, above, action, back, hidden, ...version}, fields, formState, t, values)
 }

@@ -8,8 +8,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   isFetched,
   type Routes,
   show,
@@ -56,14 +56,14 @@ export function universeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${universePath}/new`,
     action: universePath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showAuditable(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: (ctx, given) => showEdit(ctx, deps, given),
+    show: (ctx, formState) => showEdit(ctx, deps, formState),
     submit: (ctx) => submitEdit(ctx, deps),
   })
   actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, deps))
@@ -175,18 +175,18 @@ type OfYear = {unitId: string; fiscalYear: number}
  * what was typed.
  * @throws Refusal conflict
  */
-export async function assertYearOpen({db}: Deps, {unitId, fiscalYear}: OfYear, {values}: Given): Promise<void> {
+export async function assertYearOpen({db}: Deps, {unitId, fiscalYear}: OfYear, {values}: FormState): Promise<void> {
   if (values === null && (await assessmentOf(db, unitId, fiscalYear))?.frozenAt) throw conflict('audit.problem.frozen')
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const asksFor = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
   const {year} = readUniverseFilter(asksFor, fiscalYearOf(deps.clock.today()))
   const unit = await ownAuditUnit(deps.db, ability, 'draft', 'Auditable')
-  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, given)
-  const page = auditableForm(null, year, await agencies(deps.db, ability), given, wordsFor(ctx))
-  show(ctx, deps, 'form', page, given.status)
+  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, formState)
+  const page = auditableForm(null, year, await agencies(deps.db, ability), formState, wordsFor(ctx))
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -198,13 +198,13 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'audit.said.added'}, created: true}
 }
 
-async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const row = await auditableOf(ctx, deps)
   if (!can(ability, 'draft', 'Auditable', row)) throw forbidden()
-  await assertYearOpen(deps, row, given)
-  const page = auditableForm(row, row.fiscalYear, await agencies(deps.db, ability), given, wordsFor(ctx))
-  show(ctx, deps, 'form', page, given.status)
+  await assertYearOpen(deps, row, formState)
+  const page = auditableForm(row, row.fiscalYear, await agencies(deps.db, ability), formState, wordsFor(ctx))
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -5,9 +5,9 @@ import {
   callerOf,
   type Done,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -30,19 +30,19 @@ export const dutiesPath = `${universePath}/duties`
 export function officeDutyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: dutiesPath,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => submit(ctx, deps),
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   const t = wordsFor(ctx)
   const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
   const {year} = readUniverseFilter(asks, fiscalYearOf(deps.clock.today()))
   const unit = await ownAuditUnit(db, ability, 'draft', 'Auditable')
-  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, given)
+  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, formState)
   const groups = officeDuties(await agencies(db, ability), await auditablesOfYear(db, unit.id, year))
   const back = `${universePath}?year=${year}`
   const place = {
@@ -55,7 +55,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     hidden: [{name: 'year', value: String(year)}],
   }
   const fields = groups.map((group) => fieldOf(group, t))
-  show(ctx, deps, 'form', formPage(place, fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t), formState.status)
 }
 
 /** The duties of one group, to be ticked. Those that are in the universe already are ticked and fixed. */

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {engagementPath} from '../engagement/engagement.ts'
 import {findingPath} from '../finding/finding.ts'
 import type {AuditableTable} from '../tables.ts'
@@ -34,9 +34,9 @@ export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Tra
 
 type Tying = {thing: AuditableTable; offered: Omit<Audit, 'open'>[]; tied: string[]}
 
-export function tieForm({thing, offered, tied}: Tying, given: Given, t: Translate) {
+export function tieForm({thing, offered, tied}: Tying, formState: FormState, t: Translate) {
   const back = auditablePath(thing.id)
-  const was = given.values ? [given.values.was ?? []].flat() : tied
+  const was = formState.values ? [formState.values.was ?? []].flat() : tied
   const options = offered.map((audit) => ({value: audit.id, label: audit.title, help: whenOf(audit, t)}))
   return formPage(
     {
@@ -52,7 +52,7 @@ export function tieForm({thing, offered, tied}: Tying, given: Given, t: Translat
       hidden: was.map((value) => ({name: 'was', value})),
     },
     [{name: 'engagements', kind: 'checkboxes', label: 'track.tie.engagements', optional: true, options}],
-    given,
+    formState,
     t,
     {engagements: tied},
   )

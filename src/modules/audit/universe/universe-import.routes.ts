@@ -9,9 +9,9 @@ import {
   callerOf,
   confirmButton,
   type Done,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -34,7 +34,7 @@ const one = `${universePath}/imports/:import`
 export function universeImportRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path,
-    show: (ctx, given) => showUpload(ctx, deps, given),
+    show: (ctx, formState) => showUpload(ctx, deps, formState),
     submit: (ctx) => submitUpload(ctx, deps),
   })
   router.get(`${universePath}/import/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
@@ -43,7 +43,7 @@ export function universeImportRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, deps))
 }
 
-async function showUpload(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showUpload(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'Auditable')) throw forbidden()
   const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
@@ -61,10 +61,10 @@ async function showUpload(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       hidden: [{name: 'year', value: String(year)}],
     },
     [tableField('audit.import.file', mostRows)],
-    given,
+    formState,
     t,
   )
-  show(ctx, deps, 'audit/universe/upload', {...page, example: `${path}/example.xlsx`}, given.status)
+  show(ctx, deps, 'audit/universe/upload', {...page, example: `${path}/example.xlsx`}, formState.status)
 }
 
 async function submitUpload(ctx: Ctx, deps: Deps): Promise<Done> {

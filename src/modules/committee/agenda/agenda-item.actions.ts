@@ -83,11 +83,11 @@ function assertSecret({kind, secrecy}: ItemInput): void {
 }
 
 /** Puts a matter last in its part of the agenda. @returns its id */
-export async function addItem(tx: Tx, meetingId: string, given: ItemInput): Promise<string> {
+export async function addItem(tx: Tx, meetingId: string, input: ItemInput): Promise<string> {
   const meeting = await agendaOf(tx, meetingId)
   const committee = await committeeOf(tx.db, meeting.committeeId)
-  assertKind(meeting, committee.kind, given)
-  const {parties, version: _version, part, ...words} = given
+  assertKind(meeting, committee.kind, input)
+  const {parties, version: _version, part, ...words} = input
   const people = await readParties(tx, meeting.unitId, parties)
   return putOnAgenda(tx, meeting, {...words, part: Number(part)}, people)
 }
@@ -98,10 +98,10 @@ type NewItem = Pick<AgendaItemTable, 'part' | 'title'> & Partial<AgendaItemTable
 export async function putOnAgenda(
   tx: Tx,
   meeting: MeetingTable,
-  given: NewItem,
+  input: NewItem,
   people: readonly Concerned[],
 ): Promise<string> {
-  const row = await insertItem(tx, meeting, given, people, 'added')
+  const row = await insertItem(tx, meeting, input, people, 'added')
   await findRecusals(tx, row, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
   return row.id
 }
@@ -110,15 +110,15 @@ export async function putOnAgenda(
 export async function insertItem(
   tx: Tx,
   meeting: MeetingTable,
-  given: NewItem,
+  input: NewItem,
   people: readonly Concerned[],
   verb: 'added' | 'carried-over',
 ): Promise<AgendaItemTable> {
   const {id: meetingId, committeeId, unitId} = meeting
-  const place = await lastPlace(tx, meeting, given.part)
+  const place = await lastPlace(tx, meeting, input.part)
   const toldOn = meeting.state === 'draft' ? null : tx.today
-  const {secrecy = 'open'} = given
-  const row = {...given, secrecy, meetingId, committeeId, unitId, place, toldOn, state: 'waiting'} as const
+  const {secrecy = 'open'} = input
+  const row = {...input, secrecy, meetingId, committeeId, unitId, place, toldOn, state: 'waiting'} as const
   const concerned = people.length > 0 ? {after: {parties: namesOf(people)}} : {}
   // whoever may change the agenda may add to it, also a chair who keeps only one of its items
   const item = await items.locked(tx, await items.add(tx, null, row, verb, concerned), null)
@@ -132,13 +132,13 @@ const namesOf = (people: readonly Concerned[]): string => people.map(({name}) =>
 const lastPlace = async (tx: Tx, {id}: MeetingTable, part: number): Promise<number> =>
   Math.max(0, ...(await allItems(tx.db, id)).filter((item) => item.part === part).map(({place}) => place)) + 1
 
-export async function changeItem(tx: Tx, meetingId: string, id: string, given: ItemInput): Promise<void> {
+export async function changeItem(tx: Tx, meetingId: string, id: string, input: ItemInput): Promise<void> {
   const meeting = await agendaOf(tx, meetingId)
-  const row = await waitingItem(tx, meetingId, id, given.version)
+  const row = await waitingItem(tx, meetingId, id, input.version)
   const committee = await committeeOf(tx.db, meeting.committeeId)
-  assertKind(meeting, committee.kind, given)
-  const {parties, version: _version, part, ...words} = given
-  if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(given)
+  assertKind(meeting, committee.kind, input)
+  const {parties, version: _version, part, ...words} = input
+  if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(input)
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')
   const people = await readParties(tx, meeting.unitId, parties)

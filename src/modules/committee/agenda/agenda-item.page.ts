@@ -1,6 +1,6 @@
 import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
-import {confirmButton, type FieldDefinition, formPage, type Given, type Panel} from '#web'
+import {confirmButton, type FieldDefinition, type FormState, formPage, type Panel} from '#web'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
@@ -24,7 +24,11 @@ type Form = {
   fromRoom?: boolean
 }
 
-export function itemFormPage({row, item, parties, part, fromRoom = false}: Form, given: Given, {t}: MeetingReader) {
+export function itemFormPage(
+  {row, item, parties, part, fromRoom = false}: Form,
+  formState: FormState,
+  {t}: MeetingReader,
+) {
   const kinds = kindOn(row.committeeKind, row.heldOn).itemKinds
   const back = item ? itemPath(item) : meetingPath(row.id)
   const key = item ? 'edit' : 'new'
@@ -72,7 +76,7 @@ export function itemFormPage({row, item, parties, part, fromRoom = false}: Form,
       ...(item ? {version: item.version} : {}),
     },
     fields,
-    given,
+    formState,
     t,
     {
       part: item ? String(item.part) : part,
@@ -98,19 +102,19 @@ const placeOf = ({row, item}: Place, form: string, end: string, t: MeetingReader
   version: item.version,
 })
 
-export const withdrawalFormPage = (place: Place, given: Given, {t}: MeetingReader) =>
+export const withdrawalFormPage = (place: Place, formState: FormState, {t}: MeetingReader) =>
   formPage(
     placeOf(place, 'withdrawal', 'withdrawal', t),
     [{name: 'reason', kind: 'textarea', label: field('reason'), max: 2000}],
-    given,
+    formState,
     t,
   )
 
-export const papersFormPage = (place: Place, given: Given, {t}: MeetingReader) =>
+export const papersFormPage = (place: Place, formState: FormState, {t}: MeetingReader) =>
   formPage(
     placeOf(place, 'papers', 'papers', t),
     [{name: 'files', kind: 'file', label: field('files'), help: field('filesHelp'), multiple: true}],
-    given,
+    formState,
     t,
   )
 

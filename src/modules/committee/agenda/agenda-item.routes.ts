@@ -2,7 +2,7 @@ import {type Deps, type Tx, transact} from '#core'
 import {conflict, idPattern, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, type Routes, show} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, panelsOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {meetingPath, reasonForm, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
@@ -29,17 +29,17 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${items}/new`,
     action: items,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showItem(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: async (ctx, given) => {
-      const {row, item} = await keptItemOf(ctx, deps, given)
+    show: async (ctx, formState) => {
+      const {row, item} = await keptItemOf(ctx, deps, formState)
       const parties = await partiesOf(deps.db, [item.id])
-      const page = itemFormPage({row, item, parties, part: ''}, given, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+      const page = itemFormPage({row, item, parties, part: ''}, formState, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: async (ctx) => {
       const done = await changeOfItem(ctx, deps, 'agenda.said.changed', (tx, id, item) =>
@@ -58,9 +58,9 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/withdrawal`,
-    show: async (ctx, given) => {
-      const place = await keptItemOf(ctx, deps, given)
-      show(ctx, deps, 'form', withdrawalFormPage(place, given, meetingReader(ctx, deps)), given.status)
+    show: async (ctx, formState) => {
+      const place = await keptItemOf(ctx, deps, formState)
+      show(ctx, deps, 'form', withdrawalFormPage(place, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: async (ctx) => {
       const done = await changeOfItem(ctx, deps, 'agenda.said.withdrawn', (tx, id, item) =>
@@ -71,9 +71,9 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/papers`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const place = await keptItemOf(ctx, deps, null)
-      show(ctx, deps, 'form', papersFormPage(place, given, meetingReader(ctx, deps)), given.status)
+      show(ctx, deps, 'form', papersFormPage(place, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       changeOfItem(ctx, deps, 'agenda.said.papers', (tx, id, item) =>
@@ -131,19 +131,19 @@ export async function itemOf(ctx: Ctx, deps: Deps) {
 /**
  * The same for whoever keeps it. @throws Refusal conflict when the form is first shown for an item already dealt with
  */
-async function keptItemOf(ctx: Ctx, deps: Deps, given: Given | null) {
+async function keptItemOf(ctx: Ctx, deps: Deps, formState: FormState | null) {
   await keptMeetingOf(ctx, deps)
   const {row, item} = await itemOf(ctx, deps)
-  if (given && isFirstShown(given) && item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
+  if (formState && isFirstShown(formState) && item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
   return {row, item, number: itemNumbers(await itemPlaces(deps.db, row.id)).get(item.id) ?? ''}
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await keptMeetingOf(ctx, deps)
   const part = agendaParts.find((each) => each === ctx.query.part) ?? '4'
-  const fromRoom = (given.values?.from ?? ctx.query.from) === 'room'
-  const page = itemFormPage({row, item: null, parties: [], part, fromRoom}, given, meetingReader(ctx, deps))
-  show(ctx, deps, 'form', page, given.status)
+  const fromRoom = (formState.values?.from ?? ctx.query.from) === 'room'
+  const page = itemFormPage({row, item: null, parties: [], part, fromRoom}, formState, meetingReader(ctx, deps))
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

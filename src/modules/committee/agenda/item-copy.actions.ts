@@ -12,18 +12,18 @@ import {recusalsOf} from './recusal.store.ts'
  * Gives each of these members a copy with the next number. The meeting is locked so that no number is given twice.
  * @throws Refusal conflict: the item is not secret, or the meeting is over; invalid at `memberIds`, `givenOn`
  */
-export async function giveCopies(tx: Tx, meetingId: string, itemId: string, given: GivingInput): Promise<void> {
+export async function giveCopies(tx: Tx, meetingId: string, itemId: string, input: GivingInput): Promise<void> {
   const meeting = await agendaOf(tx, meetingId)
   const item = await itemKept(tx, meetingId, itemId, null)
   if (item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
   const copies = await copiesOf(tx.db, itemId)
   const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
   const may = withoutCopy(seats, copies, await recusalsOf(tx.db, [itemId]))
-  const members = may.filter(({id}) => given.memberIds.includes(id))
+  const members = may.filter(({id}) => input.memberIds.includes(id))
   const problems: Problem[] = []
-  if (members.length < given.memberIds.length)
+  if (members.length < input.memberIds.length)
     problems.push({field: 'memberIds', message: {key: 'agenda.copy.notToHim'}})
-  if (given.givenOn > tx.today) problems.push({field: 'givenOn', message: {key: 'agenda.copy.ahead'}})
+  if (input.givenOn > tx.today) problems.push({field: 'givenOn', message: {key: 'agenda.copy.ahead'}})
   if (problems.length > 0) throw invalid(problems)
   const last = copies.at(-1)?.number ?? 0
   const rows = members.map(({id, name}, at) => ({
@@ -33,38 +33,38 @@ export async function giveCopies(tx: Tx, meetingId: string, itemId: string, give
     number: last + at + 1,
     memberId: id,
     memberName: name,
-    givenOn: given.givenOn,
+    givenOn: input.givenOn,
     returnedOn: null,
     recordedAt: tx.now,
     recordedByName: tx.actor.name,
   }))
   await insertCopies(tx.db, rows)
   items.tell(tx, item, 'copies-given', {
-    after: {day: given.givenOn, copies: rows.map(({number, memberName}) => `${number} ${memberName}`)},
+    after: {day: input.givenOn, copies: rows.map(({number, memberName}) => `${number} ${memberName}`)},
   })
 }
 
 /**
  * @throws Refusal invalid at `copyIds`: already returned; at `returnedOn`: in the future, or before the copy was given
  */
-export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, given: ReturnInput): Promise<void> {
+export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, input: ReturnInput): Promise<void> {
   await meetings.held(tx, meetingId, 'keep', null)
   const item = await itemKept(tx, meetingId, itemId, null)
   const back = (await copiesOf(tx.db, itemId)).filter(
-    ({id, returnedOn}) => returnedOn === null && given.copyIds.includes(id),
+    ({id, returnedOn}) => returnedOn === null && input.copyIds.includes(id),
   )
   const problems: Problem[] = []
-  if (back.length < given.copyIds.length) problems.push({field: 'copyIds', message: {key: 'agenda.copy.notOut'}})
-  if (given.returnedOn > tx.today) problems.push({field: 'returnedOn', message: {key: 'agenda.copy.ahead'}})
-  else if (back.some(({givenOn}) => givenOn > given.returnedOn))
+  if (back.length < input.copyIds.length) problems.push({field: 'copyIds', message: {key: 'agenda.copy.notOut'}})
+  if (input.returnedOn > tx.today) problems.push({field: 'returnedOn', message: {key: 'agenda.copy.ahead'}})
+  else if (back.some(({givenOn}) => givenOn > input.returnedOn))
     problems.push({field: 'returnedOn', message: {key: 'agenda.copy.beforeGiven'}})
   if (problems.length > 0) throw invalid(problems)
   await returnCopies(
     tx.db,
     back.map(({id}) => id),
-    given.returnedOn,
+    input.returnedOn,
   )
   items.tell(tx, item, 'copies-returned', {
-    after: {day: given.returnedOn, copies: back.map(({number, memberName}) => `${number} ${memberName}`)},
+    after: {day: input.returnedOn, copies: back.map(({number, memberName}) => `${number} ${memberName}`)},
   })
 }

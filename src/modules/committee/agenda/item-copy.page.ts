@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {isOver} from '../meeting/meeting.ts'
 import {type MeetingReader, meetingCrumbs} from '../meeting/meeting-reading.ts'
@@ -38,7 +38,11 @@ export const copiesNotice = (out: readonly CopyOut[], t: Translate) => ({
 
 type Shown = Of & {form: 'give' | 'takeBack'; action: string; fields: FieldDefinition[]; day: string}
 
-const copyForm = ({row, item, form, action, fields, day}: Shown, given: Given, {t, today, lang}: MeetingReader) =>
+const copyForm = (
+  {row, item, form, action, fields, day}: Shown,
+  formState: FormState,
+  {t, today, lang}: MeetingReader,
+) =>
   formPage(
     {
       title: t(`agenda.copy.${form}.title`),
@@ -49,12 +53,12 @@ const copyForm = ({row, item, form, action, fields, day}: Shown, given: Given, {
       back: itemPath(item),
     },
     [...fields, {name: day, kind: 'date', label: `agenda.copy.${day}`}],
-    given,
+    formState,
     t,
     {[day]: formatDay(today, lang, 'numeric')},
   )
 
-export const givingPage = (of: Of, seats: readonly Seat[], given: Given, reader: MeetingReader) =>
+export const givingPage = (of: Of, seats: readonly Seat[], formState: FormState, reader: MeetingReader) =>
   copyForm(
     {
       ...of,
@@ -70,11 +74,11 @@ export const givingPage = (of: Of, seats: readonly Seat[], given: Given, reader:
         },
       ],
     },
-    given,
+    formState,
     reader,
   )
 
-export const returnPage = (of: Of, out: readonly ItemCopyTable[], given: Given, reader: MeetingReader) =>
+export const returnPage = (of: Of, out: readonly ItemCopyTable[], formState: FormState, reader: MeetingReader) =>
   copyForm(
     {
       ...of,
@@ -93,6 +97,6 @@ export const returnPage = (of: Of, out: readonly ItemCopyTable[], given: Given, 
         },
       ],
     },
-    given,
+    formState,
     reader,
   )

@@ -21,13 +21,13 @@ const path = copiesPath({meetingId: ':id', id: ':item'})
 export function copyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const {row, item, copies} = await copiesFor(ctx, deps)
-      if (isFirstShown(given) && isOver(row)) throw conflict('meeting.problem.over')
-      if (isFirstShown(given) && item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
+      if (isFirstShown(formState) && isOver(row)) throw conflict('meeting.problem.over')
+      if (isFirstShown(formState) && item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
       const seats = await seatsOn(deps.db, row.committeeId, row.heldOn)
       const may = withoutCopy(seats, copies, await recusalsOf(deps.db, [item.id]))
-      show(ctx, deps, 'form', givingPage({row, item}, may, given, meetingReader(ctx, deps)), given.status)
+      show(ctx, deps, 'form', givingPage({row, item}, may, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       changeOfItem(ctx, deps, 'agenda.copy.saidGiven', (tx, id, item) =>
@@ -44,11 +44,11 @@ export function copyRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${path}/returns`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const {row, item, copies} = await copiesFor(ctx, deps)
       const out = copies.filter(({returnedOn}) => returnedOn === null)
-      if (isFirstShown(given) && out.length === 0) throw conflict('agenda.copy.notOut')
-      show(ctx, deps, 'form', returnPage({row, item}, out, given, meetingReader(ctx, deps)), given.status)
+      if (isFirstShown(formState) && out.length === 0) throw conflict('agenda.copy.notOut')
+      show(ctx, deps, 'form', returnPage({row, item}, out, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       changeOfItem(ctx, deps, 'agenda.copy.saidReturned', (tx, id, item) =>

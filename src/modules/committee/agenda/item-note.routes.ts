@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, formPage, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, type FormState, formPage, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {meetingPath} from '../meeting/meeting.ts'
 import {meetingCrumbs, meetingReader} from '../meeting/meeting-reading.ts'
@@ -12,7 +12,7 @@ import {noteForm, readableNote} from './item-note.ts'
 export function noteRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${meetingPath(':id')}/items/:item/note`,
-    show: (ctx, given) => showNote(ctx, deps, given),
+    show: (ctx, formState) => showNote(ctx, deps, formState),
     submit: (ctx) =>
       changeOfItem(ctx, deps, 'agenda.note.said', (tx, meetingId, itemId) =>
         writeNote(tx, deps.keys, {meetingId, itemId}, readForm(noteForm, ctx.state.body)),
@@ -20,7 +20,7 @@ export function noteRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showNote(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNote(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {row, item} = await itemOf(ctx, deps)
   const {accountId, t} = meetingReader(ctx, deps)
   const note = accountId === null ? undefined : await ownNote(deps.db, item.id, accountId)
@@ -36,9 +36,9 @@ async function showNote(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       version: note?.version ?? 0,
     },
     [{name: 'text', kind: 'textarea', label: 'agenda.note.text', optional: true, max: 20_000, rows: 10}],
-    given,
+    formState,
     t,
     {text: (note && readableNote(deps.keys, note)) ?? ''},
   )
-  show(ctx, deps, 'form', page, given.status)
+  show(ctx, deps, 'form', page, formState.status)
 }

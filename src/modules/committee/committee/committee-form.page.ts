@@ -1,5 +1,5 @@
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {committeePath, committeesPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
@@ -36,7 +36,7 @@ export const placeOf = (form: string, committee: CommitteeTable, {t}: FormReader
 }
 
 /** `offices`: those whose committees the reader keeps. */
-export function establishmentForm(offices: readonly Option[], given: Given, {lang, t}: FormReader) {
+export function establishmentForm(offices: readonly Option[], formState: FormState, {lang, t}: FormReader) {
   const place = {
     title: t('committee.form.new.title'),
     lead: t('committee.form.new.lead'),
@@ -53,21 +53,21 @@ export function establishmentForm(offices: readonly Option[], given: Given, {lan
     field('unitId', 'select', {help: 'committee.unitHelp', options: offices}),
     ...headFields,
   ]
-  return formPage(place, fields, given, t, offices.length === 1 ? {unitId: offices[0]?.value ?? ''} : {})
+  return formPage(place, fields, formState, t, offices.length === 1 ? {unitId: offices[0]?.value ?? ''} : {})
 }
 
-export function changeForm(committee: CommitteeTable, given: Given, reader: FormReader) {
+export function changeForm(committee: CommitteeTable, formState: FormState, reader: FormReader) {
   const {name, establishedOn, letter, version} = committee
   const place = {...placeOf('change', committee, reader), version}
   const day = establishedOn ? formatDay(establishedOn, reader.lang, 'numeric') : ''
-  return formPage(place, headFields, given, reader.t, {name, establishedOn: day, letter: letter ?? ''})
+  return formPage(place, headFields, formState, reader.t, {name, establishedOn: day, letter: letter ?? ''})
 }
 
 const reason = field('reason', 'textarea', {max: 2000})
 
-export function closureForm(committee: CommitteeTable, given: Given, reader: FormReader) {
+export function closureForm(committee: CommitteeTable, formState: FormState, reader: FormReader) {
   const place = {...placeOf('closure', committee, reader), version: committee.version, grave: true as const}
-  return formPage(place, [field('closedOn', 'date'), reason], given, reader.t)
+  return formPage(place, [field('closedOn', 'date'), reason], formState, reader.t)
 }
 
 const ofSeat = (form: string, committee: CommitteeTable, seat: CommitteeMemberTable, reader: FormReader) => {
@@ -75,18 +75,28 @@ const ofSeat = (form: string, committee: CommitteeTable, seat: CommitteeMemberTa
   return {...place, lead: `${seat.name} · ${place.lead}`, version: seat.version}
 }
 
-export function renewalForm(committee: CommitteeTable, seat: CommitteeMemberTable, given: Given, reader: FormReader) {
+export function renewalForm(
+  committee: CommitteeTable,
+  seat: CommitteeMemberTable,
+  formState: FormState,
+  reader: FormReader,
+) {
   const fields = [
     field('fromDay', 'date', {help: 'committee.renewedFromHelp'}),
     field('toDay', 'date', {help: 'committee.toDayHelp', optional: true}),
     field('letter', 'text', {help: 'committee.letterHelp', optional: true, max: 255}),
   ]
-  return formPage(ofSeat('renewal', committee, seat, reader), fields, given, reader.t)
+  return formPage(ofSeat('renewal', committee, seat, reader), fields, formState, reader.t)
 }
 
-export function endForm(committee: CommitteeTable, seat: CommitteeMemberTable, given: Given, reader: FormReader) {
+export function endForm(
+  committee: CommitteeTable,
+  seat: CommitteeMemberTable,
+  formState: FormState,
+  reader: FormReader,
+) {
   const fields = [field('lastDay', 'date', {help: 'committee.lastDayHelp'}), reason]
-  return formPage({...ofSeat('end', committee, seat, reader), grave: true}, fields, given, reader.t)
+  return formPage({...ofSeat('end', committee, seat, reader), grave: true}, fields, formState, reader.t)
 }
 
 export const seatChangePlace = (committee: CommitteeTable, seat: CommitteeMemberTable, reader: FormReader) => {

@@ -16,8 +16,8 @@ export async function committeeKept(tx: Tx, id: string): Promise<CommitteeTable>
 }
 
 /** @returns its id @throws Refusal invalid at `unitId`: the actor does not keep the committees of this office */
-export const establishCommittee = (tx: Tx, given: NewCommittee): Promise<string> =>
-  committees.add(tx, 'keep', given, 'established')
+export const establishCommittee = (tx: Tx, input: NewCommittee): Promise<string> =>
+  committees.add(tx, 'keep', input, 'established')
 
 export async function changeCommittee(tx: Tx, id: string, {version, ...changes}: CommitteeChange): Promise<void> {
   const row = await committeeKept(tx, id)

@@ -8,8 +8,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   panelsOf,
   type Routes,
   show,
@@ -41,24 +41,24 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${committeesPath}/new`,
     action: committeesPath,
-    show: (ctx, given) => showEstablishment(ctx, deps, given),
+    show: (ctx, formState) => showEstablishment(ctx, deps, formState),
     submit: (ctx) => submitEstablishment(ctx, deps),
   })
   router.get(one, (ctx) => showCommittee(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/change`,
-    show: async (ctx, given) => {
-      const page = changeForm(await committeeToKeep(ctx, deps), given, readerOf(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+    show: async (ctx, formState) => {
+      const page = changeForm(await committeeToKeep(ctx, deps), formState, readerOf(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'changed', (tx, id) => changeCommittee(tx, id, readForm(committeeChange, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/closure`,
-    show: async (ctx, given) => {
-      const page = closureForm(await committeeToKeep(ctx, deps), given, readerOf(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+    show: async (ctx, formState) => {
+      const page = closureForm(await committeeToKeep(ctx, deps), formState, readerOf(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'closed', (tx, id) => closeCommittee(tx, id, readForm(committeeClosure, ctx.state.body))),
@@ -123,14 +123,14 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'committee/committee/show', committeePage(read, around, reader))
 }
 
-async function showEstablishment(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEstablishment(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'keep', 'Committee')) throw forbidden()
   const offices = [...(await directoryFor(deps.db, reader.ability)).values()]
     .filter((unit) => unit.closedOn === null && !isGroup(unit))
     .filter(({id}) => can(reader.ability, 'keep', 'Committee', {unitId: id}))
     .map(({id, label}) => ({value: id, label}))
-  show(ctx, deps, 'form', establishmentForm(offices, given, reader), given.status)
+  show(ctx, deps, 'form', establishmentForm(offices, formState, reader), formState.status)
 }
 
 async function submitEstablishment(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -1,7 +1,7 @@
 // The forms for giving somebody a seat: first the capacity and the person, then the details this requires.
 
 import {formatDay} from '#thai'
-import {type FieldDefinition, formModel, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formModel, formPage, type Option} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {committeePath} from './committee.ts'
 import {type FormReader, placeOf, seatChangePlace} from './committee-form.page.ts'
@@ -107,7 +107,7 @@ export type MemberForm = {
 
 export function memberForm(
   {committee, kind, asked, q, found, before, replacesId}: MemberForm,
-  given: Given,
+  formState: FormState,
   reader: FormReader,
 ) {
   const {t} = reader
@@ -137,7 +137,7 @@ export function memberForm(
   const only: Record<string, string> = found.length === 1 ? {[who]: found[0]?.value ?? '', replacesId} : {replacesId}
   const label = t(`committee.seek.${way === 'post' ? 'post' : 'official'}`)
   return {
-    ...formPage({...place, lead, hidden}, fields, given, t, only),
+    ...formPage({...place, lead, hidden}, fields, formState, t, only),
     search:
       way === 'person'
         ? null
@@ -159,7 +159,11 @@ type Changed = {
   account: string | null
 }
 
-export function memberChangeForm({committee, kind, asked, seat, account}: Changed, given: Given, reader: FormReader) {
+export function memberChangeForm(
+  {committee, kind, asked, seat, account}: Changed,
+  formState: FormState,
+  reader: FormReader,
+) {
   const fields = [
     ...(asked.way === 'person' ? personFields(asked) : []),
     ...capacityFields(asked, kind, reader),
@@ -179,5 +183,5 @@ export function memberChangeForm({committee, kind, asked, seat, account}: Change
     fromDay: written(seat.fromDay),
     toDay: written(seat.toDay),
   }
-  return formPage(seatChangePlace(committee, seat, reader), fields, given, reader.t, values)
+  return formPage(seatChangePlace(committee, seat, reader), fields, formState, reader.t, values)
 }

@@ -25,9 +25,9 @@ export const governorPost = 'governor'
 export type Asked = {way: Way; capacity: string}
 
 /** How the seat is to be filled; null until both the way and the capacity are known. */
-export function askedOf(given: Record<string, unknown>, {seats}: Pick<KindVersion, 'seats'>): Asked | null {
-  const way = ways.find((each) => each === given.way)
-  const seat = seats.find(({capacity}) => capacity === given.capacity)
+export function askedOf(input: Record<string, unknown>, {seats}: Pick<KindVersion, 'seats'>): Asked | null {
+  const way = ways.find((each) => each === input.way)
+  const seat = seats.find(({capacity}) => capacity === input.capacity)
   return way && seat ? {way, capacity: seat.capacity} : null
 }
 

@@ -31,15 +31,15 @@ const nobody: Who = {
 }
 
 /** @throws Refusal invalid at the field that names the person */
-async function whoIs(tx: Tx, {way}: Asked, given: NewMember): Promise<Who> {
+async function whoIs(tx: Tx, {way}: Asked, input: NewMember): Promise<Who> {
   if (way === 'official') {
-    const official = await officialToSeat(tx.db, tx.ability, given.officialId ?? '')
+    const official = await officialToSeat(tx.db, tx.ability, input.officialId ?? '')
     if (!official) throw invalidField('officialId', 'form.choiceUnknown')
     return {...nobody, officialId: official.id, name: fullName(official), ministry: official.ministry}
   }
-  if (way === 'person') return {...nobody, ...(await named(tx, given))}
-  if (given.positionId === governorPost) return {...nobody, office: 'governor', name: 'ผู้ว่าราชการจังหวัด'}
-  const post = await postAllowed(tx.db, tx.ability, 'seat', given.positionId ?? '')
+  if (way === 'person') return {...nobody, ...(await named(tx, input))}
+  if (input.positionId === governorPost) return {...nobody, office: 'governor', name: 'ผู้ว่าราชการจังหวัด'}
+  const post = await postAllowed(tx.db, tx.ability, 'seat', input.positionId ?? '')
   if (!post) throw invalidField('positionId', 'form.choiceUnknown')
   return {...nobody, positionId: post.id, name: post.title}
 }
@@ -67,13 +67,13 @@ const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
  * and anybody else the full term set by law.
  * @throws Refusal invalid at the field: an unknown person, already a member, or a seat that is taken
  */
-export async function nameMember(tx: Tx, id: string, asked: Asked, given: NewMember): Promise<void> {
+export async function nameMember(tx: Tx, id: string, asked: Asked, input: NewMember): Promise<void> {
   const committee = await committeeKept(tx, id)
-  const who = await whoIs(tx, asked, given)
-  const {fromDay} = given
+  const who = await whoIs(tx, asked, input)
+  const {fromDay} = input
   const seats = await seatsOf(tx.db, [id])
-  const before = seats.find((seat) => seat.id === given.replacesId && seat.capacity === asked.capacity)
-  if (given.replacesId !== null && !before) throw invalidField('replacesId', 'form.choiceUnknown')
+  const before = seats.find((seat) => seat.id === input.replacesId && seat.capacity === asked.capacity)
+  if (input.replacesId !== null && !before) throw invalidField('replacesId', 'form.choiceUnknown')
   if (before && fromDay <= before.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
   const sitting = seats.filter((seat) => seat.id !== before?.id && (sitsOn(seat, fromDay) || seat.fromDay > fromDay))
   const field = {official: 'officialId', post: 'positionId', person: 'name'}[asked.way]
@@ -85,12 +85,12 @@ export async function nameMember(tx: Tx, id: string, asked: Asked, given: NewMem
     committeeId: id,
     ...known,
     capacity: asked.capacity,
-    ...detailsOf(given),
-    ministry: asked.capacity === 'elected' ? (given.ministry ?? ministry) : null,
+    ...detailsOf(input),
+    ministry: asked.capacity === 'elected' ? (input.ministry ?? ministry) : null,
     replacesId: before?.id ?? null,
-    letter: given.letter,
+    letter: input.letter,
     fromDay,
-    toDay: given.toDay ?? lastDayOf(committee, asked, before, fromDay),
+    toDay: input.toDay ?? lastDayOf(committee, asked, before, fromDay),
   }
   if (before) await followed(tx, before, fromDay)
   await members.add(tx, row, 'named', {unitId: committee.unitId, ...(before && {after: {replaces: before.name}})})
@@ -131,32 +131,32 @@ async function standingSeat(tx: Tx, committeeId: string, id: string, version: nu
 
 type Changing = {asked: Asked; given: MemberChange}
 
-export async function changeMember(tx: Tx, id: string, seatId: string, {asked, given}: Changing): Promise<void> {
+export async function changeMember(tx: Tx, id: string, seatId: string, {asked, given: input}: Changing): Promise<void> {
   const committee = await committeeKept(tx, id)
-  const seat = await standingSeat(tx, id, seatId, given.version)
-  const {letter, fromDay, ministry} = given
-  const toDay = given.toDay ?? lastDayOf(committee, asked, undefined, fromDay)
+  const seat = await standingSeat(tx, id, seatId, input.version)
+  const {letter, fromDay, ministry} = input
+  const toDay = input.toDay ?? lastDayOf(committee, asked, undefined, fromDay)
   const changes = {
-    ...(asked.way === 'person' ? await named(tx, given) : {}),
-    ...detailsOf(given),
+    ...(asked.way === 'person' ? await named(tx, input) : {}),
+    ...detailsOf(input),
     ...(ministry ? {ministry} : {}),
     letter,
     fromDay,
     toDay,
   }
-  const who = {before: {member: seat.name}, after: {member: given.name ?? seat.name}}
+  const who = {before: {member: seat.name}, after: {member: input.name ?? seat.name}}
   await members.change(tx, seat, changes, 'changed', {unitId: committee.unitId, ...who})
   await settleAccess(tx, committee)
 }
 
 /** Gives the holder of a seat another term and keeps the old one on record. @throws Refusal invalid at `fromDay` */
-export async function renewMember(tx: Tx, id: string, seatId: string, given: TermRenewal): Promise<void> {
+export async function renewMember(tx: Tx, id: string, seatId: string, input: TermRenewal): Promise<void> {
   const committee = await committeeKept(tx, id)
-  const seat = await standingSeat(tx, id, seatId, given.version)
-  const {fromDay, letter} = given
+  const seat = await standingSeat(tx, id, seatId, input.version)
+  const {fromDay, letter} = input
   if (fromDay <= seat.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
   const {termYears} = kindOn(committee.kind, fromDay)
-  const toDay = given.toDay ?? (termYears === null ? null : termEnd(fromDay, termYears))
+  const toDay = input.toDay ?? (termYears === null ? null : termEnd(fromDay, termYears))
   await followed(tx, seat, fromDay)
   const row = {...seat, grantId: null, replacesId: seat.id, letter, fromDay, toDay}
   await members.add(tx, row, 'renewed', {unitId: committee.unitId})

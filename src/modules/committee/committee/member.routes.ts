@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {invalidField, notFound} from '#lib'
 import {postsFound} from '#modules/personnel'
 import {fullName} from '#thai'
-import {type Ctx, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, changing, type Done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {committeeOf, committeeToKeep, readerOf} from './committee.routes.ts'
@@ -23,19 +23,19 @@ export function memberRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${members}/new`,
     action: members,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${members}/:member/change`,
-    show: (ctx, given) => showChange(ctx, deps, given),
+    show: (ctx, formState) => showChange(ctx, deps, formState),
     submit: (ctx) => submitChange(ctx, deps),
   })
   formRoute(router, {
     path: `${members}/:member/renewal`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const {committee, seat} = await seatToKeep(ctx, deps)
-      show(ctx, deps, 'form', renewalForm(committee, seat, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', renewalForm(committee, seat, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'renewed', (tx, id) =>
@@ -44,9 +44,9 @@ export function memberRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${members}/:member/end`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const {committee, seat} = await seatToKeep(ctx, deps)
-      show(ctx, deps, 'form', endForm(committee, seat, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', endForm(committee, seat, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'ended', (tx, id) =>
@@ -64,7 +64,7 @@ async function seatToKeep(ctx: Ctx, deps: Deps): Promise<{committee: CommitteeTa
 
 const text = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const committee = await committeeToKeep(ctx, deps)
   const reader = readerOf(ctx, deps)
   const kind = kindOn(committee.kind, reader.today)
@@ -78,7 +78,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       deps,
       'committee/member/choose',
       chooseForm({committee, kind, capacity, replacesId}, reader),
-      given.status,
+      formState.status,
     )
   }
   const seats = await seatsOf(deps.db, [committee.id])
@@ -86,7 +86,7 @@ async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const before = seats.filter(({id, capacity}) => capacity === asked.capacity && !followed.has(id))
   const q = text(from.q)
   const form = {committee, kind, asked, q, found: await foundFor(ctx, deps, asked, q), before, replacesId}
-  show(ctx, deps, 'committee/member/form', memberForm(form, given, reader), given.status)
+  show(ctx, deps, 'committee/member/form', memberForm(form, formState, reader), formState.status)
 }
 
 /** Officials or posts found by part of their name. The governor's post is always offered. */
@@ -123,13 +123,13 @@ const askedBefore = ({capacity, officialId, positionId, office}: CommitteeMember
   way: officialId !== null ? 'official' : positionId !== null || office === 'governor' ? 'post' : 'person',
 })
 
-async function showChange(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showChange(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {committee, seat} = await seatToKeep(ctx, deps)
   const reader = readerOf(ctx, deps)
   const asked = askedBefore(seat)
   const account = asked.way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null
   const form = {committee, kind: kindOn(committee.kind, reader.today), asked, seat, account}
-  show(ctx, deps, 'form', memberChangeForm(form, given, reader), given.status)
+  show(ctx, deps, 'form', memberChangeForm(form, formState, reader), formState.status)
 }
 
 async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {

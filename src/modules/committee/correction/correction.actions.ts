@@ -28,8 +28,8 @@ async function endedMeeting(tx: Tx, id: string) {
  * Corrects when the meeting began and ended, and who came. @throws Refusal conflict; invalid at `ended`, or at `came`:
  * without them there was no quorum
  */
-export async function correctRecord(tx: Tx, id: string, given: RecordInput): Promise<void> {
-  const {opened, ended, came, reason, version} = given
+export async function correctRecord(tx: Tx, id: string, input: RecordInput): Promise<void> {
+  const {opened, ended, came, reason, version} = input
   await meetings.held(tx, id, 'keep', version)
   const {row, room, was} = await endedMeeting(tx, id)
   if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
@@ -84,29 +84,29 @@ const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; t
 })
 
 /** Corrects how an item was decided. @throws Refusal conflict; invalid: the votes do not add up */
-export async function correctVote(tx: Tx, id: string, itemId: string, given: VoteCorrection): Promise<void> {
+export async function correctVote(tx: Tx, id: string, itemId: string, input: VoteCorrection): Promise<void> {
   const {room} = await roomOf(tx, id)
   await assertUnconfirmed(tx, id)
-  const item = await itemKept(tx, id, itemId, given.version)
+  const item = await itemKept(tx, id, itemId, input.version)
   const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
   if (!resolution) throw notFound()
   tx.require('keep', resolutionSubject, resolution)
   const present = tookPart(room, item, await recusalsOf(tx.db, [itemId])).map((seat) => seat.id)
   if (present.length === 0) throw refused('room.problem.noQuorum', {present: 0, needed: 1})
-  const counted = tallyOf({...given, choices: choicesIn(given)}, present)
+  const counted = tallyOf({...input, choices: choicesIn(input)}, present)
   if ('problems' in counted)
     throw invalid(counted.problems.map(({field, key, values = {}}) => ({field, message: {key, values}})))
   const {tally} = counted
   const vote = {
-    way: given.way,
+    way: input.way,
     votesFor: tally.for,
     votesAgainst: tally.against,
     abstained: tally.abstained,
     casting: tally.casting,
     carried: tally.carried ? 1 : 0,
-    text: given.text,
+    text: input.text,
   }
-  await resolutions.change(tx, resolution, vote, 'corrected', {reason: given.reason})
-  if (given.way === 'by-name') await replaceBallots(tx.db, resolution.id, choicesIn(given))
-  await items.update(tx, item, {resolution: given.text})
+  await resolutions.change(tx, resolution, vote, 'corrected', {reason: input.reason})
+  if (input.way === 'by-name') await replaceBallots(tx.db, resolution.id, choicesIn(input))
+  await items.update(tx, item, {resolution: input.text})
 }

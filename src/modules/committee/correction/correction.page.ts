@@ -1,4 +1,4 @@
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
@@ -13,7 +13,7 @@ const hourOf = (instant: string | null): string => (instant === null ? '' : hour
 
 const reason = {name: 'reason', kind: 'textarea' as const, label: 'correction.reason', max: 2000}
 
-export function recordPage({row, seats, stays}: Sitting, given: Given, {t}: MeetingReader) {
+export function recordPage({row, seats, stays}: Sitting, formState: FormState, {t}: MeetingReader) {
   const came = new Set(stays.map(({memberId}) => memberId))
   const options = seats.map(({id, name}) => ({value: id, label: name}))
   return formPage(
@@ -32,7 +32,7 @@ export function recordPage({row, seats, stays}: Sitting, given: Given, {t}: Meet
       {name: 'came', kind: 'checkboxes', label: 'correction.record.came', options},
       reason,
     ],
-    given,
+    formState,
     t,
     {
       opened: hourOf(row.openedAt),
@@ -50,7 +50,11 @@ type Decided = {
 }
 
 /** The vote is corrected in the way in which it was taken. */
-export function voteCorrectionPage({sitting, item, resolution, ballots}: Decided, given: Given, {t}: MeetingReader) {
+export function voteCorrectionPage(
+  {sitting, item, resolution, ballots}: Decided,
+  formState: FormState,
+  {t}: MeetingReader,
+) {
   const {way, votesFor, votesAgainst, casting, text} = resolution
   return formPage(
     {
@@ -68,7 +72,7 @@ export function voteCorrectionPage({sitting, item, resolution, ballots}: Decided
       {name: 'text', kind: 'textarea', label: 'resolution.field.text', max: 20_000, rows: 5},
       reason,
     ],
-    given,
+    formState,
     t,
     {
       for: String(votesFor),

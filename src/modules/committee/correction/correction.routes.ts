@@ -15,23 +15,23 @@ import {recordForm, recordPath, voteCorrection, votePath} from './correction.ts'
 export function correctionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: recordPath(':id'),
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const row = await keptMeetingOf(ctx, deps)
       const reader = meetingReader(ctx, deps)
-      if (isFirstShown(given)) await assertOpen(ctx, deps, row)
-      show(ctx, deps, 'form', recordPage(await readSitting(deps, row, reader), given, reader), given.status)
+      if (isFirstShown(formState)) await assertOpen(ctx, deps, row)
+      show(ctx, deps, 'form', recordPage(await readSitting(deps, row, reader), formState, reader), formState.status)
     },
     submit: (ctx) =>
       changeOfMeeting(ctx, deps, 'corrected', (tx, id) => correctRecord(tx, id, readForm(recordForm, ctx.state.body))),
   })
   formRoute(router, {
     path: votePath({meetingId: ':id', id: ':item'}),
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const read = await decidedItem(ctx, deps)
-      if (isFirstShown(given)) await assertOpen(ctx, deps, read.sitting.row)
+      if (isFirstShown(formState)) await assertOpen(ctx, deps, read.sitting.row)
       const ballots = await ballotsOf(deps.db, read.resolution.id)
-      const page = voteCorrectionPage({...read, ballots}, given, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+      const page = voteCorrectionPage({...read, ballots}, formState, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       changeOfItem(ctx, deps, 'correction.vote.said', (tx, id, item) =>

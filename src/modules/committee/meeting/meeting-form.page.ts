@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {type Day, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingReplyTable} from '../tables.ts'
 import type {CommitteeRef, MeetingRow} from './meeting.store.ts'
@@ -48,7 +48,11 @@ const numberField: FieldDefinition = {
 
 type New = {committees: CommitteeRef[]; chosen: string | null; number: number | null; recall: MeetingRow | null}
 
-export function newMeetingForm({committees, chosen, number, recall}: New, given: Given, {t, lang}: MeetingReader) {
+export function newMeetingForm(
+  {committees, chosen, number, recall}: New,
+  formState: FormState,
+  {t, lang}: MeetingReader,
+) {
   const last = recall ? lastRecallDay(recall.heldOn, kindOn(recall.committeeKind, recall.heldOn)) : null
   return formPage(
     {
@@ -70,7 +74,7 @@ export function newMeetingForm({committees, chosen, number, recall}: New, given:
       numberField,
       ...placeFields(t),
     ],
-    given,
+    formState,
     t,
     {
       committeeId: chosen ?? '',
@@ -84,7 +88,7 @@ export function newMeetingForm({committees, chosen, number, recall}: New, given:
 
 const above = (row: MeetingRow, t: Translate) => meetingCrumbs(row, t)
 
-export const editMeetingForm = (row: MeetingRow, given: Given, {t, lang}: MeetingReader) =>
+export const editMeetingForm = (row: MeetingRow, formState: FormState, {t, lang}: MeetingReader) =>
   formPage(
     {
       title: t('meeting.edit.title'),
@@ -96,7 +100,7 @@ export const editMeetingForm = (row: MeetingRow, given: Given, {t, lang}: Meetin
       version: row.version,
     },
     [numberField, ...placeFields(t)],
-    given,
+    formState,
     t,
     {
       number: String(row.number),
@@ -108,7 +112,7 @@ export const editMeetingForm = (row: MeetingRow, given: Given, {t, lang}: Meetin
     },
   )
 
-export function noticeFormPage(row: MeetingRow, today: Day, given: Given, {t, lang}: MeetingReader) {
+export function noticeFormPage(row: MeetingRow, today: Day, formState: FormState, {t, lang}: MeetingReader) {
   const law = kindOn(row.committeeKind, row.heldOn)
   return formPage(
     {
@@ -136,13 +140,13 @@ export function noticeFormPage(row: MeetingRow, today: Day, given: Given, {t, la
             } as const,
           ]),
     ],
-    given,
+    formState,
     t,
     {sentOn: formatDay(today, lang, 'numeric')},
   )
 }
 
-export function postponementFormPage(row: MeetingRow, today: Day, given: Given, {t, lang}: MeetingReader) {
+export function postponementFormPage(row: MeetingRow, today: Day, formState: FormState, {t, lang}: MeetingReader) {
   const {noticeDays: days} = kindOn(row.committeeKind, row.heldOn)
   return formPage(
     {
@@ -162,7 +166,7 @@ export function postponementFormPage(row: MeetingRow, today: Day, given: Given, 
       {name: 'sentOn', kind: 'date', label: field('postponeSentOn')},
       urgentReason,
     ],
-    given,
+    formState,
     t,
     {startsAt: row.startsAt, place: row.place ?? '', sentOn: formatDay(today, lang, 'numeric')},
   )
@@ -170,7 +174,7 @@ export function postponementFormPage(row: MeetingRow, today: Day, given: Given, 
 
 type Reply = {row: MeetingRow; seat: Seat; reply: MeetingReplyTable | null; own: boolean}
 
-export function replyFormPage({row, seat, reply, own}: Reply, given: Given, {t}: MeetingReader) {
+export function replyFormPage({row, seat, reply, own}: Reply, formState: FormState, {t}: MeetingReader) {
   const {substitutes} = kindOn(row.committeeKind, row.heldOn)
   return formPage(
     {
@@ -197,13 +201,13 @@ export function replyFormPage({row, seat, reply, own}: Reply, given: Given, {t}:
         ? [{name: 'substitute', kind: 'text', label: field('substitute'), optional: true, max: 240} as const]
         : []),
     ],
-    given,
+    formState,
     t,
     {answer: reply?.answer ?? '', reason: reply?.reason ?? '', substitute: reply?.substitute ?? ''},
   )
 }
 
-export const cancelFormPage = (row: MeetingRow, given: Given, {t}: MeetingReader) =>
+export const cancelFormPage = (row: MeetingRow, formState: FormState, {t}: MeetingReader) =>
   formPage(
     {
       title: t('meeting.cancel.title'),
@@ -216,6 +220,6 @@ export const cancelFormPage = (row: MeetingRow, given: Given, {t}: MeetingReader
       grave: true,
     },
     [{name: 'reason', kind: 'textarea', label: field('cancelReason'), max: 2000}],
-    given,
+    formState,
     t,
   )

@@ -2,7 +2,7 @@
 import {type Ability, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Day, Lang} from '#thai'
-import {type Ctx, changing, type Given, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, wordsFor} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
@@ -45,4 +45,4 @@ export const meetingCrumbs = (row: MeetingRow, t: Translate) => [
   {label: meetingName(row, t), href: meetingPath(row.id)},
 ]
 
-export const isFirstShown = ({values}: Given): boolean => values === null
+export const isFirstShown = ({values}: FormState): boolean => values === null

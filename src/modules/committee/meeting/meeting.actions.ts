@@ -23,24 +23,24 @@ export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 
  * confirmed and the items left undecided.
  * @returns its id
  */
-export async function planMeeting(tx: Tx, given: MeetingInput): Promise<string> {
-  const committee = given.committeeId === null ? undefined : await lockedCommittee(tx.db, given.committeeId)
+export async function planMeeting(tx: Tx, input: MeetingInput): Promise<string> {
+  const committee = input.committeeId === null ? undefined : await lockedCommittee(tx.db, input.committeeId)
   if (!committee || !can(tx.ability, 'keep', 'Committee', committee))
     throw invalidField('committeeId', 'form.choiceRequired')
-  if (committee.closedOn !== null && committee.closedOn <= given.heldOn)
+  if (committee.closedOn !== null && committee.closedOn <= input.heldOn)
     throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
-  const failed = given.recallOf === null ? null : await failedMeeting(tx, given.recallOf, committee.id)
-  const problems = placeProblems(given)
-  if (given.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
-  else if (failed && given.heldOn <= failed.heldOn)
+  const failed = input.recallOf === null ? null : await failedMeeting(tx, input.recallOf, committee.id)
+  const problems = placeProblems(input)
+  if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
+  else if (failed && input.heldOn <= failed.heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.beforeFailed', values: {day: failed.heldOn}}})
-  const year = meetingYearOf(given.heldOn)
-  const number = given.number ?? (await lastNumber(tx.db, committee.id, year)) + 1
+  const year = meetingYearOf(input.heldOn)
+  const number = input.number ?? (await lastNumber(tx.db, committee.id, year)) + 1
   if (await meetingNumbered(tx.db, committee.id, year, number))
     problems.push({field: 'number', message: {key: 'meeting.problem.numberTaken', values: {number, year}}})
   if (problems.length > 0) throw invalid(problems)
   const {id: committeeId, unitId} = committee
-  const planned = {committeeId, unitId, number, year, ...placed(given), state: 'draft', recallOf: failed?.id} as const
+  const planned = {committeeId, unitId, number, year, ...placed(input), state: 'draft', recallOf: failed?.id} as const
   const id = await meetings.add(tx, null, {...planned, announcedBefore: 0, recallStated: 0}, 'planned')
   await firstItems(tx, await meetings.locked(tx, id, null))
   return id
@@ -63,24 +63,24 @@ async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
 /**
  * Possible until the members are called. Afterwards the meeting can only be postponed or called off, and they are told.
  */
-export async function changeMeeting(tx: Tx, id: string, given: MeetingInput): Promise<void> {
-  const row = await meetings.held(tx, id, 'keep', given.version)
+export async function changeMeeting(tx: Tx, id: string, input: MeetingInput): Promise<void> {
+  const row = await meetings.held(tx, id, 'keep', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-  const problems = placeProblems(given)
-  if (given.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
-  const year = meetingYearOf(given.heldOn)
-  const number = given.number ?? row.number
+  const problems = placeProblems(input)
+  if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
+  const year = meetingYearOf(input.heldOn)
+  const number = input.number ?? row.number
   const other = await meetingNumbered(tx.db, row.committeeId, year, number)
   if (other && other.id !== id)
     problems.push({field: 'number', message: {key: 'meeting.problem.numberTaken', values: {number, year}}})
   if (problems.length > 0) throw invalid(problems)
-  await meetings.change(tx, row, {...placed(given), number, year})
+  await meetings.change(tx, row, {...placed(input), number, year})
 }
 
-type Given = {reason: string; version: number}
+type MeetingValues = {reason: string; version: number}
 
 /** Calls a meeting off before it begins. Its items wait for the next one. */
-export async function cancelMeeting(tx: Tx, id: string, {reason, version}: Given): Promise<MeetingTable> {
+export async function cancelMeeting(tx: Tx, id: string, {reason, version}: MeetingValues): Promise<MeetingTable> {
   const row = await meetings.held(tx, id, 'keep', version)
   if (isOver(row)) throw conflict('meeting.problem.over')
   if (row.state === 'open') throw conflict('meeting.problem.goingOn')

@@ -2,7 +2,7 @@ import {canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, panelsOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {copiesOut} from '../agenda/item-copy.store.ts'
@@ -57,7 +57,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${meetingsPath}/new`,
     action: meetingsPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showMeeting(ctx as Ctx, deps))
@@ -67,28 +67,28 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/attendance`, (ctx) => showAttendance(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const row = await keptMeetingOf(ctx, deps)
-      if (isFirstShown(given) && row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-      show(ctx, deps, 'form', editMeetingForm(row, given, meetingReader(ctx, deps)), given.status)
+      if (isFirstShown(formState) && row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
+      show(ctx, deps, 'form', editMeetingForm(row, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       changeOfMeeting(ctx, deps, 'changed', (tx, id) => changeMeeting(tx, id, readForm(meetingForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/notice`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const row = await keptMeetingOf(ctx, deps)
-      if (isFirstShown(given) && row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-      const page = noticeFormPage(row, deps.clock.today(), given, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+      if (isFirstShown(formState) && row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
+      const page = noticeFormPage(row, deps.clock.today(), formState, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       changeOfMeeting(ctx, deps, 'called', (tx, id) => sendNotice(tx, deps, id, readForm(noticeForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/members/:member/reply`,
-    show: (ctx, given) => showReply(ctx, deps, given),
+    show: (ctx, formState) => showReply(ctx, deps, formState),
     submit: (ctx) =>
       changeOfMeeting(ctx, deps, 'answered', (tx, id) =>
         replyToNotice(tx, id, String(ctx.params.member), readForm(replyForm, ctx.state.body)),
@@ -96,12 +96,12 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/postponement`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const row = await keptMeetingOf(ctx, deps)
-      if (isFirstShown(given) && row.state !== 'called')
+      if (isFirstShown(formState) && row.state !== 'called')
         throw conflict(row.state === 'draft' ? 'meeting.problem.notCalled' : 'meeting.problem.over')
-      const page = postponementFormPage(row, deps.clock.today(), given, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+      const page = postponementFormPage(row, deps.clock.today(), formState, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       changeOfMeeting(ctx, deps, 'postponed', (tx, id) =>
@@ -110,10 +110,10 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/cancellation`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const row = await keptMeetingOf(ctx, deps)
-      if (isFirstShown(given) && isOver(row)) throw conflict('meeting.problem.over')
-      show(ctx, deps, 'form', cancelFormPage(row, given, meetingReader(ctx, deps)), given.status)
+      if (isFirstShown(formState) && isOver(row)) throw conflict('meeting.problem.over')
+      show(ctx, deps, 'form', cancelFormPage(row, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       changeOfMeeting(ctx, deps, 'cancelled', async (tx, id) => {
@@ -152,17 +152,17 @@ async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'committee/meeting/index', meetingsPage(read, reader))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reader = meetingReader(ctx, deps)
   const {ability, today} = reader
   const committees = (await committeesFor(deps.db, ability, 'keep')).filter(({closedOn}) => closedOn === null)
   if (!canSome(ability, 'keep', meetingSubject)) throw forbidden()
-  const recallId = idIn(ctx.query.recall ?? given.values?.recallOf)
+  const recallId = idIn(ctx.query.recall ?? formState.values?.recallOf)
   const recall = recallId ? ((await visibleMeeting(deps.db, ability, recallId)) ?? null) : null
   const [only] = committees
   const chosen = recall?.committeeId ?? idIn(ctx.query.committee) ?? (committees.length === 1 && only ? only.id : null)
   const number = chosen ? (await lastNumber(deps.db, chosen, meetingYearOf(today))) + 1 : null
-  show(ctx, deps, 'form', newMeetingForm({committees, chosen, number, recall}, given, reader), given.status)
+  show(ctx, deps, 'form', newMeetingForm({committees, chosen, number, recall}, formState, reader), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -213,7 +213,7 @@ async function showAttendance(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'committee/meeting/attendance', attendanceSheet({row, seats, replies}))
 }
 
-async function showReply(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReply(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await meetingOf(ctx, deps)
   const reader = meetingReader(ctx, deps)
   const seat = (await seatsOn(deps.db, row.committeeId, row.heldOn)).find(({id}) => id === ctx.params.member)
@@ -221,7 +221,7 @@ async function showReply(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const own = seat.accountId !== null && seat.accountId === reader.accountId
   if (!own && !mayKeep(row, reader)) throw forbidden()
   const answered = row.state === 'called' || (row.state === 'ended' && mayKeep(row, reader))
-  if (isFirstShown(given) && !answered) throw conflict('meeting.problem.notAnswered')
+  if (isFirstShown(formState) && !answered) throw conflict('meeting.problem.notAnswered')
   const reply = (await repliesOf(deps.db, row.id)).find(({memberId}) => memberId === seat.id) ?? null
-  show(ctx, deps, 'form', replyFormPage({row, seat, reply, own}, given, reader), given.status)
+  show(ctx, deps, 'form', replyFormPage({row, seat, reply, own}, formState, reader), formState.status)
 }

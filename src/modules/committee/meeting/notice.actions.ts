@@ -25,24 +25,24 @@ import {seatsOn} from './seat.store.ts'
  * Records that the written notice went to every member, which also shows them the agenda.
  * @throws Refusal invalid: dated in the future, or later than the law allows without a reason why it is urgent
  */
-export async function sendNotice(tx: Tx, deps: Deps, id: string, given: NoticeInput): Promise<void> {
-  const row = await meetings.held(tx, id, 'keep', given.version)
+export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeInput): Promise<void> {
+  const row = await meetings.held(tx, id, 'keep', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-  const problems = await noticeProblems(tx, row, given)
+  const problems = await noticeProblems(tx, row, input)
   if (row.heldOn < tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.past'}})
   if (problems.length > 0) throw invalid(problems)
   const sent = {
     state: 'called',
-    noticeSentOn: given.sentOn,
-    noticeLetter: given.letter,
-    urgentReason: given.urgentReason,
-    announcedBefore: given.announcedBefore ? 1 : 0,
-    recallStated: row.recallOf !== null && given.recallStated ? 1 : 0,
+    noticeSentOn: input.sentOn,
+    noticeLetter: input.letter,
+    urgentReason: input.urgentReason,
+    announcedBefore: input.announcedBefore ? 1 : 0,
+    recallStated: row.recallOf !== null && input.recallStated ? 1 : 0,
   } as const
   await meetings.change(tx, row, sent, 'called', {after: {day: row.heldOn}})
   await tellItems(tx.db, id, tx.today)
-  await keepIssued(tx, deps, invitation, id, {on: given.sentOn})
-  await keepIssued(tx, deps, agenda, id, {on: given.sentOn})
+  await keepIssued(tx, deps, invitation, id, {on: input.sentOn})
+  await keepIssued(tx, deps, agenda, id, {on: input.sentOn})
 }
 
 type Notice = Pick<NoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
@@ -74,11 +74,11 @@ async function noticeProblems(
  * @throws Refusal conflict: not called yet, under way or over; invalid: the notice comes later than the law allows
  *   without a reason why it is urgent
  */
-export async function postponeMeeting(tx: Tx, deps: Deps, id: string, given: PostponementInput): Promise<void> {
-  const row = await meetings.held(tx, id, 'keep', given.version)
+export async function postponeMeeting(tx: Tx, deps: Deps, id: string, input: PostponementInput): Promise<void> {
+  const row = await meetings.held(tx, id, 'keep', input.version)
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
-  const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = given
+  const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = input
   if (heldOn < tx.today) throw invalidField('heldOn', 'meeting.problem.past')
   const problems = [
     ...placeProblems({place, electronic: row.electronic === 1}),
@@ -105,7 +105,7 @@ export async function postponeMeeting(tx: Tx, deps: Deps, id: string, given: Pos
 }
 
 /** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */
-export async function replyToNotice(tx: Tx, id: string, memberId: string, given: ReplyInput): Promise<void> {
+export async function replyToNotice(tx: Tx, id: string, memberId: string, input: ReplyInput): Promise<void> {
   const seen = await visibleMeeting(tx.db, tx.ability, id)
   if (!seen) throw notFound()
   const row = await meetings.locked(tx, id, null)
@@ -118,17 +118,17 @@ export async function replyToNotice(tx: Tx, id: string, memberId: string, given:
   if (row.state !== 'called' && !(keeps && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')
   const {substitutes} = kindOn(seen.committeeKind, row.heldOn)
   const problems: Problem[] = []
-  if (given.answer === 'cannot' && given.reason === null)
+  if (input.answer === 'cannot' && input.reason === null)
     problems.push({field: 'reason', message: {key: 'meeting.problem.whyNot'}})
-  if (given.answer === 'substitute' && !substitutes)
+  if (input.answer === 'substitute' && !substitutes)
     problems.push({field: 'answer', message: {key: 'meeting.problem.noSubstitutes'}})
-  else if (given.answer === 'substitute' && given.substitute === null)
+  else if (input.answer === 'substitute' && input.substitute === null)
     problems.push({field: 'substitute', message: {key: 'form.required'}})
   if (problems.length > 0) throw invalid(problems)
   const reply = {
-    answer: given.answer,
-    reason: given.answer === 'attends' ? null : given.reason,
-    substitute: given.answer === 'substitute' ? given.substitute : null,
+    answer: input.answer,
+    reason: input.answer === 'attends' ? null : input.reason,
+    substitute: input.answer === 'substitute' ? input.substitute : null,
   }
   const said = {unitId: row.unitId, after: {name: seat.name}}
   const before = (await repliesOf(tx.db, id)).find((each) => each.memberId === memberId)

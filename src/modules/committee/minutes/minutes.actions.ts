@@ -54,10 +54,10 @@ async function minutesKept(tx: Tx, meetingId: string, version: number | null): P
   return {meeting, row}
 }
 
-export async function editMinutes(tx: Tx, meetingId: string, {version, ...given}: MinutesInput): Promise<void> {
+export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}: MinutesInput): Promise<void> {
   const {row} = await minutesKept(tx, meetingId, version)
-  const document = row.document && JSON.stringify({...JSON.parse(row.document), ...headOfMinutes(given)})
-  await allMinutes.change(tx, row, {...given, document}, 'edited')
+  const document = row.document && JSON.stringify({...JSON.parse(row.document), ...headOfMinutes(input)})
+  await allMinutes.change(tx, row, {...input, document}, 'edited')
 }
 
 /** Changes what the minutes say about one item. @throws Refusal conflict: somebody else has changed it */
@@ -125,12 +125,12 @@ export async function confirmMinutes(
   tx: Tx,
   deps: Deps,
   meetingId: string,
-  {version, corrections, ...given}: ConfirmationInput,
+  {version, corrections, ...input}: ConfirmationInput,
 ): Promise<void> {
   const {meeting, row} = await minutesKept(tx, meetingId, version)
   if (row.state !== 'sent') throw conflict('minutes.problem.notSent')
   if ((await unansweredRemarks(tx.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
-  const at = (await laterMeetings(tx.db, meeting)).find(({id}) => id === given.meetingId)
+  const at = (await laterMeetings(tx.db, meeting)).find(({id}) => id === input.meetingId)
   if (!at) throw invalidField('meetingId', 'form.choiceUnknown')
   const document = row.document ?? JSON.stringify(await wholeMinutes(tx, deps, row))
   const documentHash = hashOfMinutes(document)

@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
-import {confirmButton, formPage, type Given} from '#web'
+import {confirmButton, type FormState, formPage} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
 import {type MeetingReader, mayKeep, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
@@ -120,7 +120,7 @@ const placeOf = ({meeting, form, path}: FormOf, version: number | null, t: Meeti
   ...(version === null ? {} : {version}),
 })
 
-export const minutesFormPage = (meeting: MeetingRow, row: MinutesTable, given: Given, {t}: MeetingReader) =>
+export const minutesFormPage = (meeting: MeetingRow, row: MinutesTable, formState: FormState, {t}: MeetingReader) =>
   formPage(
     placeOf({meeting, form: 'edit', path: 'edit'}, row.version, t),
     [
@@ -129,7 +129,7 @@ export const minutesFormPage = (meeting: MeetingRow, row: MinutesTable, given: G
       {name: 'takenBy', kind: 'text', label: 'minutes.field.takenBy', max: 240},
       {name: 'checkedBy', kind: 'text', label: 'minutes.field.checkedBy', optional: true, max: 240},
     ],
-    given,
+    formState,
     t,
     {
       opening: row.opening ?? '',
@@ -139,16 +139,16 @@ export const minutesFormPage = (meeting: MeetingRow, row: MinutesTable, given: G
     },
   )
 
-export const discussionPage = (meeting: MeetingRow, item: AgendaItemTable, given: Given, {t}: MeetingReader) =>
+export const discussionPage = (meeting: MeetingRow, item: AgendaItemTable, formState: FormState, {t}: MeetingReader) =>
   formPage(
     placeOf({meeting, form: 'discussion', path: `items/${item.id}`}, item.version, t, item.title),
     [{name: 'discussion', kind: 'textarea', label: 'minutes.field.discussion', optional: true, max: 60_000, rows: 16}],
-    given,
+    formState,
     t,
     {discussion: item.discussion ?? ''},
   )
 
-export const remarkPage = (meeting: MeetingRow, document: MinutesDocument, given: Given, {t}: MeetingReader) =>
+export const remarkPage = (meeting: MeetingRow, document: MinutesDocument, formState: FormState, {t}: MeetingReader) =>
   formPage(
     placeOf({meeting, form: 'remark', path: 'remarks'}, null, t),
     [
@@ -162,21 +162,21 @@ export const remarkPage = (meeting: MeetingRow, document: MinutesDocument, given
       },
       {name: 'text', kind: 'textarea', label: 'minutes.field.text', max: 8000, rows: 6},
     ],
-    given,
+    formState,
     t,
   )
 
-export const answerPage = (meeting: MeetingRow, comment: Comment, given: Given, {t}: MeetingReader) =>
+export const answerPage = (meeting: MeetingRow, comment: Comment, formState: FormState, {t}: MeetingReader) =>
   formPage(
     placeOf({meeting, form: 'answer', path: `remarks/${comment.id}/answer`}, comment.version, t, comment.text),
     [{name: 'answer', kind: 'textarea', label: 'minutes.field.answer', max: 8000, rows: 4}],
-    given,
+    formState,
     t,
   )
 
 export function confirmationPage(
   {meeting, minutes, later}: {meeting: MeetingRow; minutes: MinutesTable; later: MeetingTable[]},
-  given: Given,
+  formState: FormState,
   {t}: MeetingReader,
 ) {
   return formPage(
@@ -202,7 +202,7 @@ export function confirmationPage(
         rows: 6,
       },
     ],
-    given,
+    formState,
     t,
     {meetingId: later[0]?.id ?? '', corrections: ''},
   )

@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {visibleItem} from '../agenda/agenda-item.store.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
@@ -45,16 +45,16 @@ export function minutesRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${base}/sending`, (ctx) => change(ctx, deps, 'sent', (tx, id) => sendMinutes(tx, deps, id)))
   formRoute(router, {
     path: `${base}/edit`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const {meeting, minutes} = await keptOf(ctx, deps)
-      show(ctx, deps, 'form', minutesFormPage(meeting, minutes, given, meetingReader(ctx, deps)), given.status)
+      show(ctx, deps, 'form', minutesFormPage(meeting, minutes, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'edited', (tx, id) => editMinutes(tx, id, readForm(minutesForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/items/:item`,
-    show: (ctx, given) => showDiscussion(ctx, deps, given),
+    show: (ctx, formState) => showDiscussion(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'edited', (tx, id) =>
         editDiscussion(tx, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body)),
@@ -62,13 +62,13 @@ export function minutesRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${base}/remarks`,
-    show: (ctx, given) => showRemark(ctx, deps, given),
+    show: (ctx, formState) => showRemark(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'remarked', (tx, id) => commentOnMinutes(tx, id, readForm(commentForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/remarks/:remark/answer`,
-    show: (ctx, given) => showAnswer(ctx, deps, given),
+    show: (ctx, formState) => showAnswer(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'answered', (tx, id) =>
         answerRemark(tx, id, String(ctx.params.remark), readForm(answerForm, ctx.state.body)),
@@ -76,7 +76,7 @@ export function minutesRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${base}/confirmation`,
-    show: (ctx, given) => showConfirmation(ctx, deps, given),
+    show: (ctx, formState) => showConfirmation(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'confirmed', (tx, id) =>
         confirmMinutes(tx, deps, id, readForm(confirmationForm, ctx.state.body)),
@@ -147,31 +147,31 @@ async function keptOf(ctx: Ctx, deps: Deps) {
   return {meeting, minutes}
 }
 
-async function showDiscussion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showDiscussion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {meeting} = await keptOf(ctx, deps)
   const item = await visibleItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item))
   if (!item) throw notFound()
-  show(ctx, deps, 'form', discussionPage(meeting, item, given, meetingReader(ctx, deps)), given.status)
+  show(ctx, deps, 'form', discussionPage(meeting, item, formState, meetingReader(ctx, deps)), formState.status)
 }
 
-async function showRemark(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showRemark(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {meeting, minutes, document} = await readMinutes(ctx, deps)
   if (!can(ctx.state.caller.ability, 'comment', minutesSubject, minutes)) throw forbidden()
-  show(ctx, deps, 'form', remarkPage(meeting, document, given, meetingReader(ctx, deps)), given.status)
+  show(ctx, deps, 'form', remarkPage(meeting, document, formState, meetingReader(ctx, deps)), formState.status)
 }
 
-async function showAnswer(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   await keptOf(ctx, deps)
   const {meeting, comments} = await readMinutes(ctx, deps)
   const remark = comments.find(({id}) => id === ctx.params.remark)
   if (!remark) throw notFound()
-  show(ctx, deps, 'form', answerPage(meeting, remark, given, meetingReader(ctx, deps)), given.status)
+  show(ctx, deps, 'form', answerPage(meeting, remark, formState, meetingReader(ctx, deps)), formState.status)
 }
 
-async function showConfirmation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showConfirmation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {meeting, minutes} = await keptOf(ctx, deps)
   const later = await laterMeetings(deps.db, meeting)
   if (later.length === 0) throw conflict('minutes.problem.noLaterMeeting')
-  const page = confirmationPage({meeting, minutes, later}, given, meetingReader(ctx, deps))
-  show(ctx, deps, 'form', page, given.status)
+  const page = confirmationPage({meeting, minutes, later}, formState, meetingReader(ctx, deps))
+  show(ctx, deps, 'form', page, formState.status)
 }

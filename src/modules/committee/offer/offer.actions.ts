@@ -40,13 +40,13 @@ export function kindFor(
  * @throws Refusal not-found; invalid at `ids`: he may not offer the record, or the committee has it already; at
  * `committeeId`
  */
-export async function offerRecords(tx: Tx, deps: Deps, given: OfferInput): Promise<void> {
-  const {subject, ids, note} = given
+export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promise<void> {
+  const {subject, ids, note} = input
   const kind = kindFor(deps, tx, subject)
   const offers = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, {ids})
   const [first] = offers
   if (!first || offers.length < ids.length) throw invalidField('ids', 'offer.problem.gone')
-  const committee = (await committeesOfProvince(tx.db, first.unitId)).find(({id}) => id === given.committeeId)
+  const committee = (await committeesOfProvince(tx.db, first.unitId)).find(({id}) => id === input.committeeId)
   if (!committee) throw invalidField('committeeId', 'form.choiceRequired')
   // two people offering the same record at once take turns
   await lockedCommittee(tx.db, committee.id)
@@ -79,7 +79,7 @@ export async function offerRecords(tx: Tx, deps: Deps, given: OfferInput): Promi
       secrecy: secret ? 'secret' : 'open',
       concerned: JSON.stringify(await kind.concerned(tx.db, subjectId)),
       note,
-      withFiles: kind.sharesFiles && given.withFiles ? 1 : null,
+      withFiles: kind.sharesFiles && input.withFiles ? 1 : null,
       state: 'waiting',
     } as const
     await allOffers.add(tx, row, 'made', {subject, unitId, after: {name: committee.name}})

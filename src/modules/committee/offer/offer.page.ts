@@ -1,5 +1,5 @@
 import type {Offer, OfferKind} from '#services/agenda-offers'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {parts} from '../agenda/agenda-item.ts'
 import type {CommitteeRef, MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingsPath} from '../meeting/meeting.ts'
@@ -48,7 +48,7 @@ export type Offering = {
 }
 
 /** `/meetings/offers/new`: the form by which other departments put records before a committee. */
-export function offeringPage(of: Offering, given: Given, reader: MeetingReader) {
+export function offeringPage(of: Offering, formState: FormState, reader: MeetingReader) {
   const {t} = reader
   const {subject, kind, kinds, offers, id, committees, back} = of
   const fields: FieldDefinition[] = [
@@ -95,7 +95,7 @@ export function offeringPage(of: Offering, given: Given, reader: MeetingReader) 
     hidden: [{name: 'subject', value: subject}],
   }
   return {
-    ...formPage(place, fields, given, t, {ids: id === null ? [] : [id], withFiles: 'yes'}),
+    ...formPage(place, fields, formState, t, {ids: id === null ? [] : [id], withFiles: 'yes'}),
     tabsLabel: t('offer.make.title'),
     tabs: (kinds.length > 1 ? kinds : []).map(([name, {label}]) => ({
       label: t(label),
@@ -119,7 +119,12 @@ const placeOf = (offer: OfferRow, form: 'placing' | 'refusal', reader: MeetingRe
   version: offer.version,
 })
 
-export function placingPage(offer: OfferRow, meetings: readonly MeetingRow[], given: Given, reader: MeetingReader) {
+export function placingPage(
+  offer: OfferRow,
+  meetings: readonly MeetingRow[],
+  formState: FormState,
+  reader: MeetingReader,
+) {
   const {t} = reader
   const names = concernedIn(offer).map(({name}) => name)
   const [next] = meetings
@@ -141,13 +146,13 @@ export function placingPage(offer: OfferRow, meetings: readonly MeetingRow[], gi
       options: parts.map((value) => ({value, label: `${value} ${t(`agenda.part.${value}`)}`})),
     },
   ]
-  return formPage(placeOf(offer, 'placing', reader), fields, given, t, {meetingId: next?.id ?? '', part: '4'})
+  return formPage(placeOf(offer, 'placing', reader), fields, formState, t, {meetingId: next?.id ?? '', part: '4'})
 }
 
-export const refusalPage = (offer: OfferRow, given: Given, reader: MeetingReader) =>
+export const refusalPage = (offer: OfferRow, formState: FormState, reader: MeetingReader) =>
   formPage(
     placeOf(offer, 'refusal', reader),
     [{name: 'reason', kind: 'textarea', label: 'offer.field.reason', max: 2000}],
-    given,
+    formState,
     reader.t,
   )

@@ -1,6 +1,6 @@
 import {canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {unlessConcerned} from '../agenda/agenda-item.routes.ts'
 import {itemPath} from '../agenda/agenda-item.ts'
@@ -21,12 +21,12 @@ export function offerRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${offersPath}/new`,
     action: offersPath,
-    show: (ctx, given) => showOffering(ctx, deps, given),
+    show: (ctx, formState) => showOffering(ctx, deps, formState),
     submit: (ctx) => submitOffering(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/placing`,
-    show: (ctx, given) => showPlacing(ctx, deps, given),
+    show: (ctx, formState) => showPlacing(ctx, deps, formState),
     submit: async (ctx) => {
       assertKeeper(ctx)
       const location = await transact(deps, callerOf(ctx), async (tx) =>
@@ -37,13 +37,13 @@ export function offerRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/refusal`,
-    show: async (ctx, given) =>
+    show: async (ctx, formState) =>
       show(
         ctx,
         deps,
         'form',
-        refusalPage(await offerOf(ctx, deps, given), given, meetingReader(ctx, deps)),
-        given.status,
+        refusalPage(await offerOf(ctx, deps, formState), formState, meetingReader(ctx, deps)),
+        formState.status,
       ),
     submit: async (ctx) => {
       assertKeeper(ctx)
@@ -80,33 +80,33 @@ async function showOffers(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** @throws Refusal not-found; conflict when a refused form is shown again and somebody has dealt with the offer */
-async function offerOf(ctx: Ctx, deps: Deps, given: Given): Promise<OfferRow> {
+async function offerOf(ctx: Ctx, deps: Deps, formState: FormState): Promise<OfferRow> {
   const row = (await offersOfCaller(ctx, deps)).find(({id}) => id === ctx.params.offer)
-  if (!row) throw isFirstShown(given) ? notFound() : conflict('offer.problem.dealtWith')
+  if (!row) throw isFirstShown(formState) ? notFound() : conflict('offer.problem.dealtWith')
   return row
 }
 
-async function showPlacing(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const offer = await offerOf(ctx, deps, given)
+async function showPlacing(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const offer = await offerOf(ctx, deps, formState)
   const reader = meetingReader(ctx, deps)
   const next = await nextMeetings(deps.db, reader.ability, reader.today, mostMeetings)
   const meetings = next.filter(({committeeId}) => committeeId === offer.committeeId)
-  if (isFirstShown(given) && meetings.length === 0) throw conflict('offer.problem.noMeeting')
-  show(ctx, deps, 'form', placingPage(offer, meetings, given, reader), given.status)
+  if (isFirstShown(formState) && meetings.length === 0) throw conflict('offer.problem.noMeeting')
+  show(ctx, deps, 'form', placingPage(offer, meetings, formState, reader), formState.status)
 }
 
-async function showOffering(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showOffering(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const kinds = [...offerKinds(deps.modules)].filter(([, each]) => each.may(ability))
   const asked = queryOf(ctx)
-  const subject = String(given.values?.subject ?? asked.subject ?? kinds[0]?.[0] ?? '')
+  const subject = String(formState.values?.subject ?? asked.subject ?? kinds[0]?.[0] ?? '')
   if (kinds.length === 0) throw forbidden()
   const kind = kindFor(deps, ctx.state.caller, subject)
   const id = asked.id && idPattern.test(asked.id) ? asked.id : null
   const named = id === null ? [] : await kind.offers(deps, ability, {ids: [id]})
   if (id !== null && named.length === 0) throw notFound()
   // what was ticked stays in a refused form, also if it is not among those offered unasked
-  const ids = [given.values?.ids ?? []].flat().map(String).slice(0, mostOffered)
+  const ids = [formState.values?.ids ?? []].flat().map(String).slice(0, mostOffered)
   const ticked = ids.length === 0 ? [] : await kind.offers(deps, ability, {ids})
   const all = [...named, ...ticked, ...(await kind.offers(deps, ability, {most: mostOffered}))]
   const offers = [...new Map(all.map((each) => [each.id, each])).values()]
@@ -120,20 +120,20 @@ async function showOffering(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     committees: first ? await committeesOfProvince(deps.db, first.unitId) : [],
     back: id === null ? '/' : recordPath(deps, {subject, subjectId: id}),
   }
-  const page = offeringPage(read, given, meetingReader(ctx, deps))
-  show(ctx, deps, 'committee/offer/new', page, given.status)
+  const page = offeringPage(read, formState, meetingReader(ctx, deps))
+  show(ctx, deps, 'committee/offer/new', page, formState.status)
 }
 
 async function submitOffering(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ability} = ctx.state.caller
   if (![...offerKinds(deps.modules).values()].some((kind) => kind.may(ability))) throw forbidden()
-  const given = readForm(offerForm, ctx.state.body)
+  const input = readForm(offerForm, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await offerRecords(tx, deps, given)
-    const [only] = given.ids.length === 1 ? given.ids : []
+    await offerRecords(tx, deps, input)
+    const [only] = input.ids.length === 1 ? input.ids : []
     return only
-      ? recordPath(deps, {subject: given.subject, subjectId: only})
-      : `${offersPath}/new?subject=${given.subject}`
+      ? recordPath(deps, {subject: input.subject, subjectId: only})
+      : `${offersPath}/new?subject=${input.subject}`
   })
-  return {location, said: {key: 'offer.said.made', values: {count: given.ids.length}}, created: true}
+  return {location, said: {key: 'offer.said.made', values: {count: input.ids.length}}, created: true}
 }

@@ -10,7 +10,7 @@ export async function recordLetter(
   tx: Tx,
   projectId: string,
   visitId: string | null,
-  {version: _, ...given}: LetterInput,
+  {version: _, ...input}: LetterInput,
 ): Promise<void> {
   const {unitId} = await projectKept(tx, projectId)
   if (visitId !== null) {
@@ -19,7 +19,7 @@ export async function recordLetter(
     const sent = await lettersOf(tx.db, [projectId])
     if (sent.some((letter) => letter.visitId === visitId)) throw conflict('oversight.problem.toldAlready')
   }
-  await letters.add(tx, {...given, projectId, visitId}, visitId === null ? 'advised' : 'notified', {unitId})
+  await letters.add(tx, {...input, projectId, visitId}, visitId === null ? 'advised' : 'notified', {unitId})
 }
 
 async function letterKept(tx: Tx, projectId: string, id: string, version: number) {

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import type {PageReader} from '../committee/committees.page.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {addressees} from './letter.ts'
@@ -22,7 +22,7 @@ export function addresseeName(addressee: Addressee, {agency}: {agency: string}, 
  */
 export function letterFormPage(
   of: Of & {letter: OversightLetterTable | null; visitId: string | null},
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const {project, letter, visitId} = of
@@ -37,22 +37,22 @@ export function letterFormPage(
     const {addressee, sentOn, text, version} = letter
     const place = {...placeOf(of, 'letterChange', `letters/${letter.id}`, reader), version}
     const day = formatDay(sentOn, reader.lang, 'numeric')
-    return formPage(place, fields, given, reader.t, {addressee, letter: letter.letter, sentOn: day, text})
+    return formPage(place, fields, formState, reader.t, {addressee, letter: letter.letter, sentOn: day, text})
   }
   const place = visitId
     ? placeOf(of, 'notice', `visits/${visitId}/notice`, reader)
     : placeOf(of, 'advice', 'advice', reader)
-  return formPage(place, fields, given, reader.t, visitId ? {} : {addressee: 'agency'})
+  return formPage(place, fields, formState, reader.t, visitId ? {} : {addressee: 'agency'})
 }
 
-export function answerFormPage(of: Of & {letter: OversightLetterTable}, given: Given, reader: PageReader) {
+export function answerFormPage(of: Of & {letter: OversightLetterTable}, formState: FormState, reader: PageReader) {
   const {id, version, answeredOn, answerLetter, answer} = of.letter
   const fields = [
     field('answeredOn', 'date'),
     field('answerLetter', 'text', {optional: true, max: 255}),
     field('answer', 'textarea', {max: 20_000, rows: 8}),
   ]
-  return formPage({...placeOf(of, 'answer', `letters/${id}/answer`, reader), version}, fields, given, reader.t, {
+  return formPage({...placeOf(of, 'answer', `letters/${id}/answer`, reader), version}, fields, formState, reader.t, {
     answeredOn: answeredOn ? formatDay(answeredOn, reader.lang, 'numeric') : '',
     answerLetter: answerLetter ?? '',
     answer: answer ?? '',

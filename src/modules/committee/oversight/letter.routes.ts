@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {readerOf} from '../committee/committee.routes.ts'
 import {changeLetter, recordAnswer, recordLetter} from './letter.actions.ts'
@@ -17,38 +17,38 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   for (const path of [`${one}/advice`, `${one}/visits/:visit/notice`])
     formRoute(router, {
       path,
-      show: (ctx, given) => showLetter(ctx, deps, given),
+      show: (ctx, formState) => showLetter(ctx, deps, formState),
       submit: async (ctx) => {
         const {visit} = await placeOfLetter(ctx, deps)
-        const given = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
+        const input = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
         return changeOfProject(ctx, deps, visit ? 'notified' : 'advised', (tx, id) =>
-          recordLetter(tx, id, visit?.id ?? null, given),
+          recordLetter(tx, id, visit?.id ?? null, input),
         )
       },
     })
   formRoute(router, {
     path: `${one}/letters/:letter`,
-    show: (ctx, given) => showLetter(ctx, deps, given),
+    show: (ctx, formState) => showLetter(ctx, deps, formState),
     submit: async (ctx) => {
       const {letter, visit} = await writtenLetter(ctx, deps)
-      const given = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
+      const input = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
       return changeOfProject(ctx, deps, 'letterChanged', (tx, projectId) =>
-        changeLetter(tx, {projectId, id: letter.id}, given),
+        changeLetter(tx, {projectId, id: letter.id}, input),
       )
     },
   })
   formRoute(router, {
     path: `${one}/letters/:letter/answer`,
-    show: async (ctx, given) => {
-      const page = answerFormPage(await writtenLetter(ctx, deps), given, readerOf(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+    show: async (ctx, formState) => {
+      const page = answerFormPage(await writtenLetter(ctx, deps), formState, readerOf(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: async (ctx) => {
       const {letter} = await writtenLetter(ctx, deps)
       const days = {today: deps.clock.today(), notBefore: letter.sentOn}
-      const given = readForm(answerForm(days), ctx.state.body)
+      const input = readForm(answerForm(days), ctx.state.body)
       return changeOfProject(ctx, deps, 'answered', (tx, projectId) =>
-        recordAnswer(tx, {projectId, id: letter.id}, given),
+        recordAnswer(tx, {projectId, id: letter.id}, input),
       )
     },
   })
@@ -75,8 +75,8 @@ async function writtenLetter(ctx: Ctx, deps: Deps) {
   return {...of, letter}
 }
 
-async function showLetter(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showLetter(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {visit, ...of} = await placeOfLetter(ctx, deps)
-  const page = letterFormPage({...of, visitId: visit?.id ?? null}, given, readerOf(ctx, deps))
-  show(ctx, deps, 'form', page, given.status)
+  const page = letterFormPage({...of, visitId: visit?.id ?? null}, formState, readerOf(ctx, deps))
+  show(ctx, deps, 'form', page, formState.status)
 }

@@ -1,6 +1,6 @@
 import {acceptedFiles} from '#lib/file-kinds'
 import {formatBaht, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {committeePath, committeesPath} from '../committee/committee.ts'
 import type {PageReader} from '../committee/committees.page.ts'
 import type {CommitteeTable} from '../tables.ts'
@@ -28,7 +28,7 @@ const projectFields = [
 ]
 
 /** Adds a project to the plan of `year`. */
-export function choiceForm(committee: CommitteeTable, year: number, given: Given, reader: PageReader) {
+export function choiceForm(committee: CommitteeTable, year: number, formState: FormState, reader: PageReader) {
   const {t} = reader
   const back = yearPath(committee.id, year)
   const place = {
@@ -39,7 +39,7 @@ export function choiceForm(committee: CommitteeTable, year: number, given: Given
     action: planPath(committee.id),
     back,
   }
-  return formPage(place, projectFields, given, t, {fiscalYear: String(year)})
+  return formPage(place, projectFields, formState, t, {fiscalYear: String(year)})
 }
 
 type Of = {committee: CommitteeTable; project: OversightProjectTable}
@@ -62,9 +62,9 @@ export function placeOf({committee, project}: Of, form: string, action: string, 
   }
 }
 
-export function changeForm(of: Of, given: Given, reader: PageReader) {
+export function changeForm(of: Of, formState: FormState, reader: PageReader) {
   const {fiscalYear, name, agency, budgetSource, budget, reason, version} = of.project
-  return formPage({...placeOf(of, 'change', 'edit', reader), version}, projectFields, given, reader.t, {
+  return formPage({...placeOf(of, 'change', 'edit', reader), version}, projectFields, formState, reader.t, {
     fiscalYear: String(fiscalYear),
     name,
     agency,
@@ -77,7 +77,7 @@ export function changeForm(of: Of, given: Given, reader: PageReader) {
 /** `members`: the names that can be ticked. `visit`: the one to be corrected, null for a new one. */
 export function visitFormPage(
   of: Of & {members: readonly string[]; visit: OversightVisitTable | null},
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const {members, visit} = of
@@ -92,10 +92,10 @@ export function visitFormPage(
     }),
     field('pictures', 'file', {optional: true, multiple: true, accept: acceptedFiles()}),
   ]
-  if (visit === null) return formPage(placeOf(of, 'visit', 'visits', reader), fields, given, reader.t)
+  if (visit === null) return formPage(placeOf(of, 'visit', 'visits', reader), fields, formState, reader.t)
   const went = namesIn(visit.visitors)
   const place = {...placeOf(of, 'visitChange', `visits/${visit.id}`, reader), version: visit.version}
-  return formPage(place, fields, given, reader.t, {
+  return formPage(place, fields, formState, reader.t, {
     visitedOn: formatDay(visit.visitedOn, reader.lang, 'numeric'),
     members: went.filter((name) => members.includes(name)),
     others: went.filter((name) => !members.includes(name)).join('\n'),

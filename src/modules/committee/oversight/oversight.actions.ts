@@ -14,11 +14,11 @@ import type {OversightProjectTable} from './tables.ts'
 export async function chooseProject(
   tx: Tx,
   committeeId: string,
-  {version: _, ...given}: ProjectInput,
+  {version: _, ...input}: ProjectInput,
 ): Promise<string> {
   const committee = await committeeKept(tx, committeeId)
   if (!oversees(committee)) throw notFound()
-  return projects.add(tx, 'keep', {...given, committeeId, unitId: committee.unitId}, 'project-chosen')
+  return projects.add(tx, 'keep', {...input, committeeId, unitId: committee.unitId}, 'project-chosen')
 }
 
 /**
@@ -42,11 +42,11 @@ export async function changeProject(tx: Tx, id: string, {version, ...changes}: P
 export async function recordVisit(
   tx: Tx,
   projectId: string,
-  given: VisitInput,
+  input: VisitInput,
   pictures: readonly Upload[],
 ): Promise<void> {
   const {committeeId, unitId} = await projectKept(tx, projectId)
-  const id = await visits.add(tx, {...visitOf(given), projectId, committeeId, unitId}, 'visited')
+  const id = await visits.add(tx, {...visitOf(input), projectId, committeeId, unitId}, 'visited')
   await addPictures(tx, {id, unitId}, pictures)
 }
 
@@ -55,14 +55,14 @@ export async function changeVisit(
   tx: Tx,
   projectId: string,
   id: string,
-  given: VisitInput,
+  input: VisitInput,
   pictures: readonly Upload[],
 ): Promise<void> {
   await projectKept(tx, projectId)
   const row = (await visitsOf(tx.db, tx.ability, [projectId])).find((visit) => visit.id === id)
   if (!row) throw notFound()
-  assertUnchanged(row, given.version)
-  await visits.change(tx, row, visitOf(given), 'visit-changed')
+  assertUnchanged(row, input.version)
+  await visits.change(tx, row, visitOf(input), 'visit-changed')
   await addPictures(tx, row, pictures)
 }
 

@@ -4,7 +4,7 @@ import {showDocument} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, callerOf, changing, type Done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {committeeOf, readerOf} from '../committee/committee.routes.ts'
 import {committees} from '../committee/committee.store.ts'
@@ -29,11 +29,11 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${plan}/new`,
     action: plan,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const committee = await overseerOf(ctx, deps)
       const reader = readerOf(ctx, deps)
       if (!keepsWork(committee, reader)) throw forbidden()
-      show(ctx, deps, 'form', choiceForm(committee, yearAsked(ctx, deps), given, reader), given.status)
+      show(ctx, deps, 'form', choiceForm(committee, yearAsked(ctx, deps), formState, reader), formState.status)
     },
     submit: (ctx) => submitChoice(ctx, deps),
   })
@@ -41,9 +41,9 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showProject(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: async (ctx, given) => {
-      const page = changeForm(await keptProjectOf(ctx, deps), given, readerOf(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+    show: async (ctx, formState) => {
+      const page = changeForm(await keptProjectOf(ctx, deps), formState, readerOf(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       changeOfProject(ctx, deps, 'changed', (tx, id) => changeProject(tx, id, readForm(projectForm, ctx.state.body))),
@@ -51,20 +51,20 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/visits/new`,
     action: `${one}/visits`,
-    show: (ctx, given) => showVisit(ctx, deps, given),
+    show: (ctx, formState) => showVisit(ctx, deps, formState),
     submit: async (ctx) => {
-      const given = await visitGiven(ctx, deps)
-      return changeOfProject(ctx, deps, 'visited', (tx, id) => recordVisit(tx, id, given, picturesOf(ctx)))
+      const input = await visitInput(ctx, deps)
+      return changeOfProject(ctx, deps, 'visited', (tx, id) => recordVisit(tx, id, input, picturesOf(ctx)))
     },
   })
   formRoute(router, {
     path: `${one}/visits/:visit`,
-    show: (ctx, given) => showVisit(ctx, deps, given),
+    show: (ctx, formState) => showVisit(ctx, deps, formState),
     submit: async (ctx) => {
-      const given = await visitGiven(ctx, deps)
+      const input = await visitInput(ctx, deps)
       const {visit} = ctx.params
       return changeOfProject(ctx, deps, 'visitChanged', (tx, id) =>
-        changeVisit(tx, id, String(visit), given, picturesOf(ctx)),
+        changeVisit(tx, id, String(visit), input, picturesOf(ctx)),
       )
     },
   })
@@ -169,17 +169,17 @@ async function namesOf(deps: Deps, committeeId: string): Promise<string[]> {
   return [...new Set(members.flatMap(({name}) => name ?? []))]
 }
 
-async function visitGiven(ctx: Ctx, deps: Deps) {
+async function visitInput(ctx: Ctx, deps: Deps) {
   const {committee} = await keptProjectOf(ctx, deps)
   return readForm(visitForm(await namesOf(deps, committee.id), deps.clock.today()), ctx.state.body)
 }
 
-async function showVisit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showVisit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const of = await keptProjectOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   const {visit: id} = ctx.params
   const visit = id ? (await visitsOf(deps.db, reader.ability, [of.project.id])).find((each) => each.id === id) : null
   if (visit === undefined) throw notFound()
-  const page = visitFormPage({...of, members: await namesOf(deps, of.committee.id), visit}, given, reader)
-  show(ctx, deps, 'form', page, given.status)
+  const page = visitFormPage({...of, members: await namesOf(deps, of.committee.id), visit}, formState, reader)
+  show(ctx, deps, 'form', page, formState.status)
 }

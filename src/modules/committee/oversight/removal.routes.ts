@@ -14,12 +14,12 @@ const one = projectPath(':id')
 export function removalRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/removal`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const of = await keptProjectOf(ctx, deps)
       const reader = readerOf(ctx, deps)
       const place = {...placeOf(of, 'removal', 'removal', reader), version: of.project.version}
       const fields = [{name: 'reason', kind: 'textarea', label: 'oversight.removal.reason', max: 2000}] as const
-      show(ctx, deps, 'form', formPage(place, fields, given, reader.t), given.status)
+      show(ctx, deps, 'form', formPage(place, fields, formState, reader.t), formState.status)
     },
     submit: async (ctx) => {
       const {committee} = await keptProjectOf(ctx, deps)

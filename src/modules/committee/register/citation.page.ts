@@ -1,4 +1,4 @@
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import type {Citable} from './citation.store.ts'
 import {citedWords} from './citation.ts'
@@ -12,7 +12,7 @@ type Read = {
   searches: boolean
 }
 
-export function citationPage({order, found, text, searches}: Read, given: Given, {t}: MeetingReader) {
+export function citationPage({order, found, text, searches}: Read, formState: FormState, {t}: MeetingReader) {
   const path = citationPath(order.id)
   const back = `/personnel/orders/${order.id}`
   const place = {
@@ -33,9 +33,15 @@ export function citationPage({order, found, text, searches}: Read, given: Given,
     {value: '', label: t('resolutions.cite.none')},
   ]
   return {
-    ...formPage(place, [{name: 'resolutionId', kind: 'radios', label: 'resolutions.cite.field', options}], given, t, {
-      resolutionId: order.resolutionId ?? found[0]?.id ?? '',
-    }),
+    ...formPage(
+      place,
+      [{name: 'resolutionId', kind: 'radios', label: 'resolutions.cite.field', options}],
+      formState,
+      t,
+      {
+        resolutionId: order.resolutionId ?? found[0]?.id ?? '',
+      },
+    ),
     search: searches
       ? {
           action: path,

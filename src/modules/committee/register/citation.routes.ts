@@ -3,7 +3,7 @@
 import {canSome, type Deps, transact} from '#core'
 import {idPattern, invalidField, notFound} from '#lib'
 import {citeResolution, draftToCite} from '#modules/personnel'
-import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {meetingReader} from '../meeting/meeting-reading.ts'
 import {citationPage} from './citation.page.ts'
@@ -16,7 +16,7 @@ const atOnce = 20
 export function citationRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: citationPath(':order'),
-    show: (ctx, given) => showCitation(ctx, deps, given),
+    show: (ctx, formState) => showCitation(ctx, deps, formState),
     submit: (ctx) => submitCitation(ctx, deps),
   })
 }
@@ -28,13 +28,19 @@ async function draftAsked(ctx: Ctx, deps: Deps) {
   return order
 }
 
-async function showCitation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCitation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const order = await draftAsked(ctx, deps)
   const reader = meetingReader(ctx, deps)
   const text = (queryOf(ctx).q ?? '').trim().slice(0, 200)
   const found = await citableResolutions(deps.db, reader.ability, {orderId: order.id, text, most: atOnce})
   const searches = canSome(reader.ability, 'read', 'Resolution')
-  show(ctx, deps, 'committee/register/cite', citationPage({order, found, text, searches}, given, reader), given.status)
+  show(
+    ctx,
+    deps,
+    'committee/register/cite',
+    citationPage({order, found, text, searches}, formState, reader),
+    formState.status,
+  )
 }
 
 async function submitCitation(ctx: Ctx, deps: Deps): Promise<Done> {

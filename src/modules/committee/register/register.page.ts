@@ -1,5 +1,5 @@
 import {can, canSome, type Translate} from '#core'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {itemKinds, itemPath} from '../agenda/agenda-item.ts'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import {decidedIn} from '../resolution/decided.ts'
@@ -110,7 +110,7 @@ export function tasksPage(rows: TaskRow[], {ability, today, t}: MeetingReader) {
   }
 }
 
-export const donePage = (row: TaskRow, given: Given, {t}: MeetingReader) =>
+export const donePage = (row: TaskRow, formState: FormState, {t}: MeetingReader) =>
   formPage(
     {
       title: t('resolutions.done.title'),
@@ -125,6 +125,6 @@ export const donePage = (row: TaskRow, given: Given, {t}: MeetingReader) =>
       {name: 'doneOn', kind: 'date', label: 'resolutions.field.doneOn'},
       {name: 'outcome', kind: 'textarea', label: 'resolutions.field.outcome', max: 8000, rows: 4},
     ],
-    given,
+    formState,
     t,
   )

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {type Ctx, callerOf, type FormState, formRoute, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {itemKinds} from '../agenda/agenda-item.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
@@ -18,7 +18,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
   router.get(tasksPath, (ctx) => showTasks(ctx as Ctx, deps))
   formRoute(router, {
     path: taskPath(':id'),
-    show: (ctx, given) => showDone(ctx, deps, given),
+    show: (ctx, formState) => showDone(ctx, deps, formState),
     submit: async (ctx) => {
       const {id} = await taskOf(ctx, deps)
       await transact(deps, callerOf(ctx), (tx) => recordDone(tx, id, readForm(doneForm, ctx.state.body)))
@@ -66,8 +66,8 @@ async function taskOf(ctx: Ctx, deps: Deps) {
   return row
 }
 
-async function showDone(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showDone(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await taskOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', resolutionSubject, row)) throw forbidden()
-  show(ctx, deps, 'form', donePage(row, given, meetingReader(ctx, deps)), given.status)
+  show(ctx, deps, 'form', donePage(row, formState, meetingReader(ctx, deps)), formState.status)
 }

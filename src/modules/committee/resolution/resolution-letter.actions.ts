@@ -21,11 +21,11 @@ export async function writeLetter(
   tx: Tx,
   deps: Deps,
   resolutionId: string,
-  {reason: _, version: _version, ...given}: LetterInput,
+  {reason: _, version: _version, ...input}: LetterInput,
 ): Promise<void> {
   const {unitId} = await resolutionKept(tx, resolutionId)
-  const id = await letters.add(tx, {...given, resolutionId}, 'letter-written', {unitId})
-  await keepSent(tx, deps, id, given)
+  const id = await letters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
+  await keepSent(tx, deps, id, input)
 }
 
 /**
@@ -37,14 +37,14 @@ export async function changeLetter(
   deps: Deps,
   resolutionId: string,
   id: string,
-  {version, reason, ...given}: LetterInput,
+  {version, reason, ...input}: LetterInput,
 ): Promise<void> {
   const {unitId} = await resolutionKept(tx, resolutionId)
   const row = (await lettersOf(tx.db, resolutionId)).find((each) => each.id === id)
   if (!row) throw notFound()
   assertUnchanged(row, version)
-  await letters.change(tx, row, given, 'letter-changed', {unitId, ...(reason && {reason})})
-  await keepSent(tx, deps, id, {...given, reason})
+  await letters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
+  await keepSent(tx, deps, id, {...input, reason})
 }
 
 type Sent = Pick<LetterInput, 'sentOn'> & {reason?: string | null}

@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {officeNames} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
@@ -31,11 +31,11 @@ const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldD
 /** `letter` null: a new letter to `concerned`, which lists the tasks that the meeting gave him. */
 export function letterFormPage(
   {resolution, tasks, concerned, head, letter}: Of & {letter: ResolutionLetterTable | null},
-  given: Given,
+  formState: FormState,
   {lang, t}: MeetingReader,
 ) {
   const form = letter ? 'change' : 'new'
-  const to = String(given.values?.concerned ?? letter?.concerned ?? concerned)
+  const to = String(formState.values?.concerned ?? letter?.concerned ?? concerned)
   return formPage(
     {
       title: t(`resolutionLetter.${form}.title`),
@@ -58,7 +58,7 @@ export function letterFormPage(
         ? [field('reason', 'textarea', {help: 'resolutionLetter.field.reasonHelp', optional: true, max: 2000, rows: 2})]
         : []),
     ],
-    given,
+    formState,
     t,
     letter
       ? {

@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingReader} from '../meeting/meeting-reading.ts'
@@ -21,14 +21,14 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/new`,
     action: base,
-    show: (ctx, given) => showForm(ctx, deps, given),
-    submit: (ctx) => submit(ctx, deps, 'written', (tx, id, given) => writeLetter(tx, deps, id, given)),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
+    submit: (ctx) => submit(ctx, deps, 'written', (tx, id, input) => writeLetter(tx, deps, id, input)),
   })
   formRoute(router, {
     path: one,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
-      submit(ctx, deps, 'changed', (tx, id, given) => changeLetter(tx, deps, id, String(ctx.params.letter), given)),
+      submit(ctx, deps, 'changed', (tx, id, input) => changeLetter(tx, deps, id, String(ctx.params.letter), input)),
   })
   router.get(`${one}/print`, async (ctx) => {
     const {letter} = await letterOf(ctx as Ctx, deps)
@@ -50,28 +50,28 @@ async function letterOf(ctx: Ctx, deps: Deps) {
   return {resolution, letter}
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {resolution, letter} = await letterOf(ctx, deps)
   const tasks = await tasksOf(deps.db, resolution.id)
   const concerned = (queryOf(ctx).to ?? '').slice(0, 255)
   const unit = concerned === '' ? null : await unitNamed(deps.db, concerned)
   const office = unit?.kind === 'province' ? 'governor' : 'unit-head'
   const head = unit && postOf(office, await officeNames(deps, deps.db, unit.id))
-  const page = letterFormPage({resolution, tasks, letter, concerned, head}, given, meetingReader(ctx, deps))
-  show(ctx, deps, 'form', page, given.status)
+  const page = letterFormPage({resolution, tasks, letter, concerned, head}, formState, meetingReader(ctx, deps))
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 async function submit(
   ctx: Ctx,
   deps: Deps,
   said: string,
-  act: (tx: Tx, id: string, given: LetterInput) => Promise<void>,
+  act: (tx: Tx, id: string, input: LetterInput) => Promise<void>,
 ): Promise<Done> {
   const {resolution} = await letterOf(ctx, deps)
   const {id, itemId, meetingId, resolvedOn} = resolution
-  const given = readForm(letterForm({today: deps.clock.today(), resolvedOn}), ctx.state.body)
+  const input = readForm(letterForm({today: deps.clock.today(), resolvedOn}), ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, id, given)
+    await act(tx, id, input)
     return itemPath({id: itemId, meetingId})
   })
   return {location, said: {key: `resolutionLetter.said.${said}`}}

@@ -19,19 +19,19 @@ import {tallyOf} from './vote.ts'
  * Records how the meeting decided the open item, and closes it.
  * @throws Refusal conflict: no quorum, nobody presides, or the item is not open; invalid: the votes do not add up
  */
-export async function resolve(tx: Tx, meetingId: string, itemId: string, given: VoteInput): Promise<string> {
+export async function resolve(tx: Tx, meetingId: string, itemId: string, input: VoteInput): Promise<string> {
   const {row, room, item, recusals} = await openItemOf(tx, meetingId, itemId)
   assertQuorum(room, recusals)
   const quorum = quorumIn(room, recusals)
   const there = takingPart(room, recusals)
   const present = there.map(({id}) => id)
-  const counted = tallyOf({...given, choices: choicesIn(given)}, present)
+  const counted = tallyOf({...input, choices: choicesIn(input)}, present)
   const wrong = 'problems' in counted ? counted.problems : []
   const problems: Problem[] = wrong.map(({field, key, values = {}}) => ({field, message: {key, values}}))
-  if (given.text === null) problems.push({field: 'text', message: {key: 'form.required', values: {}}})
-  else if (decidesPenalty(item)) problems.push(...penaltyProblems(given.text, given.penalty))
-  if ('problems' in counted || given.text === null || problems.length > 0) throw invalid(problems)
-  const text = decidesPenalty(item) ? withPenalty(given.text, given.penalty) : given.text
+  if (input.text === null) problems.push({field: 'text', message: {key: 'form.required', values: {}}})
+  else if (decidesPenalty(item)) problems.push(...penaltyProblems(input.text, input.penalty))
+  if ('problems' in counted || input.text === null || problems.length > 0) throw invalid(problems)
+  const text = decidesPenalty(item) ? withPenalty(input.text, input.penalty) : input.text
   if (!presiderOf(there, row)) throw conflict('room.problem.noPresider')
   const {tally} = counted
   const parties = await partiesOf(tx.db, [itemId])
@@ -42,7 +42,7 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, given: 
     meetingId,
     committeeId: row.committeeId,
     unitId: row.unitId,
-    way: given.way,
+    way: input.way,
     members: room.seats.filter(({counts}) => counts).length,
     entitled: quorum.entitled,
     present: quorum.present,
@@ -57,10 +57,10 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, given: 
   }
   const id = await resolutions.add(tx, 'keep', resolution, 'taken')
   await shelveResolution(tx.db, tx.today, [text, item.title, ...parties.map(({name}) => name)])
-  if (given.way === 'by-name')
+  if (input.way === 'by-name')
     await insertBallots(
       tx.db,
-      [...choicesIn(given)].flatMap(([memberId, choice]) =>
+      [...choicesIn(input)].flatMap(([memberId, choice]) =>
         choice && present.includes(memberId) ? [{id: newId(), resolutionId: id, memberId, choice, reason: null}] : [],
       ),
     )
@@ -96,10 +96,10 @@ async function resolutionKept(tx: Tx, meetingId: string, itemId: string) {
  * Records why a member voted against; the minutes name him with his reason (s.83).
  * @throws Refusal invalid at `memberId`: he took no part or did not vote against, or all who did are already named
  */
-export async function recordDissent(tx: Tx, meetingId: string, itemId: string, given: z.output<typeof dissentForm>) {
+export async function recordDissent(tx: Tx, meetingId: string, itemId: string, input: z.output<typeof dissentForm>) {
   const {room, item, resolution} = await resolutionKept(tx, meetingId, itemId)
   await assertUnconfirmed(tx, meetingId)
-  const seat = room.seats.find(({id, counts}) => counts && id === given.memberId)
+  const seat = room.seats.find(({id, counts}) => counts && id === input.memberId)
   if (!seat) throw invalidField('memberId', 'form.choiceRequired')
   if (!tookPart(room, item, await recusalsOf(tx.db, [itemId])).some(({id}) => id === seat.id))
     throw invalidField('memberId', 'resolution.problem.tookNoPart', {name: seat.name})
@@ -107,7 +107,7 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, g
   const own = cast.find(({memberId}) => memberId === seat.id)
   if (own ? own.choice !== 'against' : resolution.way === 'by-name')
     throw invalidField('memberId', 'resolution.problem.notAgainst', {name: seat.name})
-  const {reason} = given
+  const {reason} = input
   const said = {after: {name: seat.name}, reason, unitId: resolution.unitId}
   if (own) await ballots.change(tx, own, {reason}, 'dissented', said)
   else {
@@ -134,10 +134,10 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
 }
 
 /** Records who is to do what by when. */
-export async function addTask(tx: Tx, meetingId: string, itemId: string, given: z.output<typeof taskForm>) {
+export async function addTask(tx: Tx, meetingId: string, itemId: string, input: z.output<typeof taskForm>) {
   const {resolution} = await resolutionKept(tx, meetingId, itemId)
-  if (given.dueOn !== null && given.dueOn < resolution.resolvedOn)
+  if (input.dueOn !== null && input.dueOn < resolution.resolvedOn)
     throw invalidField('dueOn', 'resolution.problem.dueBefore', {day: resolution.resolvedOn})
   const {id: resolutionId, committeeId, unitId} = resolution
-  await tasks.add(tx, {...given, resolutionId, committeeId, unitId, itemId}, 'task-given')
+  await tasks.add(tx, {...input, resolutionId, committeeId, unitId, itemId}, 'task-given')
 }

@@ -1,4 +1,4 @@
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingSubject, roomPath} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
@@ -96,7 +96,7 @@ const answerOf = (remark: Remark): FieldDefinition => ({
  * The form shows the fields of the chosen way of voting, below what speaks against a decision now. `confirms`: the
  * resolution confirms minutes that were sent to the members, whose `remarks` it can answer.
  */
-export function votePage(read: Read & Confirming & {way: VoteWay}, given: Given, {t}: MeetingReader) {
+export function votePage(read: Read & Confirming & {way: VoteWay}, formState: FormState, {t}: MeetingReader) {
   const {sitting, item, way} = read
   const recusals = sitting.recusals.filter(({itemId}) => itemId === item.id)
   const quorum = quorumIn(sitting, recusals)
@@ -112,7 +112,7 @@ export function votePage(read: Read & Confirming & {way: VoteWay}, given: Given,
       ...read.remarks.map(answerOf),
       ...(read.confirms ? [corrected] : []),
     ],
-    given,
+    formState,
     t,
     {text: draftOf(item, t)},
   )
@@ -133,7 +133,11 @@ export function votePage(read: Read & Confirming & {way: VoteWay}, given: Given,
 }
 
 /** Offers the members who took part; after a vote by name, only those who voted against. */
-export const dissentFormPage = (read: Read & {ballots: readonly BallotTable[]}, given: Given, {t}: MeetingReader) =>
+export const dissentFormPage = (
+  read: Read & {ballots: readonly BallotTable[]},
+  formState: FormState,
+  {t}: MeetingReader,
+) =>
   formPage(
     placeOf(read, 'dissent', 'dissents', t),
     [
@@ -147,11 +151,11 @@ export const dissentFormPage = (read: Read & {ballots: readonly BallotTable[]}, 
       },
       {name: 'reason', kind: 'textarea', label: 'resolution.dissent.reason', max: 8000},
     ],
-    given,
+    formState,
     t,
   )
 
-export const taskFormPage = (read: Read, given: Given, {t}: MeetingReader) =>
+export const taskFormPage = (read: Read, formState: FormState, {t}: MeetingReader) =>
   formPage(
     placeOf(read, 'task', 'tasks', t),
     [
@@ -159,6 +163,6 @@ export const taskFormPage = (read: Read, given: Given, {t}: MeetingReader) =>
       {name: 'who', kind: 'text', label: 'resolution.task.who', max: 240},
       {name: 'dueOn', kind: 'date', label: 'resolution.task.dueOn', optional: true},
     ],
-    given,
+    formState,
     t,
   )

@@ -1,6 +1,6 @@
 import {type Deps, transact} from '#core'
 import {conflict, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, done, formRoute, type Given, type Routes, show} from '#web'
+import {actionRoute, type Ctx, callerOf, done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {changeOfItem} from '../agenda/agenda-item.routes.ts'
 import {itemPath} from '../agenda/agenda-item.ts'
@@ -22,7 +22,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   router.get(resolutionPath(':id'), (ctx) => leadToItem(ctx as Ctx, deps))
   formRoute(router, {
     path: `${item}/resolution`,
-    show: (ctx, given) => showVote(ctx, deps, given),
+    show: (ctx, formState) => showVote(ctx, deps, formState),
     submit: async (ctx) => {
       const {id} = await keptMeetingOf(ctx, deps)
       const itemId = String(ctx.params.item)
@@ -41,11 +41,11 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${item}/dissents`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const read = await decidedItem(ctx, deps)
       const ballots = await ballotsOf(deps.db, read.resolution.id)
-      const page = dissentFormPage({...read, ballots}, given, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+      const page = dissentFormPage({...read, ballots}, formState, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       changeOfItem(ctx, deps, 'resolution.said.dissented', (tx, id, itemId) =>
@@ -59,9 +59,9 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${item}/tasks`,
-    show: async (ctx, given) => {
-      const page = taskFormPage(await decidedItem(ctx, deps), given, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, given.status)
+    show: async (ctx, formState) => {
+      const page = taskFormPage(await decidedItem(ctx, deps), formState, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
       changeOfItem(ctx, deps, 'resolution.said.tasked', (tx, id, itemId) =>
@@ -84,15 +84,21 @@ export async function decidedItem(ctx: Ctx, deps: Deps) {
   return {...read, resolution}
 }
 
-async function showVote(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showVote(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await itemInRoom(ctx, deps)
-  if (isFirstShown(given) && read.item.state !== 'open')
+  if (isFirstShown(formState) && read.item.state !== 'open')
     throw conflict(read.item.state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
-  const asked = given.values?.way ?? ctx.query.way
+  const asked = formState.values?.way ?? ctx.query.way
   const way = voteWays.find((each) => each === asked) ?? 'assent'
   const reader = meetingReader(ctx, deps)
   const confirmed = await confirmedBy(deps, ctx, read)
-  show(ctx, deps, 'committee/resolution/vote', votePage({...read, ...confirmed, way}, given, reader), given.status)
+  show(
+    ctx,
+    deps,
+    'committee/resolution/vote',
+    votePage({...read, ...confirmed, way}, formState, reader),
+    formState.status,
+  )
 }
 
 /** Whether a resolution on this item confirms minutes that were sent to the members, and their remarks without an answer. */

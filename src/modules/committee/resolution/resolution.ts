@@ -43,9 +43,9 @@ export const answerField = ({id}: {id: string}): string => `${answerPrefix}${id}
 export const answersForm = (remarks: readonly {id: string}[]) =>
   z.object(Object.fromEntries(remarks.map((remark) => [answerField(remark), optionalText(8000)])))
 
-export const answersIn = (given: Readonly<Record<string, string | null>>): Map<string, string> =>
+export const answersIn = (input: Readonly<Record<string, string | null>>): Map<string, string> =>
   new Map(
-    Object.entries(given).flatMap(([name, answer]) => (answer ? [[name.slice(answerPrefix.length), answer]] : [])),
+    Object.entries(input).flatMap(([name, answer]) => (answer ? [[name.slice(answerPrefix.length), answer]] : [])),
   )
 
 /** Each member's vote, from the fields `choice-<member>`. */

@@ -96,25 +96,25 @@ export async function closeItem(tx: Tx, meetingId: string, id: string, as: 'note
  * two thirds of the unchallenged members agree by secret ballot (s.15); the count is kept.
  * @returns whether he may stay
  */
-export async function recuse(tx: Tx, meetingId: string, id: string, given: RecusalInput): Promise<boolean> {
+export async function recuse(tx: Tx, meetingId: string, id: string, input: RecusalInput): Promise<boolean> {
   const {row, room} = await roomOf(tx, meetingId)
   const item = await itemKept(tx, meetingId, id, null)
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
-  const seat = room.seats.find((each) => each.id === given.memberId)
+  const seat = room.seats.find((each) => each.id === input.memberId)
   const known = await recusalsOf(tx.db, [id])
   const problems: Problem[] = []
   const problem = (field: string, key: string, values = {}) => problems.push({field, message: {key, values}})
   if (!seat) problem('memberId', 'form.choiceRequired')
   else if (known.some((each) => each.memberId === seat.id && isOut(each)))
     problem('memberId', 'room.problem.outAlready', {name: seat.name})
-  if (given.ground === 'other' && given.note === null) problem('note', 'room.problem.whyOut')
+  if (input.ground === 'other' && input.note === null) problem('note', 'room.problem.whyOut')
   const others = takingPart(room, known).filter(({id: member}) => member !== seat?.id)
-  const challenged = given.way === 'challenged'
+  const challenged = input.way === 'challenged'
   const unchallenged = room.seats.filter(
     ({id: member, counts}) =>
       counts && member !== seat?.id && !known.some((each) => each.memberId === member && isOut(each)),
   ).length
-  const votes = challenged ? given.keepVotesFor : null
+  const votes = challenged ? input.keepVotesFor : null
   if (votes !== null && row.state !== 'open') problem('keepVotesFor', 'room.problem.notOpen')
   else if (votes !== null && votes > others.length)
     problem('keepVotesFor', 'room.problem.moreVotesThanMembers', {votes, present: others.length})
@@ -124,9 +124,9 @@ export async function recuse(tx: Tx, meetingId: string, id: string, given: Recus
     itemId: id,
     memberId: seat.id,
     personId: personOf(seat),
-    ground: given.ground,
-    way: given.way,
-    note: given.note,
+    ground: input.ground,
+    way: input.way,
+    note: input.note,
     keepVotesFor: votes,
     keepVotesOf: votes === null ? null : unchallenged,
     kept: kept ? 1 : 0,

@@ -1,5 +1,5 @@
 // The forms opened from the room: notes, recusals and substitutes.
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {isOut, recusalWays} from '../agenda/recusal.ts'
 import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
@@ -10,7 +10,7 @@ import type {AgendaItemTable} from '../tables.ts'
 
 export function notesFormPage(
   {sitting, item}: {sitting: Sitting; item: AgendaItemTable},
-  given: Given,
+  formState: FormState,
   {t}: MeetingReader,
 ) {
   return formPage(
@@ -24,7 +24,7 @@ export function notesFormPage(
       version: item.version,
     },
     [{name: 'discussion', kind: 'textarea', label: 'room.notes', optional: true, rows: 14}],
-    given,
+    formState,
     t,
     {discussion: item.discussion ?? ''},
   )
@@ -32,7 +32,7 @@ export function notesFormPage(
 
 export function recusalFormPage(
   {sitting, item}: {sitting: Sitting; item: AgendaItemTable},
-  given: Given,
+  formState: FormState,
   {t}: MeetingReader,
 ) {
   const out = new Set(
@@ -77,13 +77,13 @@ export function recusalFormPage(
         optional: true,
       },
     ],
-    given,
+    formState,
     t,
     {way: 'declared'},
   )
 }
 
-export function substituteFormPage(sitting: Sitting, memberId: string, given: Given, {t}: MeetingReader) {
+export function substituteFormPage(sitting: Sitting, memberId: string, formState: FormState, {t}: MeetingReader) {
   const {row, seats} = sitting
   return formPage(
     {
@@ -103,7 +103,7 @@ export function substituteFormPage(sitting: Sitting, memberId: string, given: Gi
       },
       {name: 'substitute', kind: 'text', label: 'room.substitute.name', max: 240},
     ],
-    given,
+    formState,
     t,
     {memberId},
   )

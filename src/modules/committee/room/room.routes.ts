@@ -115,11 +115,11 @@ export async function itemInRoom(ctx: Ctx, deps: Deps) {
 
 const substituteRoute = (deps: Deps): FormRoute => ({
   path: `${one}/substitutes`,
-  show: async (ctx, given) => {
+  show: async (ctx, formState) => {
     const reader = meetingReader(ctx, deps)
     const sitting = await readSitting(deps, await keptMeetingOf(ctx, deps), reader)
-    const page = substituteFormPage(sitting, String(ctx.query.member ?? ''), given, reader)
-    show(ctx, deps, 'form', page, given.status)
+    const page = substituteFormPage(sitting, String(ctx.query.member ?? ''), formState, reader)
+    show(ctx, deps, 'form', page, formState.status)
   },
   submit: (ctx) =>
     inRoom(ctx, deps, async (_ctx, tx, id) => {
@@ -131,8 +131,14 @@ const substituteRoute = (deps: Deps): FormRoute => ({
 
 const notesRoute = (deps: Deps): FormRoute => ({
   path: `${item}/discussion`,
-  show: async (ctx, given) =>
-    show(ctx, deps, 'form', notesFormPage(await itemInRoom(ctx, deps), given, meetingReader(ctx, deps)), given.status),
+  show: async (ctx, formState) =>
+    show(
+      ctx,
+      deps,
+      'form',
+      notesFormPage(await itemInRoom(ctx, deps), formState, meetingReader(ctx, deps)),
+      formState.status,
+    ),
   submit: (ctx) =>
     inRoom(ctx, deps, async (_ctx, tx, id) => {
       await noteDiscussion(tx, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body))
@@ -142,13 +148,13 @@ const notesRoute = (deps: Deps): FormRoute => ({
 
 const recusalRoute = (deps: Deps): FormRoute => ({
   path: `${item}/recusals`,
-  show: async (ctx, given) =>
+  show: async (ctx, formState) =>
     show(
       ctx,
       deps,
       'form',
-      recusalFormPage(await itemInRoom(ctx, deps), given, meetingReader(ctx, deps)),
-      given.status,
+      recusalFormPage(await itemInRoom(ctx, deps), formState, meetingReader(ctx, deps)),
+      formState.status,
     ),
   submit: async (ctx) => {
     const {id} = await keptMeetingOf(ctx, deps)

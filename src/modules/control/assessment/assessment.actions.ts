@@ -35,23 +35,23 @@ async function forRows(tx: Tx, id: string): Promise<AssessmentTable> {
   return assessment
 }
 
-export async function writeComponents(tx: Tx, id: string, given: Components, version: number): Promise<void> {
+export async function writeComponents(tx: Tx, id: string, input: Components, version: number): Promise<void> {
   const assessment = await draftOf(tx, id)
   assertUnchanged(assessment, version)
-  await assessments.change(tx, assessment, given, 'written')
+  await assessments.change(tx, assessment, input, 'written')
 }
 
-export async function addRow(tx: Tx, id: string, given: RowInput, findingId: string | null = null) {
+export async function addRow(tx: Tx, id: string, input: RowInput, findingId: string | null = null) {
   const assessment = await forRows(tx, id)
   if ((await rowsOf(tx.db, id)).length >= mostRows) throw conflict('control.problem.tooMany')
   if (findingId && !(await findingsOffered(tx.db, tx.ability, assessment)).some((it) => it.id === findingId))
     throw conflict('control.problem.findingGone')
-  return controlRows.add(tx, {...given, assessmentId: id, unitId: assessment.unitId, findingId}, 'row-added')
+  return controlRows.add(tx, {...input, assessmentId: id, unitId: assessment.unitId, findingId}, 'row-added')
 }
 
-export async function changeRow(tx: Tx, id: string, rowId: string, given: RowInput, version: number) {
+export async function changeRow(tx: Tx, id: string, rowId: string, input: RowInput, version: number) {
   await forRows(tx, id)
-  await controlRows.change(tx, await controlRows.locked(tx, rowId, version, {assessmentId: id}), given, 'row-changed')
+  await controlRows.change(tx, await controlRows.locked(tx, rowId, version, {assessmentId: id}), input, 'row-changed')
 }
 
 export async function removeRow(tx: Tx, id: string, rowId: string, version: number): Promise<void> {

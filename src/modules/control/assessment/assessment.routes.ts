@@ -38,8 +38,8 @@ const rowFields = [
 
 export const assessmentRoutes: DefinePages = (router, deps) => {
   const found = (action: Action<'ControlAssessment'>) => finder(deps, assessments, assessmentSubject, action)
-  router.get(one, async (given) => {
-    const ctx = given as Ctx
+  router.get(one, async (input) => {
+    const ctx = input as Ctx
     const it = await found('read')(ctx)
     await showRecord(ctx, deps, assessmentSubject, it, await assessmentPage(deps.db, it, readerOf(ctx, deps)))
   })

@@ -25,10 +25,10 @@ export const rowInput = (followsUp: boolean) =>
       owner: optionalText(240),
       dueOn: optionalThaiDate(),
     }),
-    (given) => {
-      if (!given.remaining && !given.improvement) return []
+    (input) => {
+      if (!input.remaining && !input.improvement) return []
       return (['remaining', 'improvement', 'owner', 'dueOn'] as const)
-        .filter((name) => given[name] === null)
+        .filter((name) => input[name] === null)
         .map((name) => problemAt(name, 'control.problem.improvementParts'))
     },
   )

@@ -42,15 +42,15 @@ async function forRisks(tx: Tx, id: string, state: 'draft' | 'approved'): Promis
   return plan
 }
 
-export async function addRisk(tx: Tx, planId: string, given: RiskInput): Promise<string> {
+export async function addRisk(tx: Tx, planId: string, input: RiskInput): Promise<string> {
   const {unitId} = await forRisks(tx, planId, 'draft')
   if ((await risksOf(tx.db, planId)).length >= mostRows) throw conflict('control.problem.tooMany')
-  return risks.add(tx, {...given, planId, unitId}, 'risk-added')
+  return risks.add(tx, {...input, planId, unitId}, 'risk-added')
 }
 
-export async function changeRisk(tx: Tx, planId: string, id: string, given: RiskInput, version: number) {
+export async function changeRisk(tx: Tx, planId: string, id: string, input: RiskInput, version: number) {
   await forRisks(tx, planId, 'draft')
-  await risks.change(tx, await risks.locked(tx, id, version, {planId}), given, 'risk-changed')
+  await risks.change(tx, await risks.locked(tx, id, version, {planId}), input, 'risk-changed')
 }
 
 export async function removeRisk(tx: Tx, planId: string, id: string, version: number): Promise<void> {
@@ -62,11 +62,11 @@ export async function writeResult(
   tx: Tx,
   planId: string,
   id: string,
-  given: z.output<typeof resultInput>,
+  input: z.output<typeof resultInput>,
   version: number,
 ): Promise<void> {
   if (!hasBegun(await forRisks(tx, planId, 'approved'), tx.today)) throw conflict('control.problem.yearNotBegun')
-  await risks.change(tx, await risks.locked(tx, id, version, {planId}), given, 'result-written')
+  await risks.change(tx, await risks.locked(tx, id, version, {planId}), input, 'result-written')
 }
 
 /** What was approved stays published until the changed plan is. */
@@ -77,19 +77,19 @@ export async function revisePlan(tx: Tx, id: string, reason: string, version: nu
 }
 
 /** @returns the id of the paper */
-export async function proposePlan(tx: Tx, deps: Deps, id: string, given: Proposal, version: number) {
+export async function proposePlan(tx: Tx, deps: Deps, id: string, input: Proposal, version: number) {
   const plan = await planIn(tx, id, 'draft')
   assertUnchanged(plan, version)
   if ((await risksOf(tx.db, id)).length === 0) throw conflict('control.problem.noRisks')
   await plans.change(tx, plan, {state: 'proposed'}, 'proposed')
-  return propose(tx, deps, {matter: matters.plan, subjectId: id, ...given})
+  return propose(tx, deps, {matter: matters.plan, subjectId: id, ...input})
 }
 
 /** As often as the office likes. @returns the id of the paper */
-export async function proposeResults(tx: Tx, deps: Deps, id: string, given: Proposal, version: number) {
+export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Proposal, version: number) {
   const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)
   if ((await risksOf(tx.db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
   await plans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
-  return propose(tx, deps, {matter: matters.results, subjectId: id, ...given})
+  return propose(tx, deps, {matter: matters.results, subjectId: id, ...input})
 }

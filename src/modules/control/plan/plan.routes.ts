@@ -54,8 +54,8 @@ export const planRoutes: DefinePages = (router, deps) => {
       return planPath(await act.beginPlan(tx, unitId, fiscalYear, copy))
     },
   })
-  router.get(one, async (given) => {
-    const ctx = given as Ctx
+  router.get(one, async (input) => {
+    const ctx = input as Ctx
     const plan = await seen(ctx)
     await showRecord(ctx, deps, planSubject, plan, planPage(plan, await risksOf(deps.db, plan.id), readerOf(ctx, deps)))
   })

@@ -26,11 +26,11 @@ async function call(tx: Tx, report: Pick<ReportTable, 'id' | 'unitId' | 'fiscalY
   if (drafts.length > 0) await assessments.addAll(tx, drafts, 'called')
 }
 
-export async function callAgencies(tx: Tx, unitId: string, given: Call & {fiscalYear: number}): Promise<string> {
-  const {fiscalYear, dueOn} = given
+export async function callAgencies(tx: Tx, unitId: string, input: Call & {fiscalYear: number}): Promise<string> {
+  const {fiscalYear, dueOn} = input
   const execute = () => reports.add(tx, 'keep', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
   const id = await unlessThere({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
-  await call(tx, {id, unitId, fiscalYear}, given.agencies)
+  await call(tx, {id, unitId, fiscalYear}, input.agencies)
   return id
 }
 
@@ -94,9 +94,9 @@ export async function toMerge(db: Reader, reportId: string) {
   return {sent, lines, missing: called.filter(({state}) => state !== 'submitted').map(({agency}) => agency)}
 }
 
-export async function mergeReport(tx: Tx, id: string, given: z.output<typeof mergeInput>, version: number) {
+export async function mergeReport(tx: Tx, id: string, input: z.output<typeof mergeInput>, version: number) {
   const report = await openReport(tx, id, version)
-  const {rows: chosen, verdict: said, ...texts} = given
+  const {rows: chosen, verdict: said, ...texts} = input
   const verdict = said ?? verdictOf(mergedOf(report))
   const {sent, lines, missing} = await toMerge(tx.db, id)
   const rows = lines.filter((row) => chosen.includes(row.id))
@@ -115,17 +115,17 @@ export async function mergeReport(tx: Tx, id: string, given: z.output<typeof mer
 type Proposal = {route: string | null; note: string | null}
 
 /** @returns the id of the paper. @throws Refusal conflict: no review holds for it, or its year is not over */
-export async function proposeReport(tx: Tx, deps: Deps, id: string, given: Proposal, version: number) {
+export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Proposal, version: number) {
   const report = await openReport(tx, id, version)
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
   if (tx.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')
   await reports.change(tx, report, {state: 'proposed'}, 'proposed')
-  return propose(tx, deps, {matter: matters.certificate, subjectId: id, ...given})
+  return propose(tx, deps, {matter: matters.certificate, subjectId: id, ...input})
 }
 
 /** Also puts right a letter or a day that was mistyped. */
-export async function sendReport(tx: Tx, id: string, given: {letter: string; sentOn: Day}, version: number) {
+export async function sendReport(tx: Tx, id: string, input: {letter: string; sentOn: Day}, version: number) {
   const report = await reports.held(tx, id, 'keep', version)
   if (report.signedOn === null) throw conflict('control.problem.notSigned')
-  await reports.change(tx, report, {...given, state: 'sent'}, 'sent')
+  await reports.change(tx, report, {...input, state: 'sent'}, 'sent')
 }

@@ -98,13 +98,13 @@ export const reportRoutes: DefinePages = (router, deps) => {
     act: async (tx, unitId, body) =>
       reportPath(await act.callAgencies(tx, unitId, readForm(callInput(tx.today), body))),
   })
-  router.get(one, async (given) => {
-    const ctx = given as Ctx
+  router.get(one, async (input) => {
+    const ctx = input as Ctx
     const report = await seen(ctx)
     await showRecord(ctx, deps, reportSubject, report, await reportPage(deps, report, readerOf(ctx, deps)))
   })
-  router.get(`${one}/print/:form`, async (given) => {
-    const ctx = given as Ctx
+  router.get(`${one}/print/:form`, async (input) => {
+    const ctx = input as Ctx
     const report = await seen(ctx)
     const [, sheet] = Object.entries(reportSheets).find(([form]) => form === ctx.params.form) ?? []
     if (!sheet) throw notFound()

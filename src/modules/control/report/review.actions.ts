@@ -21,11 +21,11 @@ async function held(tx: Tx, id: string, action: Action<'ControlReview'>) {
 }
 
 /** One that was signed has to be signed again. */
-export async function writeReview(tx: Tx, id: string, given: z.output<typeof reviewInput>, version: number) {
+export async function writeReview(tx: Tx, id: string, input: z.output<typeof reviewInput>, version: number) {
   const {report, review} = await held(tx, id, 'write')
   if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
-  if (review && !differs(review, given)) return
-  const draft = {...given, state: 'draft', signedOn: null, signature: null} as const
+  if (review && !differs(review, input)) return
+  const draft = {...input, state: 'draft', signedOn: null, signature: null} as const
   await reviews.put(tx, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
   if (report.state === 'reviewed') await reports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
 }

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, type Done, fieldsIn, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FormState, fieldsIn, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {matters} from '../matter/matter.store.ts'
 import {mattersPath} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
@@ -13,7 +13,7 @@ import {concernPath} from './concern.ts'
 export function concernRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: concernPath(':id'),
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
       const done = await changeMatter(ctx, deps, 'concern.said', (tx, id) => correctConcern(tx, id, ctx.state.body))
       return unlessShutOut(ctx, deps, done)
@@ -28,7 +28,7 @@ export async function unlessShutOut(ctx: Ctx, deps: Deps, done: Done): Promise<D
   return isOpenToHim ? done : {location: mattersPath, said: {key: 'concern.shutOut'}}
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const matter = await openMatter(ctx, deps, 'keep')
   const t = wordsFor(ctx)
   const field = fieldsIn('concern')
@@ -45,5 +45,5 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ...(options.length > 0 ? lifting : []),
   ]
   const place = placeAt(matter, 'concern', concernPath(matter.id), t)
-  show(ctx, deps, 'form', formPage(place, fields, given, t, concernValues(bars)), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, concernValues(bars)), formState.status)
 }

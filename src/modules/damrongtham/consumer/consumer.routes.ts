@@ -17,7 +17,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
   router.get(paperPath(':id', ':paper'), (ctx) => showPaper(ctx as Ctx, deps))
   formRoute(router, {
     path: `${disputePath(':id')}/:step`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const matter = await openMatter(ctx, deps, 'keep')
       const [name, t, it] = [String(ctx.params.step), wordsFor(ctx), await caseOf(deps, deps.db, matter)]
       const place = {
@@ -28,7 +28,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
         back: matterPath(matter.id),
         version: it.dispute?.version ?? 0,
       }
-      show(ctx, deps, 'form', stepPage(named(disputeSteps, name), it, place, given, t), given.status)
+      show(ctx, deps, 'form', stepPage(named(disputeSteps, name), it, place, formState, t), formState.status)
     },
     submit(ctx) {
       const name = String(ctx.params.step)

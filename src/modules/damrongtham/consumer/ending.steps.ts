@@ -43,10 +43,10 @@ export const agreement: Step<Case> = {
     terms: dispute?.terms,
   }),
   async take(tx, deps, it, body) {
-    const given = readForm(z.object({settledOn: dayWithin(lastDay(it), tx.today), terms: requiredText(8000)}), body)
-    await disputes.change(tx, sheetOf(it), given, 'settled')
-    await keepIssued(tx, deps, disputePapers.agreement, it.matter.id, {on: given.settledOn})
-    await finish(tx, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', given.settledOn)
+    const input = readForm(z.object({settledOn: dayWithin(lastDay(it), tx.today), terms: requiredText(8000)}), body)
+    await disputes.change(tx, sheetOf(it), input, 'settled')
+    await keepIssued(tx, deps, disputePapers.agreement, it.matter.id, {on: input.settledOn})
+    await finish(tx, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', input.settledOn)
   },
 }
 
@@ -66,8 +66,8 @@ export const unsettled: Step<Case> = {
   async take(tx, _parts, it, body) {
     const dispute = sheetOf(it)
     const unsettledKnownOn = dayWithin(dispute.settledOn ?? lastDay(it), tx.today)
-    const given = readForm(z.object({unsettledWhy: choice(reasonsOf(it)), unsettledKnownOn}), body)
-    await disputes.change(tx, dispute, given, 'unsettled')
+    const input = readForm(z.object({unsettledWhy: choice(reasonsOf(it)), unsettledKnownOn}), body)
+    await disputes.change(tx, dispute, input, 'unsettled')
     if (it.matter.state === 'checked') await matters.change(tx, it.matter, {state: 'ours'})
   },
 }
@@ -89,9 +89,9 @@ export const referral: Step<Case> = {
   async take(tx, deps, it, body) {
     const dispute = sheetOf(it)
     const referredOn = dayWithin(dispute.unsettledKnownOn, tx.today)
-    const given = readForm(z.object({opinion: requiredText(long.max), referredOn, letter: optionalText(120)}), body)
-    await disputes.change(tx, dispute, given, 'referred')
-    await keepIssued(tx, deps, disputePapers.referral, dispute.id, {on: given.referredOn})
+    const input = readForm(z.object({opinion: requiredText(long.max), referredOn, letter: optionalText(120)}), body)
+    await disputes.change(tx, dispute, input, 'referred')
+    await keepIssued(tx, deps, disputePapers.referral, dispute.id, {on: input.referredOn})
   },
 }
 
@@ -102,9 +102,9 @@ export const outcome: Step<Case> = {
   async take(tx, deps, it, body) {
     const dispute = sheetOf(it)
     const decidedOn = dayWithin(dispute.referredOn, tx.today)
-    const given = readForm(z.object({decidedOn, decision: requiredText(long.max)}), body)
-    await disputes.change(tx, dispute, given, 'decided')
+    const input = readForm(z.object({decidedOn, decision: requiredText(long.max)}), body)
+    await disputes.change(tx, dispute, input, 'decided')
     await takeFromCommittees(tx, dispute.id, [disputeSubject])
-    await finish(tx, deps, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', given.decidedOn)
+    await finish(tx, deps, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', input.decidedOn)
   },
 }

@@ -49,11 +49,11 @@ export const invitation: Step<Case> = {
       venue: requiredText(240),
       letter: optionalText(120),
     })
-    const given = readForm(form, body)
+    const input = readForm(form, body)
     const [dispute, there] = [sheetOf(it), planned(it)]
     // one that is written down afterwards was not invited to later than it met
-    const invitedOn = given.plannedOn < tx.today ? given.plannedOn : tx.today
-    const row = {...given, invitedOn, disputeId: dispute.id, round: held(it).length + 1}
+    const invitedOn = input.plannedOn < tx.today ? input.plannedOn : tx.today
+    const row = {...input, invitedOn, disputeId: dispute.id, round: held(it).length + 1}
     const id = await mediations.put(tx, there, row, 'invited', {unitId: dispute.unitId})
     await disputes.update(tx, dispute, {})
     await keepIssued(tx, deps, disputePapers.invitation, id, {on: invitedOn})
@@ -81,13 +81,13 @@ export const record: Step<Case> = {
       result: choice(resultsOf(it)),
     })
     const unagreed = form.shape.offer.safeParse(body.offer).data && !flag().safeParse(body.mayRecord).data
-    const given = readForm(form, body, unagreed ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : [])
+    const input = readForm(form, body, unagreed ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : [])
     const [dispute, meeting] = [sheetOf(it), planned(it)]
     if (!meeting) throw notFound()
-    await mediations.change(tx, meeting, given, 'mediated', {unitId: dispute.unitId})
-    if (given.result === 'failed')
-      await disputes.change(tx, dispute, {unsettledKnownOn: given.heldOn, unsettledWhy: 'failed'}, 'unsettled')
+    await mediations.change(tx, meeting, input, 'mediated', {unitId: dispute.unitId})
+    if (input.result === 'failed')
+      await disputes.change(tx, dispute, {unsettledKnownOn: input.heldOn, unsettledWhy: 'failed'}, 'unsettled')
     else await disputes.update(tx, dispute, {})
-    await keepIssued(tx, deps, disputePapers.record, meeting.id, {on: given.heldOn})
+    await keepIssued(tx, deps, disputePapers.record, meeting.id, {on: input.heldOn})
   },
 }

@@ -83,7 +83,7 @@ export const sheet: Step<Case> = {
     // the firm and the sub-committee read these
     const texts = Object.fromEntries(['goods', 'damage', 'wish'].map((name) => [name, String(body[name] ?? '')]))
     const unknown = (await petitionersWith(tx.db, deps.keys, it.matter)).filter(isUnknown)
-    const given = readForm(
+    const input = readForm(
       z.object({
         firmName: requiredText(240),
         firmTaxNumber: taxNumber,
@@ -104,8 +104,8 @@ export const sheet: Step<Case> = {
       body,
       namingProblems(texts, unknown),
     )
-    if (it.dispute) await disputes.change(tx, it.dispute, given)
-    else await disputes.add(tx, {...given, unitId: it.matter.unitId}, 'added', {}, it.matter.id)
+    if (it.dispute) await disputes.change(tx, it.dispute, input)
+    else await disputes.add(tx, {...input, unitId: it.matter.unitId}, 'added', {}, it.matter.id)
   },
 }
 
@@ -121,7 +121,7 @@ export const evidence: Step<Case> = {
   ],
   values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: typedDay(today)}),
   async take(tx, deps, it, body) {
-    const {letter, ...given} = readForm(
+    const {letter, ...input} = readForm(
       z.object({
         evidenceWanted: requiredText(long.max),
         evidenceAskedOn: dayWithin(it.matter.receivedOn, tx.today),
@@ -129,8 +129,8 @@ export const evidence: Step<Case> = {
       }),
       body,
     )
-    await disputes.change(tx, sheetOf(it), {...given, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
-    await keepIssued(tx, deps, disputePapers.evidence, it.matter.id, {on: given.evidenceAskedOn})
+    await disputes.change(tx, sheetOf(it), {...input, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
+    await keepIssued(tx, deps, disputePapers.evidence, it.matter.id, {on: input.evidenceAskedOn})
   },
 }
 
@@ -139,7 +139,7 @@ export const evidenceCame: Step<Case> = {
   fields: () => [field('evidence', 'textarea', {...long, help: true})],
   values: ({dispute}) => ({evidence: [dispute?.evidence, dispute?.evidenceWanted].filter(Boolean).join('\n')}),
   async take(tx, _parts, it, body) {
-    const given = readForm(z.object({evidence: requiredText(long.max)}), body)
-    await disputes.change(tx, sheetOf(it), {...given, evidenceComplete: 1}, 'evidence-came')
+    const input = readForm(z.object({evidence: requiredText(long.max)}), body)
+    await disputes.change(tx, sheetOf(it), {...input, evidenceComplete: 1}, 'evidence-came')
   },
 }

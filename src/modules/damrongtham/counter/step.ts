@@ -3,7 +3,7 @@ import type {z} from 'zod'
 import type {Deps, Translate, Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {type Day, formatDay} from '#thai'
-import {type Crumb, type Ctx, type FieldDefinition, type FormValues, formPage, type Given} from '#web'
+import {type Crumb, type Ctx, type FieldDefinition, type FormState, type FormValues, formPage} from '#web'
 import {optionalThaiDate, problemAt, thaiDate} from '#web/fields'
 
 export type Body = Ctx['state']['body']
@@ -44,11 +44,17 @@ export const waysOf = <Case>(steps: Steps<Case>, it: Case, words: string, under:
 type Place = {words: string; name: string; above: Crumb[]; action: string; back: string; version: number}
 
 /** A step that is not offered any more is shown only to give back what was typed. @throws Refusal conflict */
-export function stepPage<Case>(step: Step<Case>, it: Case, {words, name, ...place}: Place, given: Given, t: Translate) {
-  if (given.values === null && !step.offered(it)) throw conflict('counter.notNow')
+export function stepPage<Case>(
+  step: Step<Case>,
+  it: Case,
+  {words, name, ...place}: Place,
+  formState: FormState,
+  t: Translate,
+) {
+  if (formState.values === null && !step.offered(it)) throw conflict('counter.notNow')
   const say = (part: string) => t(`${words}.step.${name}.${part}`)
   const said = {title: say('title'), lead: say('lead'), verb: say('verb')}
-  return formPage({...place, ...said}, step.fields(it, t), given, t, step.values(it))
+  return formPage({...place, ...said}, step.fields(it, t), formState, t, step.values(it))
 }
 
 export const typedDay = (day: Day | null | undefined): string => (day ? formatDay(day, 'th', 'numeric') : '')

@@ -1,7 +1,7 @@
 // A form about one matter, at an address below its page.
 
 import type {Deps} from '#core'
-import {type Ctx, type FieldDefinition, type FormValues, formPage, type Given, show, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, type FormValues, formPage, show, wordsFor} from '#web'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
@@ -18,7 +18,7 @@ export const reasonField: FieldDefinition = {
 type Form = {name: string; fields: FieldDefinition[]; values?: FormValues; version?: number; grave?: true}
 
 /** Its words are `desk.<name>.title` and `.lead`. */
-export function showMatterForm(ctx: Ctx, deps: Deps, matter: MatterTable, given: Given, form: Form): void {
+export function showMatterForm(ctx: Ctx, deps: Deps, matter: MatterTable, formState: FormState, form: Form): void {
   const [t, {name, fields, values = {}, ...more}] = [wordsFor(ctx), form]
   const place = {
     title: t(`desk.${name}.title`),
@@ -29,5 +29,5 @@ export function showMatterForm(ctx: Ctx, deps: Deps, matter: MatterTable, given:
     back: matterPath(matter.id),
     ...more,
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values as Given['values']), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values as FormState['values']), formState.status)
 }

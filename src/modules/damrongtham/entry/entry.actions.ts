@@ -75,14 +75,14 @@ export async function enterMatter(
   const concern = await readConcern({db, provinceId: unitId, day: today}, body)
   const wrongCode = isReceiptCode(code) && !opened ? [] : [problemAt('', 'desk.problem.code')]
   const input = matterInput(choicesOf(await listsOn(db, today))).extend({...petitionerInput.shape, waited})
-  const given = readForm(
+  const values = readForm(
     alsoBetween(input, (read) => [...petitionerProblems(read), ...dayProblems(read.receivedOn, today)]),
     body,
     [...problems, ...concern.problems, ...wrongFiles, ...wrongCode],
   )
-  const {identity, columns} = petitionerFrom(given)
-  const receivedOn = given.receivedOn ?? takenOn(tx, given.waited ?? 0)
-  const entry = {unitId, receivedOn, aboutId, ...columnsFrom(given), ...columns}
+  const {identity, columns} = petitionerFrom(values)
+  const receivedOn = values.receivedOn ?? takenOn(tx, values.waited ?? 0)
+  const entry = {unitId, receivedOn, aboutId, ...columnsFrom(values), ...columns}
   const {matter} = await beginMatter(tx, {keys}, entry, {identity, uploads, code, concerns: concern.bars})
   // a matter about another tells of that one
   if (aboutId) await addBars(tx, matter, await barsOf(db, aboutId))
@@ -111,8 +111,8 @@ export async function correctMatter(tx: Tx, keys: Keys, id: string, body: Body):
       ? []
       : [...dayProblems(receivedOn, tx.today), ...movedProblems(matter, receivedOn)],
   )
-  const given = readForm(input, body, problems)
-  const changes = {...columnsFrom(given), aboutId, receivedOn: given.receivedOn ?? matter.receivedOn}
+  const values = readForm(input, body, problems)
+  const changes = {...columnsFrom(values), aboutId, receivedOn: values.receivedOn ?? matter.receivedOn}
   if (!differs(matter, changes)) return
   await matters.change(tx, matter, {...changes, searchText: searchTextOf(changes)})
   await barMentioned(tx, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)

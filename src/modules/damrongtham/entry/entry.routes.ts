@@ -9,9 +9,9 @@ import {
   actionRoute,
   type Ctx,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -33,7 +33,7 @@ import {followAt, showReceipt} from './receipt.page.ts'
 export function entryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: entryPath,
-    show: (ctx, given) => showEntry(ctx, deps, given),
+    show: (ctx, formState) => showEntry(ctx, deps, formState),
     async submit(ctx) {
       const [unitId, {caller, body, uploads}] = [await ownProvince(ctx, deps), ctx.state]
       const {matter, code} = await transact(deps, caller, (tx) =>
@@ -53,7 +53,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: below(':id', 'correction'),
-    show: (ctx, given) => showCorrection(ctx, deps, given),
+    show: (ctx, formState) => showCorrection(ctx, deps, formState),
     submit: (ctx) =>
       changeMatter(ctx, deps, 'desk.said.corrected', (tx, id) => correctMatter(tx, deps, id, ctx.state.body)),
   })
@@ -75,10 +75,10 @@ const files: FieldDefinition = {
   accept: acceptedFiles(),
 }
 
-async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const provinceId = await ownProvince(ctx, deps)
   const [t, choices] = [wordsFor(ctx), choicesOf(await listsOn(deps.db, deps.clock.today()))]
-  const asked = given.values ?? queryOf(ctx)
+  const asked = formState.values ?? queryOf(ctx)
   const mobile = typeof asked.mobile === 'string' && idPattern.test(asked.mobile) ? asked.mobile : ''
   const mobileChannel = choices.channel.find((name) => name.includes('เคลื่อนที่')) ?? choices.channel[0]
   const {name, phone, petitionerKind, mayShare, ...contact} = petitionerFields(t)
@@ -101,17 +101,17 @@ async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     channel: (mobile ? mobileChannel : choices.channel[0]) ?? '',
     about: String(asked.about ?? ''),
   }
-  const page = formPage(at, [...usual, ...seldom], given, t, first)
+  const page = formPage(at, [...usual, ...seldom], formState, t, first)
   const model = {
     ...page,
     usual: page.form.list.slice(0, usual.length),
     seldom: page.form.list.slice(usual.length),
-    unfolded: given.values !== null || first.about !== '',
+    unfolded: formState.values !== null || first.about !== '',
     alikeAddress: alikePath,
     mobileChannel: mobileChannel ?? '',
     outbox: {entry: entryPath, follow: await followAt(ctx, deps)},
   }
-  show(ctx, deps, 'damrongtham/entry/form', model, given.status)
+  show(ctx, deps, 'damrongtham/entry/form', model, formState.status)
 }
 
 /** Earlier matters of the person, or like the text, that is being typed. */
@@ -126,7 +126,7 @@ async function sendAlike(ctx: Ctx, deps: Deps): Promise<void> {
   ctx.body = {same: same.map(shown), similar: similar.map(shown)}
 }
 
-async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
   const fields = matterFields(choicesOf(await listsOn(deps.db, deps.clock.today()), matter), t)
   const {version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
@@ -138,5 +138,5 @@ async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void>
     about: aboutId ? ((await matters.names(deps.db, [aboutId], 'th')).get(aboutId) ?? '') : '',
   }
   const all = {...fields, receivedOn: {...fields.receivedOn, optional: false, help: 'form.dateHelp'}}
-  showMatterForm(ctx, deps, matter, given, {name: 'correction', fields: Object.values(all), values, version})
+  showMatterForm(ctx, deps, matter, formState, {name: 'correction', fields: Object.values(all), values, version})
 }

@@ -17,8 +17,8 @@ export async function recordVisit(tx: Tx, {keys}: Keys, matterId: string, sent: 
   const matter = await matters.held(tx, matterId, 'keep', null)
   if (!isOpen(matter)) throw conflict('siteVisit.problem.ended')
   const {unitId, receivedOn} = matter
-  const given = readForm(visitInput(receivedOn, tx.today), sent.body, await pictureProblems(tx, sent))
-  const subjectId = await visits.add(tx, {...given, matterId}, 'visited', {unitId})
+  const input = readForm(visitInput(receivedOn, tx.today), sent.body, await pictureProblems(tx, sent))
+  const subjectId = await visits.add(tx, {...input, matterId}, 'visited', {unitId})
   await keepPictures(tx, sent, {subject: visitSubject, subjectId, unitId, sealWith: keys})
 }
 
@@ -27,12 +27,12 @@ export async function correctVisit(tx: Tx, {keys}: Keys, matterId: string, id: s
   const matter = await matters.held(tx, matterId, 'keep', null)
   const visit = await visits.locked(tx, id, Number(sent.body.version), {matterId})
   const {unitId, receivedOn} = matter
-  const given = readForm(visitInput(receivedOn, tx.today), sent.body, await pictureProblems(tx, sent))
-  await visits.change(tx, visit, given, 'visit-corrected', {unitId})
+  const input = readForm(visitInput(receivedOn, tx.today), sent.body, await pictureProblems(tx, sent))
+  await visits.change(tx, visit, input, 'visit-corrected', {unitId})
   await keepPictures(tx, sent, {subject: visitSubject, subjectId: id, unitId, sealWith: keys})
   const names = {place: 'สถานที่', coordinates: 'พิกัด', visitors: 'ผู้ลงพื้นที่', found: 'ข้อเท็จจริงที่พบ'}
   const former = (['place', 'coordinates', 'visitors', 'found'] as const)
-    .filter((name) => visit[name] !== null && visit[name] !== given[name])
+    .filter((name) => visit[name] !== null && visit[name] !== input[name])
     .map((name) => `${names[name]}: ${visit[name]}`)
   if (former.length > 0)
     await addNote(tx, {keys}, matter, {kind: 'note', words: ['บันทึกการลงพื้นที่ก่อนแก้ไข', ...former].join('\n')})

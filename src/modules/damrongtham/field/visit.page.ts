@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {filesForMany, type ShownFile} from '#services/files'
 import {type Day, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {placeOf} from '../matter/matter.page.ts'
 import {isOpen, matterCrumbs, matterNumber, matterPath} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
@@ -24,7 +24,7 @@ const fields: FieldDefinition[] = [
 export function visitForm(
   matter: MatterTable,
   there: There | null,
-  given: Given,
+  formState: FormState,
   {today, name, t}: {today: Day; name: string; t: Translate},
 ) {
   const at = {
@@ -45,7 +45,7 @@ export function visitForm(
     coordinates: coordinates ?? '',
     found,
   }
-  const page = formPage(at, [...fields, ...pictureFields(there?.files ?? [])], given, t, values)
+  const page = formPage(at, [...fields, ...pictureFields(there?.files ?? [])], formState, t, values)
   return {...page, rest: page.form.list.slice(fields.findIndex((field) => field.name === 'coordinates') + 1)}
 }
 

@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
-import {type Ctx, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {isOpen} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {correctVisit, recordVisit} from './visit.actions.ts'
@@ -13,13 +13,13 @@ import {visitPath, visitSubject} from './visit.ts'
 export function visitRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: visitPath(':id', 'new'),
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       changeMatter(ctx, deps, 'siteVisit.said.recorded', (tx, id) => recordVisit(tx, deps, id, ctx.state)),
   })
   formRoute(router, {
     path: `${visitPath(':id', ':visit')}/edit`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       changeMatter(ctx, deps, 'siteVisit.said.corrected', (tx, id) =>
         correctVisit(tx, deps, id, String(ctx.params.visit), ctx.state),
@@ -39,10 +39,10 @@ async function visitOf(ctx: Ctx, deps: Deps, matterId: string) {
   return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(deps, visitSubject, visit.id, wordsFor(ctx))}
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const matter = await openMatter(ctx, deps, 'keep')
   const there = ctx.params.visit === undefined ? null : await visitOf(ctx, deps, matter.id)
-  if (!there && !isOpen(matter) && given.values === null) throw conflict('siteVisit.problem.ended')
+  if (!there && !isOpen(matter) && formState.values === null) throw conflict('siteVisit.problem.ended')
   const reader = {today: deps.clock.today(), name: ctx.state.caller.actor.name, t: wordsFor(ctx)}
-  show(ctx, deps, 'damrongtham/field/form', visitForm(matter, there, given, reader), given.status)
+  show(ctx, deps, 'damrongtham/field/form', visitForm(matter, there, formState, reader), formState.status)
 }

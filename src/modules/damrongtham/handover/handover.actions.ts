@@ -42,7 +42,7 @@ const emptied = {
 } as const
 
 /** Moves a matter, with those joined to it, into a new docket. @throws Refusal not-found; forbidden; conflict */
-export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...given}: Handover): Promise<void> {
+export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...input}: Handover): Promise<void> {
   const matter = await matters.held(tx, id, 'keep', version)
   if (!mayHandOver(matter)) throw conflict('handover.problem.notNow')
   const all = [await contentOf(tx, deps, matter)]
@@ -51,8 +51,8 @@ export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...give
   const bars = (await barsOf(tx.db, id)).filter(isSettled)
   const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
   const {docketId, complainantIds} = await takeFromCentre(tx, deps, {
-    ...given,
-    named: desks.filter((desk) => given.named.includes(desk) || bars.some(({post}) => post === desk)),
+    ...input,
+    named: desks.filter((desk) => input.named.includes(desk) || bars.some(({post}) => post === desk)),
     barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
     unitId: matter.unitId,
     number: matterNumber(matter),

@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {categories, desks} from '#modules/integrity'
 import {showDocument} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, type FieldDefinition, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {barsOf} from '../concern/concern.store.ts'
 import {matterCrumbs, matterNumber, matterPath, matterSubject, stateBadge} from '../matter/matter.ts'
@@ -17,7 +17,7 @@ import {handoverInput, handoverPath} from './handover.ts'
 export function handoverRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: handoverPath(':id'),
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       changeMatter(ctx, deps, 'handover.said', (tx, id) =>
         handOver(tx, deps, id, readForm(handoverInput, ctx.state.body)),
@@ -26,7 +26,7 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
   router.get(`${handoverPath(':id')}/print`, (ctx) => showRecord(ctx as Ctx, deps))
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
   const fields: FieldDefinition[] = [
     {name: 'against', kind: 'textarea', label: 'handover.against', help: 'handover.againstHelp', max: 1000, rows: 2},
@@ -47,7 +47,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   ]
   const place = {...placeAt(matter, 'handover', handoverPath(matter.id), t), grave: true} as const
   const named = (await barsOf(deps.db, matter.id)).flatMap(({post}) => post ?? [])
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {named}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, {named}), formState.status)
 }
 
 /** For the centre's own people: one who only reads matters may be the one it is against. */

@@ -55,13 +55,13 @@ export async function hideInMatter(tx: Tx, id: string, body: State['body']): Pro
     phrases === null && fileIds?.length === 0
       ? [problemAt('phrases', 'desk.problem.nothingToHide')]
       : phraseProblems(linesOf(phrases), texts)
-  const given = readForm(alsoBetween(input, between), body)
-  const hide = hiderOf(linesOf(given.phrases))
-  const reason = hide(given.reason)
+  const values = readForm(alsoBetween(input, between), body)
+  const hide = hiderOf(linesOf(values.phrases))
+  const reason = hide(values.reason)
   // first, while it can still be seen that a letter which awaits its signature changes
   await hideInLinks(tx, id, hide)
   for (const {matter, own} of all) await hideIn(tx, matter, own, hide, reason)
-  for (const fileId of new Set(given.fileIds)) await removeFile(tx, fileId, reason)
+  for (const fileId of new Set(values.fileIds)) await removeFile(tx, fileId, reason)
 }
 
 async function hideIn(tx: Tx, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, type FieldDefinition, formRoute, type Given, type Routes, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formRoute, type Routes, wordsFor} from '#web'
 import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {similarTo} from '../list/alike.ts'
 import {briefly} from '../list/list.page.ts'
@@ -11,7 +11,7 @@ import {joinMatters, mayBeJoined, mostJoined, partMatter} from './joining.action
 export function joiningRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: below(':id', 'joining'),
-    show: (ctx, given) => showJoining(ctx, deps, given),
+    show: (ctx, formState) => showJoining(ctx, deps, formState),
     async submit(ctx) {
       const matter = await openMatter(ctx, deps, 'keep')
       return changeMatter(ctx, deps, 'desk.said.joined', (tx) => joinMatters(tx, matter, ctx.state.body))
@@ -19,14 +19,17 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: below(':id', 'parting'),
-    show: async (ctx, given) =>
-      showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), given, {name: 'parting', fields: [reasonField]}),
+    show: async (ctx, formState) =>
+      showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), formState, {
+        name: 'parting',
+        fields: [reasonField],
+      }),
     submit: (ctx) => changeMatter(ctx, deps, 'desk.said.parted', (tx, id) => partMatter(tx, id, ctx.state.body)),
   })
 }
 
 /** Offers the same person's matters and similar ones; those that are both are ticked. */
-async function showJoining(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showJoining(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx), deps, ctx.state]
   const his =
     matter.petitionerKind === 'secret'
@@ -53,7 +56,7 @@ async function showJoining(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     help: 'desk.help.numbers',
     optional: options.length > 0,
   }
-  showMatterForm(ctx, deps, matter, given, {
+  showMatterForm(ctx, deps, matter, formState, {
     name: 'joining',
     fields: options.length > 0 ? [offered, numbers] : [numbers],
     values: {ids: options.map(({value}) => value).filter((id) => isHis.has(id) && isSimilar.has(id))},

@@ -19,10 +19,10 @@ export async function linkClock(deps: Pick<Deps, 'modules'>, db: Reader) {
     /** The day of receipt while nobody confirms one. */
     deemedOn: (sentOn: Day) => addDays(sentOn, report('receiptDays', sentOn)),
     /** Null once all were given. */
-    nextReminder(lastNewsOn: Day | null, given: number): Day | null {
-      if (lastNewsOn === null || given >= silence('reminders', lastNewsOn)) return null
+    nextReminder(lastNewsOn: Day | null, input: number): Day | null {
+      if (lastNewsOn === null || input >= silence('reminders', lastNewsOn)) return null
       const pauses = ['firstDays', 'secondDays', 'thirdDays'].map((name) => silence(name, lastNewsOn))
-      return reminderDay(lastNewsOn, given, pauses)
+      return reminderDay(lastNewsOn, input, pauses)
     },
   }
 }

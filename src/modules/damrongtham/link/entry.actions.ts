@@ -53,7 +53,7 @@ export async function enterAct(
   tx: Tx,
   deps: Deps,
   {id, name, version}: {id: string; name: ActName; version: number | null},
-  given: Entered,
+  input: Entered,
   uploads: readonly Upload[] = [],
 ): Promise<void> {
   const {link, matter} = await lockLink(tx, id)
@@ -61,23 +61,23 @@ export async function enterAct(
   if (!mayEnter(tx.ability, act, link)) throw forbidden()
   if (!act.when(link, await originOf(tx.db, link))) throw conflict('link.problem.overtaken')
   if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
-  const right = name === 'not-ours' ? bodyOf(await agenciesOf(tx.db, link.unitId, tx.today), given) : null
+  const right = name === 'not-ours' ? bodyOf(await agenciesOf(tx.db, link.unitId, tx.today), input) : null
   // only the centre's words are checked: a refusal would let an agency try names
   const isForAgency = act.by === 'keep' && !act.inner
   const unknown = isForAgency ? (await petitionersWith(tx.db, deps.keys, matter)).filter(isUnknown) : []
   const problems = [
-    ...entryProblems(name, link, given, tx.today),
+    ...entryProblems(name, link, input, tx.today),
     ...(right?.problems ?? []),
-    ...namingProblems({words: given.words}, unknown),
+    ...namingProblems({words: input.words}, unknown),
   ]
   if (problems.length > 0) throw invalid(problems)
   if (right?.body && isSameBody(right.body, link)) throw invalidField('agencyId', 'link.problem.itself')
   const clock = await linkClock(deps, tx.db)
   const onPaper = isOnPaper(tx.ability, act, link)
-  const onDay = (onPaper || name === 'receipt' ? given.onDay : null) ?? tx.today
-  const dueOn = name === 'more' ? (given.dueOn ?? clock.dueAfter(tx.today)) : null
+  const onDay = (onPaper || name === 'receipt' ? input.onDay : null) ?? tx.today
+  const dueOn = name === 'more' ? (input.dueOn ?? clock.dueAfter(tx.today)) : null
   const accountId = name === 'revealed' ? tx.actor.accountId : null
-  const entry = {kind: name, onDay, dueOn, words: given.words, onPaper: Number(onPaper), accountId, ...right?.body}
+  const entry = {kind: name, onDay, dueOn, words: input.words, onPaper: Number(onPaper), accountId, ...right?.body}
   const subjectId = await enter(tx, link, entry, changesOf(name, link, {onDay, dueOn, onPaper}, clock))
   if (act.by === 'answer')
     await attachAll(tx, uploads, {subject: entrySubject, subjectId, unitId: link.unitId, sealWith: deps.keys})

@@ -8,9 +8,9 @@ import {
   type Done,
   done,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -30,7 +30,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   for (const name of actNames)
     formRoute(router, {
       path: `${linkPath(':id')}/${name}`,
-      show: (ctx, given) => showForm(ctx, deps, name, given),
+      show: (ctx, formState) => showForm(ctx, deps, name, formState),
       submit: (ctx) => submit(ctx, deps, name),
     })
 }
@@ -60,10 +60,10 @@ async function fieldsOf({db, clock}: Deps, name: ActName, link: LinkTable, onPap
   return fields
 }
 
-async function showForm(ctx: Ctx, deps: Deps, name: ActName, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, name: ActName, formState: FormState): Promise<void> {
   const link = await linkFor(ctx, deps, name)
   const [t, today, back] = [wordsFor(ctx), deps.clock.today(), linkPath(link.id)]
-  if (given.values === null && !acts[name].when(link, await originOf(deps.db, link)))
+  if (formState.values === null && !acts[name].when(link, await originOf(deps.db, link)))
     return done(ctx, back, {key: 'link.problem.notNow'})
   const onPaper = isOnPaper(ctx.state.caller.ability, acts[name], link)
   const label = t(`link.act.${name}.${onPaper ? 'paper' : 'label'}`)
@@ -82,8 +82,8 @@ async function showForm(ctx: Ctx, deps: Deps, name: ActName, given: Given): Prom
   }
   const dueOn = (await linkClock(deps, deps.db)).dueAfter(today)
   const days = {onDay: formatDay(today, 'th', 'numeric'), dueOn: formatDay(dueOn, 'th', 'numeric')}
-  const page = formPage(place, await fieldsOf(deps, name, link, onPaper), given, t, given.values ? {} : days)
-  show(ctx, deps, 'form', page, given.status)
+  const page = formPage(place, await fieldsOf(deps, name, link, onPaper), formState, t, formState.values ? {} : days)
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 async function submit(ctx: Ctx, deps: Deps, name: ActName): Promise<Done> {
@@ -96,8 +96,8 @@ async function submit(ctx: Ctx, deps: Deps, name: ActName): Promise<Done> {
   }
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const missing = isEmpty && !entryInput.safeParse({...body}).success
-    const given = readForm(entryInput, body, missing ? [{field: 'words', message: {key: 'form.required'}}] : [])
-    await enterAct(tx, deps, {id, name, version: versionOf(ctx)}, given, uploadsOf(uploads))
+    const input = readForm(entryInput, body, missing ? [{field: 'words', message: {key: 'form.required'}}] : [])
+    await enterAct(tx, deps, {id, name, version: versionOf(ctx)}, input, uploadsOf(uploads))
     return after[name] ?? linkPath(id)
   })
   return name === 'revealed' ? {location} : {location, said: {key: `link.act.${name}.said`}}

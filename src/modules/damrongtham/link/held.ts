@@ -1,6 +1,6 @@
 // Every change of a link locks its matter first, and leaves the matter in the state that follows from its links.
 
-import {differs, type Given, type Tx} from '#core'
+import {differs, type NewRow, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {withdrawPaper} from '#services/approvals'
 import {matters} from '../matter/matter.store.ts'
@@ -24,7 +24,7 @@ export async function restand(tx: Tx, matterId: string): Promise<void> {
   if (isOpen(matter) && differs(matter, standing)) await matters.change(tx, matter, standing, 'linked')
 }
 
-type Entered = Pick<EntryTable, 'kind'> & Partial<Given<'linkEntry'>>
+type Entered = Pick<EntryTable, 'kind'> & Partial<NewRow<'linkEntry'>>
 
 /** Adds an entry to a locked link, with what it changes there, as one event. @returns the entry's id */
 export async function enter(tx: Tx, link: LinkTable, entry: Entered, changes: Partial<LinkTable> = {}) {

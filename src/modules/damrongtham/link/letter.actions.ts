@@ -25,43 +25,43 @@ export async function examine(
   {db, today}: Pick<Tx, 'db' | 'today'>,
   {keys}: Pick<Deps, 'keys'>,
   {origin, others}: Place,
-  given: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed' | 'namesake'>,
+  input: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed' | 'namesake'>,
 ) {
-  const {agency, body, problems} = bodyOf(await agenciesOf(db, origin.unitId, today), given)
+  const {agency, body, problems} = bodyOf(await agenciesOf(db, origin.unitId, today), input)
   const wrong = (field: string, key: string): Problem[] => [{field, message: {key: `link.problem.${key}`}}]
   const people = (await petitionersWith(db, keys, origin)).filter(
     ({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency',
   )
-  const {title, what, spot, namesake = false} = given
+  const {title, what, spot, namesake = false} = input
   const isTwice = body !== null && others.some((other) => isLive(other) && isSameBody(other, body))
   const {concernsHeadOf} = await signingOf(db, origin.id, today)
   if (concernsHeadOf(body?.agencyId ?? null))
     problems.push({field: 'agencyId', message: {key: 'concern.problem.toHim'}})
   problems.push(
-    ...(body === null && given.agencyId === null ? wrong('agencyId', 'nobody') : []),
-    ...(isTwice ? wrong(given.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
+    ...(body === null && input.agencyId === null ? wrong('agencyId', 'nobody') : []),
+    ...(isTwice ? wrong(input.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
     ...namingProblems({title, what, spot}, people, namesake),
-    ...(given.needed !== null && !mayBeNamed(origin) ? wrong('needed', 'secret') : []),
+    ...(input.needed !== null && !mayBeNamed(origin) ? wrong('needed', 'secret') : []),
   )
   return {agency, body, problems}
 }
 
 /** @throws Refusal invalid; forbidden: only the head of the centre may name an informant who did not agree */
-async function written(tx: Tx, deps: Deps, place: Place, given: Letter, was?: LinkTable) {
+async function written(tx: Tx, deps: Deps, place: Place, input: Letter, was?: LinkTable) {
   const {origin} = place
-  if (given.needed !== null) tx.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
-  const {agency, body, problems} = await examine(tx, deps, place, given)
+  if (input.needed !== null) tx.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
+  const {agency, body, problems} = await examine(tx, deps, place, input)
   if (!body || problems.length > 0) throw invalid(problems)
   const isSame = was !== undefined && isSameBody(was, body)
-  const typed = was && !isSame && given.addressee === was.addressee ? null : given.addressee
+  const typed = was && !isSame && input.addressee === was.addressee ? null : input.addressee
   const addressee = typed ?? (agency ? await headOf(deps, tx.db, agency.id) : body.agencyName)
   const exempt = isExempt(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${body.agencyName} ${addressee}`)
-  const isNeeded = given.needed !== null || (isSame && was.informant === 'needed')
+  const isNeeded = input.needed !== null || (isSame && was.informant === 'needed')
   const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
-  const {title, what, spot, soFar} = given
+  const {title, what, spot, soFar} = input
   // a matter that concerns somebody here goes outside to those above the province, who are not ordered
   const goesUp = body.agencyId === null && (await signingOf(tx.db, origin.id, tx.today)).isSecret
-  const wording = {exempt: Number(exempt), asked: Number(exempt || goesUp || given.asked)}
+  const wording = {exempt: Number(exempt), asked: Number(exempt || goesUp || input.asked)}
   return {...body, addressee, ...wording, title, what, spot, soFar, informant, state: 'proposed'} as const
 }
 
@@ -83,14 +83,14 @@ async function submit(tx: Tx, deps: Deps, id: string, needed: string | null): Pr
 const fresh = {past: 0, hidden: 0, reminders: 0}
 
 /** Writes a letter and submits it for signature. @returns the id of the link */
-export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, given: Letter): Promise<string> {
+export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input: Letter): Promise<string> {
   const origin = await matters.held(tx, matterId, 'keep', null)
   if (!isSendable(origin)) throw conflict('link.problem.notSendable')
   const others = await linksOf(tx.db, matterId)
-  const letter = await written(tx, deps, {origin, others}, given)
+  const letter = await written(tx, deps, {origin, others}, input)
   const isFirst = others.every(({sentOn}) => sentOn === null)
   const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : tx.today}
-  return submit(tx, deps, await links.add(tx, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+  return submit(tx, deps, await links.add(tx, 'keep', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
 }
 
 async function heldFor(tx: Tx, id: string, version: number, when: (link: LinkTable) => boolean) {
@@ -103,22 +103,22 @@ async function heldFor(tx: Tx, id: string, version: number, when: (link: LinkTab
 }
 
 /** Corrects a letter that is not signed yet, and submits it anew. */
-export async function correctLetter(tx: Tx, deps: Deps, id: string, version: number, given: Letter) {
+export async function correctLetter(tx: Tx, deps: Deps, id: string, version: number, input: Letter) {
   const {link, ...place} = await heldFor(tx, id, version, isDraft)
-  const letter = await written(tx, deps, place, given, link)
+  const letter = await written(tx, deps, place, input, link)
   if (link.state === 'proposed') await withdrawPaper(tx, linkSubject, id)
   await links.change(tx, link, letter, 'corrected')
-  return submit(tx, deps, id, given.needed)
+  return submit(tx, deps, id, input.needed)
 }
 
 /** Sends what an agency gave back to the right one. @returns the id of the new link */
-export async function passOn(tx: Tx, deps: Deps, id: string, version: number, given: Letter): Promise<string> {
+export async function passOn(tx: Tx, deps: Deps, id: string, version: number, input: Letter): Promise<string> {
   const {link, origin, others} = await heldFor(tx, id, version, ({state}) => state === 'not-ours')
-  const letter = await written(tx, deps, {origin, others: [...others, link]}, given)
+  const letter = await written(tx, deps, {origin, others: [...others, link]}, input)
   await links.change(tx, link, {state: 'passed-on'}, 'passed-on')
   const {unitId, matterId, originId, lastNewsOn} = link
   const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? tx.today}
-  return submit(tx, deps, await links.add(tx, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+  return submit(tx, deps, await links.add(tx, 'keep', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
 }
 
 /** A letter gets its number when it is signed, so that none is lost to a draft. */

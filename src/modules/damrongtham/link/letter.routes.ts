@@ -7,9 +7,9 @@ import {
   callerOf,
   done,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -42,7 +42,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   const route = (path: string, of: (ctx: Ctx, deps: Deps) => Promise<Occasion>) =>
     formRoute(router, {
       path,
-      show: async (ctx, given) => showForm(ctx, deps, await of(ctx, deps), given),
+      show: async (ctx, formState) => showForm(ctx, deps, await of(ctx, deps), formState),
       submit: async (ctx) => submit(ctx, deps, await of(ctx, deps)),
     })
   route(newLinkPath(':id'), first)
@@ -106,9 +106,9 @@ async function onward(ctx: Ctx, deps: Deps): Promise<Occasion> {
   }
 }
 
-async function showForm(ctx: Ctx, deps: Deps, occasion: Occasion, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, occasion: Occasion, formState: FormState): Promise<void> {
   const {name, origin, link, above, back, values} = occasion
-  if (!occasion.isPossible && given.values === null) return done(ctx, back, {key: 'link.problem.notNow'})
+  if (!occasion.isPossible && formState.values === null) return done(ctx, back, {key: 'link.problem.notNow'})
   const t = wordsFor(ctx)
   const informant = !mayBeNamed(origin) ? 'never' : origin.mayShare === 1 ? 'agreed' : 'blank'
   const isHead = can(ctx.state.caller.ability, 'settle', linkSubject, {unitId: origin.unitId, hidden: 0})
@@ -125,7 +125,7 @@ async function showForm(ctx: Ctx, deps: Deps, occasion: Occasion, given: Given):
     field('title', 'text', {max: 240}),
     field('spot', 'text', {max: 500, optional: true}),
     field('what', 'textarea', {help: 'link.form.whatHelp', max: mostWords, rows: 8}),
-    ...(given.values
+    ...(formState.values
       ? [field('namesake', 'checkbox', {label: 'link.form.namesake', help: 'link.form.namesakeHelp'})]
       : []),
     field('soFar', 'radios', {options: soFars.map((value) => ({value, label: t(`link.soFar.${value}`)}))}),
@@ -150,7 +150,7 @@ async function showForm(ctx: Ctx, deps: Deps, occasion: Occasion, given: Given):
     ...(link && {version: link.version}),
   }
   const filled = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, value ?? '']))
-  show(ctx, deps, 'form', formPage(place, fields, given, t, filled), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, filled), formState.status)
 }
 
 async function submit(ctx: Ctx, deps: Deps, {name, origin, link, write}: Occasion) {
@@ -163,13 +163,13 @@ async function submit(ctx: Ctx, deps: Deps, {name, origin, link, write}: Occasio
         ({id}) => name === 'on' || id !== link?.id,
       )
       const texts = {title: typed('title') ?? '', what: typed('what') ?? '', spot: typed('spot'), needed: null}
-      const given = {
+      const input = {
         agencyId: typed('agencyId'),
         outside: typed('outside'),
         ...texts,
         namesake: letterInput.shape.namesake.safeParse(body.namesake).data,
       }
-      readForm(letterInput, body, (await examine(tx, deps, {origin, others}, given)).problems)
+      readForm(letterInput, body, (await examine(tx, deps, {origin, others}, input)).problems)
     }
     return linkPath(await write(tx, readForm(letterInput, body)))
   })

@@ -2,8 +2,8 @@ import type {Subject} from '#core/rules'
 import {addDays, type Day} from '#thai'
 
 /** Each pause is counted from the day on which the reminder before it was due. */
-export const reminderDay = (lastNewsOn: Day, given: number, pauses: readonly number[]): Day =>
-  pauses.slice(0, given + 1).reduce(addDays, lastNewsOn)
+export const reminderDay = (lastNewsOn: Day, input: number, pauses: readonly number[]): Day =>
+  pauses.slice(0, input + 1).reduce(addDays, lastNewsOn)
 
 const pause = {from: 'parameter', type: 'int'} as const
 

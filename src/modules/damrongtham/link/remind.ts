@@ -20,9 +20,9 @@ function isOwed(clock: LinkClock, {lastNewsOn, reminders}: Pick<LinkTable, 'last
 
 /** Gives each reminder whose day has come, also those of nights on which nothing ran. @returns how many */
 export async function remind(tx: Tx, deps: Deps, clock: LinkClock, id: string): Promise<number> {
-  for (let given = 0; ; given += 1) {
+  for (let input = 0; ; input += 1) {
     const {link} = await lockLink(tx, id)
-    if (link.state !== 'sent' || !isOwed(clock, link, tx.today)) return given
+    if (link.state !== 'sent' || !isOwed(clock, link, tx.today)) return input
     const nth = (await entriesOf(tx.db, [id])).filter(({kind}) => kind === 'reminder').length + 1
     const holder = {subject: linkSubject, subjectId: id, label: 'หนังสือติดตามผลของศูนย์ดำรงธรรม'}
     const letter = await takeLetterNumber(tx, deps, link.unitId, holder)

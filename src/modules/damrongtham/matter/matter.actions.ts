@@ -1,4 +1,4 @@
-import type {Deps, Given, Tx} from '#core'
+import type {Deps, NewRow, Tx} from '#core'
 import {lockProvince} from '#modules/personnel'
 import {attachAll, type CleanedUpload, cleanUploads, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
@@ -11,7 +11,7 @@ import {matterSubject, noteSubject} from './matter.ts'
 import {type Identity, isUnknown, petitionerSubject, sealedIdentity} from './petitioner.ts'
 import type {MatterTable, NoteTable} from './tables.ts'
 
-export type Entry = Omit<Given<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'>
+export type Entry = Omit<NewRow<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'>
 
 /** Write it whenever one of these changes. */
 export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' | 'spot'>): string =>

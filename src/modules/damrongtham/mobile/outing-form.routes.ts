@@ -9,9 +9,9 @@ import {
   callerOf,
   changing,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -99,7 +99,7 @@ const changeOuting = changing(openOuting, outingPath, 'outing.said.')
 export function outingFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: outingPath('new'),
-    show: (ctx, given) => showPlanning(ctx, deps, given),
+    show: (ctx, formState) => showPlanning(ctx, deps, formState),
     submit: async (ctx) => {
       const unitId = await ownProvince(ctx, deps)
       const plan = async (tx: Tx) => outingPath(await act.planOuting(tx, unitId, ctx.state.body))
@@ -109,35 +109,35 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
   for (const [name, form] of Object.entries(forms))
     formRoute(router, {
       path: `${outingPath(':id')}/${name}`,
-      async show(ctx, given) {
+      async show(ctx, formState) {
         const [outing, t] = [await openOuting(ctx, deps), wordsFor(ctx)]
         const {fields, values} = await form.shown(outing, ctx, deps)
         const [title, back, {version}] = [t(`outing.way.${name}`), outingPath(outing.id), outing]
         const above = [...outingCrumbs(outing, t), {label: outing.villages, href: back}]
         const lead = outingName(outing, ctx.state.lang)
         const at = {title, above, lead, verb: title, action: `${back}/${name}`, back, version}
-        show(ctx, deps, 'form', formPage(at, fields, given, t, values), given.status)
+        show(ctx, deps, 'form', formPage(at, fields, formState, t, values), formState.status)
       },
       submit: (ctx) => changeOuting(ctx, deps, name, (tx, id) => form.act(tx, id, ctx.state)),
     })
   formRoute(router, {
     path: `${matterPath(':id')}/outing`,
-    show: (ctx, given) => showTie(ctx, deps, given),
+    show: (ctx, formState) => showTie(ctx, deps, formState),
     submit: (ctx) => changeMatter(ctx, deps, 'outing.said.tie', (tx, id) => act.retie(tx, id, ctx.state.body)),
   })
 }
 
-async function showPlanning(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showPlanning(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   await ownProvince(ctx, deps)
   const t = wordsFor(ctx)
   const [title, above] = [t('outing.way.new'), [{label: t('outing.many'), href: mobilePath}]]
   const at = {title, above, lead: t('outing.planLead'), verb: title, action: outingPath('new'), back: mobilePath}
-  show(ctx, deps, 'form', formPage(at, (await planShown(null, ctx, deps)).fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage(at, (await planShown(null, ctx, deps)).fields, formState, t), formState.status)
 }
 
 const daysAround = 90
 
-async function showTie(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
   const [from, to] = [addDays(receivedOn, -daysAround), addDays(receivedOn, daysAround)]
   const there = await takenAt(deps.db, id)
@@ -150,5 +150,5 @@ async function showTie(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const field = {name: 'mobile', kind: 'select', label: 'outing.takenAt', blank: 'outing.atNone', options} as const
   const [title, above, back] = [t('outing.way.tie'), matterCrumbs({...matter, id}, t), matterPath(id)]
   const at = {title, above, lead: matter.title, verb: title, action: `${back}/outing`, back}
-  show(ctx, deps, 'form', formPage(at, [field], given, t, {mobile: there?.outingId ?? ''}), given.status)
+  show(ctx, deps, 'form', formPage(at, [field], formState, t, {mobile: there?.outingId ?? ''}), formState.status)
 }

@@ -48,9 +48,9 @@ async function planFrom({db, today}: Tx, body: Body, own?: OutingTable) {
     officers: requiredText(longest.officers),
   })
   const checked = alsoBetween(input, ({onDay}) => dayProblems(onDay, today, own))
-  const {place, ...given} = readForm(checked, body)
+  const {place, ...values} = readForm(checked, body)
   const [district = '', subdistrict = ''] = place.split(' ')
-  return {...given, district, subdistrict}
+  return {...values, district, subdistrict}
 }
 
 const held = (tx: Tx, id: string, {version}: Body) => outings.held(tx, id, 'keep', Number(version))
@@ -73,10 +73,10 @@ export async function postponeOuting(tx: Tx, id: string, body: Body): Promise<vo
       ? [problemAt('onDay', 'outing.problem.sameDay')]
       : dayProblems(onDay, tx.today),
   )
-  const given = readForm(input, body)
+  const values = readForm(input, body)
   const first = outing.postponedFrom ?? outing.onDay
-  const postponedFrom = first === given.onDay ? null : first
-  await outings.change(tx, outing, {...given, state: 'planned', postponedFrom}, 'postponed')
+  const postponedFrom = first === values.onDay ? null : first
+  await outings.change(tx, outing, {...values, state: 'planned', postponedFrom}, 'postponed')
 }
 
 /** Counts that were entered for the wrong outing go with it. */
@@ -100,14 +100,14 @@ export async function reportOuting(tx: Tx, id: string, sent: {body: Body; upload
   const fields = services.map(serviceField)
   const counts = Object.fromEntries(fields.map((name) => [name, optionalWholeNumber(0, mostPeople)]))
   const input = z.object({...counts, people: wholeNumber(0, mostPeople), remarks: optionalText(longest.remarks)})
-  const countOf = (given: Record<string, unknown>, field: string) => Number(given[field] ?? 0)
-  const checked = alsoBetween(input, ({people = mostPeople, ...given}) =>
+  const countOf = (input: Record<string, unknown>, field: string) => Number(input[field] ?? 0)
+  const checked = alsoBetween(input, ({people = mostPeople, ...input}) =>
     fields
-      .filter((field) => countOf(given, field) > people)
+      .filter((field) => countOf(input, field) > people)
       .map((field) => problemAt(field, 'outing.problem.moreThanAll', {people})),
   )
-  const {people, remarks, ...given} = readForm(checked, sent.body, await pictureProblems(tx, sent))
-  const served = services.map((name) => [name, countOf(given, serviceField(name))]).filter(([, count]) => count !== 0)
+  const {people, remarks, ...values} = readForm(checked, sent.body, await pictureProblems(tx, sent))
+  const served = services.map((name) => [name, countOf(values, serviceField(name))]).filter(([, count]) => count !== 0)
   await outings.change(tx, outing, {state: 'held', people, remarks, served: JSON.stringify(served)}, 'reported')
   await keepPictures(tx, sent, {subject: outingSubject, subjectId: id, unitId: outing.unitId})
 }

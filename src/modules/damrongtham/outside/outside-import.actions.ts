@@ -58,7 +58,7 @@ async function judgeRows(tx: Tx, deps: Deps, outside: Outside, {rows}: Table<Fie
     const sound = Object.entries(values).filter(([name]) => !problems.some(({field}) => field === name))
     return {given: rowInput.parse(Object.fromEntries(sound)), problems}
   })
-  const all = <T>(of: (given: RowInput) => T | null) => read.flatMap(({given}) => of(given) ?? [])
+  const all = <T>(of: (input: RowInput) => T | null) => read.flatMap(({given: input}) => of(input) ?? [])
   const keys = all(({reference}) => reference && keyOf(reference))
   const numbers = all(({ours}) => Number.parseInt(keyOf(ours ?? '').slice(0, 9), 10) || null)
   const there = {
@@ -73,15 +73,19 @@ async function judgeRows(tx: Tx, deps: Deps, outside: Outside, {rows}: Table<Fie
     lists,
   }
   const seen = new Set<string>()
-  return read.map(({given, problems}): Judged => {
+  return read.map(({given: input, problems}): Judged => {
     const wrong = (field: Field, name: string) => {
       problems.push({field, message: {key: `outside.problem.${name}`}})
       return known
     }
-    const key = keyOf(given.reference ?? '')
+    const key = keyOf(input.reference ?? '')
     const isTwice = key !== '' && seen.has(key)
     seen.add(key)
-    return {given, problems, verdict: isTwice ? wrong('reference', 'twice') : verdictOn(given, there, deps, wrong)}
+    return {
+      given: input,
+      problems,
+      verdict: isTwice ? wrong('reference', 'twice') : verdictOn(input, there, deps, wrong),
+    }
   })
 }
 
@@ -92,14 +96,14 @@ function zodProblemsOf(values: object): Problem[] {
 
 type Wrong = (field: Field, name: string) => Verdict
 
-function verdictOn(given: RowInput, there: Known, deps: Deps, wrong: Wrong): Verdict {
-  const key = given.reference && keyOf(given.reference)
+function verdictOn(input: RowInput, there: Known, deps: Deps, wrong: Wrong): Verdict {
+  const key = input.reference && keyOf(input.reference)
   const tie = (matter: Like): Verdict => {
     matter.referenceKey = key
     return {is: 'tied', matterId: matter.id}
   }
-  if (given.ours) {
-    const matter = there.like.find((each) => matterNumber(each) === keyOf(given.ours ?? ''))
+  if (input.ours) {
+    const matter = there.like.find((each) => matterNumber(each) === keyOf(input.ours ?? ''))
     if (!matter) return wrong('ours', 'noMatter')
     if (!key || matter.referenceKey === key) return known
     if (there.keys.has(key)) return wrong('reference', 'ofAnother')
@@ -107,21 +111,21 @@ function verdictOn(given: RowInput, there: Known, deps: Deps, wrong: Wrong): Ver
   }
   if (key && there.keys.has(key)) return known
   if (!key) wrong('reference', 'noReference')
-  const [same, other] = there.like.filter((matter) => !matter.referenceKey && isSame(given, matter, deps))
+  const [same, other] = there.like.filter((matter) => !matter.referenceKey && isSame(input, matter, deps))
   if (same) return other ? wrong('ours', 'several') : tie(same)
-  checkNew(given, there, wrong)
+  checkNew(input, there, wrong)
   return {is: 'added'}
 }
 
 /** It came on the same day under the same title or from the same person, and nothing says that it is another. */
-function isSame(given: RowInput, matter: Like, {keys}: Deps): boolean {
-  if (given.receivedOn !== matter.receivedOn) return false
-  const row = {...given, ...indexesOf(keys, given)}
+function isSame(input: RowInput, matter: Like, {keys}: Deps): boolean {
+  if (input.receivedOn !== matter.receivedOn) return false
+  const row = {...input, ...indexesOf(keys, input)}
   const told = (['district', 'subdistrict', 'nameIndex', 'phoneIndex'] as const).filter(
     (name) => row[name] && matter[name],
   )
   if (told.some((name) => row[name] !== matter[name])) return false
-  return told.some((name) => name.endsWith('Index')) || searchText(given.title ?? '') === searchText(matter.title)
+  return told.some((name) => name.endsWith('Index')) || searchText(input.title ?? '') === searchText(matter.title)
 }
 
 const districtOf = ({district, subdistrict}: RowInput, {places}: Lists) =>
@@ -129,11 +133,11 @@ const districtOf = ({district, subdistrict}: RowInput, {places}: Lists) =>
     (place) => (district ?? place.district) === place.district && place.subdistricts.includes(subdistrict ?? ''),
   )?.district
 
-function checkNew(given: RowInput, {today, lists}: Known, wrong: Wrong): void {
-  if (!given.title && !given.what) wrong('title', 'forNew')
-  if (!given.receivedOn) wrong('receivedOn', 'forNew')
-  else if (given.receivedOn > today) wrong('receivedOn', 'future')
-  if (given.subdistrict && !districtOf(given, lists)) wrong('subdistrict', 'elsewhere')
+function checkNew(input: RowInput, {today, lists}: Known, wrong: Wrong): void {
+  if (!input.title && !input.what) wrong('title', 'forNew')
+  if (!input.receivedOn) wrong('receivedOn', 'forNew')
+  else if (input.receivedOn > today) wrong('receivedOn', 'future')
+  if (input.subdistrict && !districtOf(input, lists)) wrong('subdistrict', 'elsewhere')
 }
 
 const longestTitle = 120
@@ -142,22 +146,22 @@ async function takeRows(tx: Tx, deps: Deps, outside: Outside, rows: readonly Jud
   const {unitId, systemName} = outside
   const counts = {added: 0, tied: 0, known: 0}
   const usual = lists.channels.find((channel) => channel.includes(systemName)) ?? systemName
-  for (const {given, verdict} of rows) {
-    const {reference, name, phone, topic, subdistrict} = given
+  for (const {given: input, verdict} of rows) {
+    const {reference, name, phone, topic, subdistrict} = input
     counts[verdict.is] += 1
     if (verdict.is === 'tied') await putNumber(tx, outside, verdict.matterId, {reference})
     if (verdict.is !== 'added') continue
-    const title = given.title ?? [...(given.what ?? '').replace(/\s+/g, ' ')].slice(0, longestTitle).join('')
+    const title = input.title ?? [...(input.what ?? '').replace(/\s+/g, ' ')].slice(0, longestTitle).join('')
     const entry = {
       unitId,
-      receivedOn: given.receivedOn ?? tx.today,
-      channel: given.channel ?? usual,
-      nature: natures.find((nature) => nature === given.nature) ?? 'complaint',
+      receivedOn: input.receivedOn ?? tx.today,
+      channel: input.channel ?? usual,
+      nature: natures.find((nature) => nature === input.nature) ?? 'complaint',
       topic,
       urgent: 0,
       title,
-      what: given.what ?? title,
-      district: given.district ?? districtOf(given, lists) ?? null,
+      what: input.what ?? title,
+      district: input.district ?? districtOf(input, lists) ?? null,
       subdistrict,
       petitionerKind: name || phone ? 'person' : 'unnamed',
       replyWay: phone ? 'phone' : 'none',

@@ -11,11 +11,11 @@ type Changes = Partial<Pick<OutsideNumber, 'reference' | 'keyedOn' | 'keyedVersi
 export async function putNumber(tx: Tx, outside: Outside, matterId: string, changes: Changes): Promise<void> {
   const there = await numberIn(tx.db, matterId, outside.systemName)
   const {reference} = changes
-  const given = {...changes, ...(reference !== undefined && {referenceKey: reference && keyOf(reference)})}
+  const input = {...changes, ...(reference !== undefined && {referenceKey: reference && keyOf(reference)})}
   const verb = changes.keyedOn ? 'keyed' : 'numbered'
-  if (there ? !differs(there, given) : !reference && !changes.keyedOn) return
-  if (there) await outsideNumbers.change(tx, there, given, verb)
-  else await outsideNumbers.add(tx, {...outside, matterId, keyedVersion: 0, ...given}, verb)
+  if (there ? !differs(there, input) : !reference && !changes.keyedOn) return
+  if (there) await outsideNumbers.change(tx, there, input, verb)
+  else await outsideNumbers.add(tx, {...outside, matterId, keyedVersion: 0, ...input}, verb)
 }
 
 /** `seen`: the version of the matter that he keyed there, if he did. `was`: that of its number, where he saw one. */

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {readSetting} from '#services/settings'
-import {type FieldDefinition, formModel, type Given} from '#web'
+import {type FieldDefinition, type FormState, formModel} from '#web'
 import {deskPath, matterNumber, matterPath} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import {progressOf} from '../report/report.ts'
@@ -20,7 +20,7 @@ export const outsideCrumbs = (system: string, t: Translate) => [
 
 type Read = {system: string; systems: string[]; rows: Waiting[]; total: number; after: string | null}
 
-export function waitingPage({system, systems, rows, total, after}: Read, given: Given, t: Translate) {
+export function waitingPage({system, systems, rows, total, after}: Read, formState: FormState, t: Translate) {
   const shown = rows.slice(0, pageSize)
   const fields = shown.map(
     (row): FieldDefinition => ({
@@ -31,9 +31,12 @@ export function waitingPage({system, systems, rows, total, after}: Read, given: 
       max: longestReference,
     }),
   )
-  const values = {...Object.fromEntries(shown.map(({id, reference}) => [numberField(id), reference])), ...given.values}
-  const form = formModel({fields, submission: newId()}, values, given.problems, t)
-  const ticked = [given.values?.keyed ?? []].flat()
+  const values = {
+    ...Object.fromEntries(shown.map(({id, reference}) => [numberField(id), reference])),
+    ...formState.values,
+  }
+  const form = formModel({fields, submission: newId()}, values, formState.problems, t)
+  const ticked = [formState.values?.keyed ?? []].flat()
   const [here, last] = [systemPath(system), rows.length > pageSize ? shown.at(-1) : undefined]
   const link = (name: string, end: string, icon: string) => ({label: t(name), href: systemPath(system, end), icon})
   return {

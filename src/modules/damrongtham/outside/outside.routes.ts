@@ -10,9 +10,9 @@ import {
   callerOf,
   type Done,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   sendWorkbook,
@@ -45,7 +45,11 @@ import {mostRows} from './outside-form.ts'
 
 export function outsideRoutes(router: Routes, deps: Deps): void {
   const form = (path: string, showIt: typeof showList, submit: typeof submitTicks) =>
-    formRoute(router, {path, show: (ctx, given) => showIt(ctx, deps, given), submit: (ctx) => submit(ctx, deps)})
+    formRoute(router, {
+      path,
+      show: (ctx, formState) => showIt(ctx, deps, formState),
+      submit: (ctx) => submit(ctx, deps),
+    })
   form(outsidePath, showList, submitTicks)
   form(`${outsidePath}/columns`, showColumns, submitColumns)
   form(`${outsidePath}/import`, showImport, async (ctx) =>
@@ -64,16 +68,16 @@ async function asked(ctx: Ctx, {db, clock}: Deps) {
   return {system, systems, outside: {unitId, systemName: system}}
 }
 
-async function showList(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{outside, ...names}, {ability}] = [await asked(ctx, deps), ctx.state.caller]
   const after = idPattern.exec(queryOf(ctx).after ?? '')?.[0] ?? null
   const [rows, total] = await Promise.all([
     listWaiting(deps.db, ability, outside, after, pageSize + 1),
     countWaiting(deps.db, ability, outside),
   ])
-  const page = waitingPage({...names, rows, total, after}, given, wordsFor(ctx))
+  const page = waitingPage({...names, rows, total, after}, formState, wordsFor(ctx))
   const tabs = centreTabs(ability, outsidePath, wordsFor(ctx))
-  show(ctx, deps, 'damrongtham/outside/list', {...page, tabs}, given.status)
+  show(ctx, deps, 'damrongtham/outside/list', {...page, tabs}, formState.status)
 }
 
 /** A tick is the id of a matter with the version that was shown. Only numbers that he changed are written. */
@@ -103,7 +107,7 @@ async function submitTicks(ctx: Ctx, deps: Deps): Promise<Done> {
 const version = z.coerce.number().int().min(0).catch(0)
 const numberInput = z.object({reference: referenceField, keyed: flag(), seen: version, version})
 
-async function showNumber(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNumber(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [matter, {system}, t] = [await openMatter(ctx, deps, 'keep'), await asked(ctx, deps), wordsFor(ctx)]
   const there = await numberIn(deps.db, matter.id, system)
   const place = {
@@ -114,13 +118,13 @@ async function showNumber(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     action: `${numberPath(matter.id)}?system=${encodeURIComponent(system)}`,
     back: matterPath(matter.id),
     version: there?.version ?? 0,
-    hidden: [{name: 'seen', value: String(given.values?.seen ?? matter.version)}],
+    hidden: [{name: 'seen', value: String(formState.values?.seen ?? matter.version)}],
   }
   const fields: FieldDefinition[] = [
     {name: 'reference', kind: 'text', label: 'outside.column.reference', optional: true, max: longestReference},
     {name: 'keyed', kind: 'checkbox', label: 'outside.isKeyed', values: {system}},
   ]
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {reference: there?.reference ?? ''}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, {reference: there?.reference ?? ''}), formState.status)
 }
 
 async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -132,7 +136,7 @@ async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
   })
 }
 
-async function showColumns(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showColumns(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{system, outside}, t] = [await asked(ctx, deps), wordsFor(ctx)]
   const layout = await layoutOf(deps.db, outside)
   const place = {
@@ -149,7 +153,7 @@ async function showColumns(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   )
   const headings = headingsIn(layout) ?? usualHeadings(translator('th'))
   const values = Object.fromEntries(sheetFields.map((name) => [name, headings[name] ?? '']))
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -162,7 +166,7 @@ async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'outside.layout.said'}}
 }
 
-async function showImport(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{system}, t] = [await asked(ctx, deps), wordsFor(ctx)]
   const place = {
     title: t('outside.import.title'),
@@ -172,7 +176,13 @@ async function showImport(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     action: systemPath(system, '/import'),
     back: systemPath(system),
   }
-  show(ctx, deps, 'form', formPage(place, [tableField('outside.import.file', mostRows)], given, t), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, [tableField('outside.import.file', mostRows)], formState, t),
+    formState.status,
+  )
 }
 
 async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {

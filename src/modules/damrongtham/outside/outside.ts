@@ -94,10 +94,10 @@ export const layoutInput = z
     >),
     version: z.coerce.number().int().catch(0),
   })
-  .superRefine((given, context) => {
+  .superRefine((input, context) => {
     const wrong = (field: string, message: string) => context.addIssue({code: 'custom', path: [field], message})
-    if (!given.ours && !given.reference) wrong('ours', 'outside.problem.noNumberColumn')
+    if (!input.ours && !input.reference) wrong('ours', 'outside.problem.noNumberColumn')
     for (const [at, field] of sheetFields.entries())
-      if (given[field] && sheetFields.slice(0, at).some((other) => given[other] === given[field]))
+      if (input[field] && sheetFields.slice(0, at).some((other) => input[other] === input[field]))
         wrong(field, 'outside.problem.sameHeading')
   })

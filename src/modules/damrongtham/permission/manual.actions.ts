@@ -32,11 +32,11 @@ export async function publishManual(tx: Tx, body: Body): Promise<string> {
 export async function reviseManual(tx: Tx, id: string, body: Body): Promise<string> {
   const old = await manuals.held(tx, id, 'keep', null)
   if (old.state === 'replaced') throw conflict('manual.replaced')
-  const given = readForm(manualForm, body)
-  if (old.state === 'current' && !differs(old, given)) return id
+  const input = readForm(manualForm, body)
+  if (old.state === 'current' && !differs(old, input)) return id
   await manuals.change(tx, old, {state: 'replaced'}, 'replaced')
   const edition = {unitId: old.unitId, firstId: old.firstId ?? id, edition: old.edition + 1}
-  return manuals.add(tx, null, {...given, ...edition, state: 'current', publishedOn: tx.today}, 'published')
+  return manuals.add(tx, null, {...input, ...edition, state: 'current', publishedOn: tx.today}, 'published')
 }
 
 export async function withdrawManual(tx: Tx, id: string): Promise<void> {

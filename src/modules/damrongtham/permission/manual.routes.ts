@@ -8,10 +8,10 @@ import {
   callerOf,
   changing,
   confirmButton,
+  type FormState,
   fieldsIn,
   formPage,
   formRoute,
-  type Given,
   listPage,
   type Routes,
   show,
@@ -48,7 +48,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
   for (const path of [`${manualsPath}/new`, `${manualPath(':id')}/edition`])
     formRoute(router, {
       path,
-      show: (ctx, given) => showForm(ctx, deps, given),
+      show: (ctx, formState) => showForm(ctx, deps, formState),
       async submit(ctx) {
         const [{id}, {body, caller}] = [ctx.params, ctx.state]
         if (!canSome(caller.ability, 'keep', manualSubject)) throw notFound()
@@ -107,7 +107,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'list', page)
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
   if (!canSome(ability, 'keep', manualSubject)) throw notFound()
   const old = ctx.params.id === undefined ? null : await openManual(ctx, deps, 'keep')
@@ -136,7 +136,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     days: String(old.days),
     fee: formatBaht(old.fee),
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {

@@ -8,9 +8,9 @@ import {
   type Ctx,
   callerOf,
   changing,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   listPage,
   panelsOf,
   queryOf,
@@ -48,7 +48,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx as Ctx, deps))
   formRoute(router, {
     path: `${manualPath(':id')}/request`,
-    show: (ctx, given) => showCounter(ctx, deps, given),
+    show: (ctx, formState) => showCounter(ctx, deps, formState),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         requestPath(await receiveRequest(tx, deps, String(ctx.params.id), ctx.state.body)),
@@ -58,13 +58,13 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/:step`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const request = await openRequest(ctx, deps, 'keep')
       const [name, t, back] = [String(ctx.params.step), wordsFor(ctx), requestPath(request.id)]
       const above = [topCrumb(t), {label: matterNumber(request), href: back}]
       const place = {words: 'permission', name, above, action: `${back}/${name}`, back, version: request.version}
       const it = await caseOf(deps, deps.db, request)
-      show(ctx, deps, 'form', stepPage(named(requestSteps, name), it, place, given, t), given.status)
+      show(ctx, deps, 'form', stepPage(named(requestSteps, name), it, place, formState, t), formState.status)
     },
     submit(ctx) {
       const name = String(ctx.params.step)
@@ -115,9 +115,9 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'list', page)
 }
 
-async function showCounter(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCounter(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [manual, t] = [await openManual(ctx, deps, 'keep'), wordsFor(ctx)]
-  if (manual.state !== 'current' && given.values === null) throw conflict('manual.notCurrent')
+  if (manual.state !== 'current' && formState.values === null) throw conflict('manual.notCurrent')
   const back = manualPath(manual.id)
   const place = {
     title: t('permission.receive.title'),
@@ -134,7 +134,13 @@ async function showCounter(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     field('papers', 'checkboxes', {options: asOptions(manual.papers), help: true}),
     field('supplyBy', 'date', {optional: true, help: true}),
   ]
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: typedDay(deps.clock.today())}), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, fields, formState, t, {receivedOn: typedDay(deps.clock.today())}),
+    formState.status,
+  )
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {

@@ -54,10 +54,10 @@ const delay: Step<Case> = {
       explainedOn: dayWithin(earlier.at(-1)?.explainedOn ?? request.dueOn, tx.today),
       letter: optionalText(120),
     })
-    const given = readForm(form, body)
-    const id = await delays.add(tx, {...given, requestId: request.id}, 'explained', {unitId: request.unitId})
+    const input = readForm(form, body)
+    const id = await delays.add(tx, {...input, requestId: request.id}, 'explained', {unitId: request.unitId})
     await requests.update(tx, request, {})
-    await keepIssued(tx, deps, requestPapers.delay, id, {on: given.explainedOn})
+    await keepIssued(tx, deps, requestPapers.delay, id, {on: input.explainedOn})
   },
 }
 
@@ -83,8 +83,8 @@ const decision: Step<Case> = {
         grounds: optionalText(long.max),
         decidedOn: dayWithin(lastDay(it), tx.today),
       }),
-      (given) =>
-        given.decision === 'refused' && given.grounds === null
+      (input) =>
+        input.decision === 'refused' && input.grounds === null
           ? [problemAt('grounds', 'permission.problem.grounds')]
           : [],
     )
@@ -97,9 +97,9 @@ const telling: Step<Case> = {
   fields: () => [field('toldOn', 'date'), letterField],
   values: ({today}) => ({toldOn: typedDay(today)}),
   async take(tx, deps, {request}, body) {
-    const given = readForm(z.object({toldOn: dayWithin(request.decidedOn, tx.today), letter: optionalText(120)}), body)
-    await requests.change(tx, request, {...given, state: 'ended'}, 'told')
-    await keepIssued(tx, deps, requestPapers.result, request.id, {on: given.toldOn})
+    const input = readForm(z.object({toldOn: dayWithin(request.decidedOn, tx.today), letter: optionalText(120)}), body)
+    await requests.change(tx, request, {...input, state: 'ended'}, 'told')
+    await keepIssued(tx, deps, requestPapers.result, request.id, {on: input.toldOn})
   },
 }
 
@@ -109,9 +109,9 @@ const giveBack: Step<Case> = {
   fields: () => [letterField],
   values: () => ({}),
   async take(tx, deps, {request}, body) {
-    const given = readForm(z.object({letter: optionalText(120)}), body)
+    const input = readForm(z.object({letter: optionalText(120)}), body)
     const ended = {state: 'ended', decision: 'returned', decidedOn: tx.today, toldOn: tx.today} as const
-    await requests.change(tx, request, {...given, ...ended}, 'returned')
+    await requests.change(tx, request, {...input, ...ended}, 'returned')
     await keepIssued(tx, deps, requestPapers.result, request.id, {on: tx.today})
   },
 }

@@ -63,12 +63,12 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, body: Bo
     ...(staysSecret && read.petitionerKind !== 'secret' ? [problemAt('petitionerKind', 'desk.problem.headOnly')] : []),
     ...petitionerProblems({...read, ...merged(read)}),
   ])
-  const given = readForm(input, body)
-  const {identity, columns} = petitionerFrom({...given, ...merged(given)})
+  const values = readForm(input, body)
+  const {identity, columns} = petitionerFrom({...values, ...merged(values)})
   const none = {identitySealed: null, nameIndex: null, phoneIndex: null}
   // what a lost key has sealed stays until something is typed in its place
   if (identity || was) await petitioners.update(tx, row, identity ? sealedIdentity(keys, id, identity) : none)
-  await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: given.reason})
+  await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: values.reason})
   if (!isUnknown(columns)) return
   await sealStoredFiles(tx, keys, matter)
   await hideFromAgencies(tx, keys, matter)

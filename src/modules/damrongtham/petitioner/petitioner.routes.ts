@@ -1,7 +1,7 @@
 import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, filesFor, sendFile} from '#services/files'
-import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {petitionerFields} from '../entry/entry.ts'
 import {showReceipt} from '../entry/receipt.page.ts'
@@ -24,13 +24,13 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
   /** A form with a reason, whose answer is shown once: sent again, it leads to the matter. */
   function shownOnce<T>(
     name: string,
-    act: (...given: Parameters<typeof replaceCode>) => Promise<T>,
+    act: (...args: Parameters<typeof replaceCode>) => Promise<T>,
     answer: (ctx: Ctx, deps: Deps, matter: MatterTable, result: T) => unknown,
   ) {
     formRoute(router, {
       path: below(':id', name),
-      show: async (ctx, given) =>
-        showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), given, {name, fields: [reasonField]}),
+      show: async (ctx, formState) =>
+        showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), formState, {name, fields: [reasonField]}),
       async submit(ctx) {
         const matter = await openMatter(ctx, deps, 'keep')
         let result!: T
@@ -48,7 +48,7 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
   shownOnce('code', replaceCode, showReceipt)
   formRoute(router, {
     path: below(':id', 'contact'),
-    show: (ctx, given) => showContact(ctx, deps, given),
+    show: (ctx, formState) => showContact(ctx, deps, formState),
     submit: (ctx) =>
       changeMatter(ctx, deps, 'desk.said.contact', (tx, id) => correctPetitioner(tx, deps.keys, id, ctx.state.body)),
   })
@@ -89,13 +89,13 @@ async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity
   })
 }
 
-async function showContact(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showContact(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
   const {name, phone, address, email, ...rest} = petitionerFields(t)
   const options = identityParts.map((value) => ({value, label: t(`desk.field.${value}`)}))
   const erase = {name: 'erase', kind: 'checkboxes', label: 'desk.field.erase', optional: true, options} as const
   const {petitionerKind, replyWay, mayShare, version} = matter
-  showMatterForm(ctx, deps, matter, given, {
+  showMatterForm(ctx, deps, matter, formState, {
     name: 'contact',
     fields: [name, phone, address, email, erase, ...Object.values(rest), reasonField],
     values: {petitionerKind, replyWay, mayShare: mayShare ? 'yes' : ''},

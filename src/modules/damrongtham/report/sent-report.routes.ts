@@ -5,9 +5,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -60,7 +60,7 @@ export function sendingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, form: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, form: FormState): Promise<void> {
   const {unitId, period} = sendingOf(ctx, deps)
   const t = wordsFor(ctx)
   const today = deps.clock.today()

@@ -13,12 +13,12 @@ import {maySort, type Sorting} from './sorting.ts'
 const unanswered: Concern = {bars: null, problems: []}
 
 /** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
-export async function sortMatter(tx: Tx, deps: Deps, id: string, given: Sorting, concern = unanswered) {
-  const {end, nature, topic, importance, urgent, words, elsewhere, version} = given
+export async function sortMatter(tx: Tx, deps: Deps, id: string, input: Sorting, concern = unanswered) {
+  const {end, nature, topic, importance, urgent, words, elsewhere, version} = input
   const matter = await matters.held(tx, id, 'keep', version)
   const ending = end === 'advised' || end === 'referred' ? {outcome: end, words, elsewhere} : null
   if (!maySort(matter) || (ending && matter.state !== 'new')) throw conflict('sorting.problem.sorted')
-  const way = given.way === 'later' ? null : given.way
+  const way = input.way === 'later' ? null : input.way
   const isForHr = (await readSetting(tx.db, 'centre.hrTopics', tx.today)).includes(topic ?? '')
   const problems = [
     ...concern.problems,

@@ -4,9 +4,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -30,21 +30,21 @@ import {endsFor, maySort, sortingInput, sortingPath, withOwn} from './sorting.ts
 export function sortingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: sortingPath(':id'),
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
       const matter = await openMatter(ctx, deps, 'keep')
       const concern = await concernIn(ctx, deps, matter)
       const input = sortingInput(await listsOn(deps.db, deps.clock.today()), matter)
-      const given = readForm(
+      const values = readForm(
         input,
         ctx.state.body,
         input.safeParse({...ctx.state.body}).success ? [] : concern.problems,
       )
       const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await sortMatter(tx, deps, matter.id, given, concern)
-        return (given.end === 'hr' ? handoverPath : matterPath)(matter.id)
+        await sortMatter(tx, deps, matter.id, values, concern)
+        return (values.end === 'hr' ? handoverPath : matterPath)(matter.id)
       })
-      return unlessShutOut(ctx, deps, {location, said: {key: `sorting.said.${given.end}`}})
+      return unlessShutOut(ctx, deps, {location, said: {key: `sorting.said.${values.end}`}})
     },
   })
 }
@@ -62,9 +62,9 @@ async function concernIn({state: {body}}: Ctx, {db, clock}: Deps, matter: Matter
 
 const asTheyAre = (values: string[]) => values.map((value) => ({value, label: value}))
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [matter, t, {db}, today] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx), deps, deps.clock.today()]
-  if (!maySort(matter) && !given.values) return ctx.redirect(matterPath(matter.id))
+  if (!maySort(matter) && !formState.values) return ctx.redirect(matterPath(matter.id))
   const [lists, forHr, ways] = await Promise.all([
     listsOn(db, today),
     readSetting(db, 'centre.hrTopics', today),
@@ -98,7 +98,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     select('importance', asTheyAre(withOwn(lists.importances, importance)), true),
     {name: 'urgent', kind: 'checkbox', label: 'matter.field.urgent', optional: true},
     wordsField('sorting', {optional: true}),
-    ...(state === 'ours' && !given.values?.elsewhere ? [] : atOnce),
+    ...(state === 'ours' && !formState.values?.elsewhere ? [] : atOnce),
   ]
   const way = ways.find((each) => each === matter.replyWay) ?? 'later'
   const values = {
@@ -114,5 +114,5 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ...placeAt(matter, 'sorting', sortingPath(matter.id), t),
     hidden: [{name: 'asksConcern', value: 'yes'}],
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }

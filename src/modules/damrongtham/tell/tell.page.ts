@@ -15,7 +15,7 @@ import {
 } from '#services/portal'
 import {readSettings} from '#services/settings'
 import {addDays} from '#thai'
-import type {FieldDefinition, Given} from '#web'
+import type {FieldDefinition, FormState} from '#web'
 import {listsOn} from '../lists.ts'
 import {answerClock, isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
@@ -31,7 +31,7 @@ import {tellFields} from './tell.ts'
 
 const settingsOf = ({db, clock}: Deps) => readSettings(db, ['office.name', 'report.open'], clock.today())
 
-export async function tellPage(deps: Deps, ticket: string, given: Given, t: Translate) {
+export async function tellPage(deps: Deps, ticket: string, formState: FormState, t: Translate) {
   const [lists, setting] = await Promise.all([listsOn(deps.db, deps.clock.today()), settingsOf(deps)])
   return {
     title: t('tell.title'),
@@ -39,8 +39,8 @@ export async function tellPage(deps: Deps, ticket: string, given: Given, t: Tran
     office: setting('office.name'),
     hasReport: setting('report.open') === 'on',
     ticket,
-    form: strangersForm(tellFields(lists, t), {...given, values: given.values ?? {replyWay: 'page'}}, t),
-    refused: refusedNotice(given, t),
+    form: strangersForm(tellFields(lists, t), {...formState, values: formState.values ?? {replyWay: 'page'}}, t),
+    refused: refusedNotice(formState, t),
   }
 }
 
@@ -82,7 +82,7 @@ export async function progressPage(deps: Deps, following: Following<MatterTable 
   ]
   // what he typed comes back even when it can no longer be kept
   const form = (name: string, fields: FieldDefinition[], isOffered: boolean) =>
-    isOffered || (sent.form === name && sent.given.values) ? addingForm(name, fields, sent, t) : null
+    isOffered || (sent.form === name && sent.formState.values) ? addingForm(name, fields, sent, t) : null
   return {
     title: t(visit.isNew ? 'door.received' : 'tell.follow'),
     crumbs: [],
@@ -94,7 +94,7 @@ export async function progressPage(deps: Deps, following: Following<MatterTable 
     isJoined: way.length > 1,
     ...stands,
     handedOver: isHandedOver ? {toldOn: now.toldOn, hasReport: (await settingsOf(deps))('report.open') === 'on'} : null,
-    refused: refusedNotice(sent.given, t),
+    refused: refusedNotice(sent.formState, t),
     helped: form('helped', helped, isAsked),
     words: form('words', words, isOpen(now)),
     files: form('files', [filesField(megabytes), ...(isUnknown(sender) ? [showsWriterField] : [])], isOpen(now)),

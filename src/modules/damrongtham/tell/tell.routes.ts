@@ -18,8 +18,8 @@ export function tellRoutes(router: Routes, deps: Deps): void {
   doorRoutes(router, deps, {
     door: tellDoor,
     area: 'tell',
-    async showForm(ctx, given, ticket) {
-      show(ctx, deps, 'damrongtham/tell/form', await tellPage(deps, ticket, given, wordsFor(ctx)), given.status)
+    async showForm(ctx, formState, ticket) {
+      show(ctx, deps, 'damrongtham/tell/form', await tellPage(deps, ticket, formState, wordsFor(ctx)), formState.status)
     },
     async readLetter({state: {body}}) {
       const told = readForm(tellInput(await listsOn(deps.db, deps.clock.today())), body, petitionerProblems(body))
@@ -28,7 +28,7 @@ export function tellRoutes(router: Routes, deps: Deps): void {
     senderOf: matterByReceipt,
     async showProgress(ctx, following, sent) {
       const page = await progressPage(deps, following, sent, wordsFor(ctx))
-      show(ctx, deps, 'damrongtham/tell/progress', page, sent.given.status)
+      show(ctx, deps, 'damrongtham/tell/progress', page, sent.formState.status)
     },
     forms: {
       words({state}, {id}) {
@@ -36,8 +36,8 @@ export function tellRoutes(router: Routes, deps: Deps): void {
         return {keep: (tx) => addToMatter(tx, deps, id, words), said: {key: 'door.said.words'}}
       },
       helped({state}, {id}) {
-        const given = readForm(answerInput, state.body)
-        return {keep: (tx) => answer(tx, deps, id, given), said: {key: 'tell.thanks'}}
+        const input = readForm(answerInput, state.body)
+        return {keep: (tx) => answer(tx, deps, id, input), said: {key: 'tell.thanks'}}
       },
     },
     files({state}, sender, sent) {

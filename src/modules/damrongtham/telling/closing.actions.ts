@@ -30,23 +30,23 @@ export const endingProblems = ({outcome, words, elsewhere}: Ending, hasResult: b
 ]
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
-export async function closeMatter(tx: Tx, deps: Deps, id: string, given: z.output<typeof closingInput>) {
-  const matter = await matters.held(tx, id, 'keep', given.version)
+export async function closeMatter(tx: Tx, deps: Deps, id: string, input: z.output<typeof closingInput>) {
+  const matter = await matters.held(tx, id, 'keep', input.version)
   tx.require(closedBy(matter), matterSubject, matter)
   const ends = endsOf(matter)
-  if (!ends.includes(given.outcome))
+  if (!ends.includes(input.outcome))
     throw conflict(
       `closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : whyOnlyWithdrawn(matter)}`,
     )
   const isMediated = ['invitation', 'record', 'agreement'].includes((await disputeAwaits(tx.db, id)) ?? '')
   const problems = [
     // the sub-committee is owed what mediation did not settle
-    ...problemIf('outcome', 'closing.problem.mediated', isMediated && given.outcome === 'not-solved'),
-    ...endingProblems(given, (await resultOf(tx.db, id)) !== undefined),
+    ...problemIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),
+    ...endingProblems(input, (await resultOf(tx.db, id)) !== undefined),
   ]
   if (problems.length > 0) throw invalid(problems)
   // the page shows these words from now on, so whoever looks there has been told
-  await end(tx, deps, matter, given, (await waysTo(deps, tx.db, matter)).includes('page') ? 'page' : null)
+  await end(tx, deps, matter, input, (await waysTo(deps, tx.db, matter)).includes('page') ? 'page' : null)
 }
 
 /** Closes a locked matter. `way`: he is told now. */
@@ -69,10 +69,10 @@ export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Endin
 }
 
 /** @throws Refusal not-found; forbidden; conflict */
-export async function reopenMatter(tx: Tx, deps: Deps, id: string, given: z.output<typeof reopeningInput>) {
-  const matter = await matters.held(tx, id, 'settle', given.version)
+export async function reopenMatter(tx: Tx, deps: Deps, id: string, input: z.output<typeof reopeningInput>) {
+  const matter = await matters.held(tx, id, 'settle', input.version)
   if (matter.state !== 'closed') throw conflict('reopening.problem.open')
   await lapseResultsOf(tx, id)
-  await addNote(tx, deps, matter, {kind: 'reopened', words: given.words})
+  await addNote(tx, deps, matter, {kind: 'reopened', words: input.words})
   await matters.change(tx, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
 }

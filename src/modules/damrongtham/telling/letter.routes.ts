@@ -3,7 +3,7 @@
 import {type Action, type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
-import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {reasonField} from '../desk/matter-form.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {openMatter} from '../matter/opened.ts'
@@ -21,7 +21,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: copyPath(':id', ':telling'),
-    show: (ctx, given) => showCopy(ctx, deps, given),
+    show: (ctx, formState) => showCopy(ctx, deps, formState),
     async submit(ctx) {
       const {matter, id} = await letterAt(ctx, deps, 'keep')
       const location = await transact(deps, callerOf(ctx), async (tx) => {
@@ -40,11 +40,11 @@ async function letterAt(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
   return {matter, id: telling.id}
 }
 
-async function showCopy(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCopy(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db, keys, clock} = deps
   const [{matter, id}, t] = [await letterAt(ctx, deps, 'keep'), wordsFor(ctx)]
   const since = revealedSince(clock.now())
-  const isRevealed = !given.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
+  const isRevealed = !formState.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
   const identity = isRevealed ? identityOf(keys, await petitionerOf(db, matter.id)) : null
   const model = identity && (await letterModel(deps, db, id))
   if (model)
@@ -54,5 +54,11 @@ async function showCopy(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       address: identity.address,
     })
   const place = placeAt(matter, 'telling.copy', copyPath(matter.id, id), t)
-  show(ctx, deps, 'form', formPage(place, [reasonField], given, t, {reason: t('telling.copy.reason')}), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, [reasonField], formState, t, {reason: t('telling.copy.reason')}),
+    formState.status,
+  )
 }

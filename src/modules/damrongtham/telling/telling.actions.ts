@@ -39,15 +39,15 @@ export const problemIf = (field: string, key: string, isSo: boolean): Problem[] 
   isSo ? [{field, message: {key}}] : []
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
-export async function tell(tx: Tx, deps: Deps, id: string, given: z.output<typeof tellingInput>): Promise<void> {
-  const {what, way, letter, alone = false, version} = given
+export async function tell(tx: Tx, deps: Deps, id: string, input: z.output<typeof tellingInput>): Promise<void> {
+  const {what, way, letter, alone = false, version} = input
   const matter = await matters.held(tx, id, 'keep', version)
   const hasResult = (await resultOf(tx.db, id)) !== undefined
   if (!tellable(matter, hasResult).includes(what))
     throw conflict(`telling.problem.${matter.state === 'joined' ? 'joined' : hasResult ? 'hasResult' : 'unchecked'}`)
   // free words could give away the answer that waits for its check
-  const words = matter.state === 'answered' ? thai('telling.usual.answered') : (given.words ?? '')
-  const onDay = way === 'page' ? tx.today : given.onDay
+  const words = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
+  const onDay = way === 'page' ? tx.today : input.onDay
   const problems = [
     ...problemIf('way', 'telling.problem.way', !(await waysTo(deps, tx.db, matter)).includes(way)),
     ...problemIf('onDay', 'telling.problem.day', onDay > tx.today || (onDay < matter.receivedOn && onDay < tx.today)),
@@ -97,10 +97,10 @@ export async function writeHelped(tx: Tx, matter: MatterTable, helped: Helped): 
   await tellings.change(tx, result, {helped}, 'asked', {unitId: matter.unitId})
 }
 
-export async function noteHelped(tx: Tx, deps: Deps, id: string, given: {helped: Helped; words: string | null}) {
+export async function noteHelped(tx: Tx, deps: Deps, id: string, input: {helped: Helped; words: string | null}) {
   const matter = await matters.held(tx, id, 'keep', null)
-  await writeHelped(tx, matter, given.helped)
-  if (given.words !== null) await addNote(tx, deps, matter, {kind: 'note', words: given.words})
+  await writeHelped(tx, matter, input.helped)
+  if (input.words !== null) await addNote(tx, deps, matter, {kind: 'note', words: input.words})
 }
 
 export async function note(tx: Tx, deps: Deps, id: string, words: string, uploads: readonly Upload[]) {

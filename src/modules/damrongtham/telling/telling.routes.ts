@@ -42,15 +42,15 @@ type Form = {
 function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): void {
   formRoute(router, {
     path: below(':id', area),
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
       if (by && !can(ctx.state.caller.ability, by(matter), matterSubject, matter)) throw forbidden()
       const place = placeAt(matter, area, below(matter.id, area), t)
       const asked = await asks(matter, t)
-      if (!asked && !given.values) return ctx.redirect(place.back)
+      if (!asked && !formState.values) return ctx.redirect(place.back)
       // what he typed comes back even when somebody else has done it meanwhile
       const {fields, values} = asked ?? {fields: [wordsField(area)]}
-      show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+      show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
     },
     submit: (ctx) => changeMatter(ctx, deps, `${area}.said`, (tx, id) => act(tx, id, ctx.state)),
   })

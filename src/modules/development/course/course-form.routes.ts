@@ -114,7 +114,7 @@ const change = changing(openCourse, it.coursePath, 'course.said.')
 export function courseFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: it.coursePath('new'),
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const [year, t] = [await yearAsked(ctx, deps, 'keep'), wordsFor(ctx)]
       const place = {
         title: t('course.add'),
@@ -125,7 +125,13 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
         back: yearPath(year.fiscalYear),
       }
       const values = {need: queryOf(ctx).need, provider: 'own', trainingKind: 'course'}
-      show(ctx, deps, 'form', formPage(place, await courseFields(year, ctx, deps), given, t, values), given.status)
+      show(
+        ctx,
+        deps,
+        'form',
+        formPage(place, await courseFields(year, ctx, deps), formState, t, values),
+        formState.status,
+      )
     },
     async submit(ctx) {
       const {unitId} = await yearAsked(ctx, deps, 'keep')
@@ -136,7 +142,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
   for (const [name, form] of Object.entries(forms))
     formRoute(router, {
       path: `${it.coursePath(':id')}/${name}`,
-      async show(ctx, given) {
+      async show(ctx, formState) {
         const [course, t, {ability}] = [await openCourse(ctx, deps), wordsFor(ctx), ctx.state.caller]
         const names = name === 'participants'
         if (!(names ? canSome(ability, 'name', it.participantSubject) : can(ability, 'keep', it.courseSubject, course)))
@@ -146,7 +152,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
         const above = [...yearCrumbs(course.fiscalYear, t), {label: course.title, href: back}]
         const place = {title, above, lead: t(`course.lead.${name}`), verb: title, action: `${back}/${name}`, back}
         const seen = names ? {} : {version: course.version}
-        show(ctx, deps, 'form', formPage({...place, ...seen}, fields, given, t, values), given.status)
+        show(ctx, deps, 'form', formPage({...place, ...seen}, fields, formState, t, values), formState.status)
       },
       submit: (ctx) => change(ctx, deps, name, (tx, id) => form.act(tx, id, ctx.state.body)),
     })

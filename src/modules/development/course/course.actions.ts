@@ -32,18 +32,18 @@ const courseForm = (named: number) =>
       budget: field.baht({zero: true}),
       funds: line,
     }),
-    (given) => [
-      ...backwards(given),
-      ...(given.provider === 'other' && given.organiser === null ? [problemAt('organiser', 'form.required')] : []),
-      ...((given.places ?? named) < named ? [problemAt('places', 'course.problem.fewer', {named})] : []),
+    (input) => [
+      ...backwards(input),
+      ...(input.provider === 'other' && input.organiser === null ? [problemAt('organiser', 'form.required')] : []),
+      ...((input.places ?? named) < named ? [problemAt('places', 'course.problem.fewer', {named})] : []),
     ],
   )
 
 async function readCourse(tx: Tx, unitId: string, body: Body, named = 0) {
-  const given = readForm(courseForm(named), body)
-  const fiscalYear = fiscalYearOf(given.startsOn)
+  const input = readForm(courseForm(named), body)
+  const fiscalYear = fiscalYearOf(input.startsOn)
   if (await isClosed(tx.db, unitId, fiscalYear)) throw invalidField('startsOn', 'development.problem.closed')
-  return {...given, unitId, fiscalYear}
+  return {...input, unitId, fiscalYear}
 }
 
 /** @returns its id @throws Refusal forbidden, invalid */
@@ -62,10 +62,10 @@ export async function correctCourse(tx: Tx, id: string, body: Body): Promise<voi
   const course = await heldCourse(tx, id, 'keep', body.version ?? 0)
   await assertOpen(tx.db, course)
   const named = await participantsOf(tx.db, id)
-  const given = await readCourse(tx, course.unitId, body, named.filter(takesPlace).length)
-  if (course.state === 'held' && given.endsOn > tx.today) throw invalidField('endsOn', 'course.problem.held')
-  await courses.change(tx, course, given)
-  const corrected = {...course, ...given}
+  const input = await readCourse(tx, course.unitId, body, named.filter(takesPlace).length)
+  if (course.state === 'held' && input.endsOn > tx.today) throw invalidField('endsOn', 'course.problem.held')
+  await courses.change(tx, course, input)
+  const corrected = {...course, ...input}
   await settle(tx, corrected, named, new Map(), thai('course.filed.course'))
 }
 
@@ -99,13 +99,13 @@ export async function recordResults(tx: Tx, id: string, body: Body): Promise<voi
   const corrects = people.some((it) => it.result !== 'named' && body[resultField(it)] !== it.result)
   const reason = corrects ? field.requiredText(2000) : field.optionalText(2000)
   const typed = readForm(z.object({...Object.fromEntries(own), cost: field.baht({zero: true}), reason}), body)
-  const given = typed as Record<string, unknown> & {cost: number; reason: string | null}
+  const input = typed as Record<string, unknown> & {cost: number; reason: string | null}
   const judged = people.map((it): [string, Judged] => [
     it.id,
-    {result: given[resultField(it)], certificate: given[certificateField(it)]} as Judged,
+    {result: input[resultField(it)], certificate: input[certificateField(it)]} as Judged,
   ])
-  await courses.change(tx, course, {state: 'held', cost: given.cost}, 'judged')
-  await settle(tx, course, await participantsOf(tx.db, id), new Map(judged), given.reason)
+  await courses.change(tx, course, {state: 'held', cost: input.cost}, 'judged')
+  await settle(tx, course, await participantsOf(tx.db, id), new Map(judged), input.reason)
 }
 
 /** Who these officials were on the first day of the course, or are today if it is still to come. */

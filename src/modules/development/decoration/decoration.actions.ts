@@ -38,7 +38,7 @@ export async function advance(tx: Tx, {year, view, within = () => true}: Which, 
   if (!canSome(tx.ability, 'keep', 'DecorationProposal')) throw forbidden()
   let count = 0
   async function ticked<S extends z.ZodType>(schema: S) {
-    const {ticks, ...given} = readTicks(schema, body)
+    const {ticks, ...input} = readTicks(schema, body)
     await lockProvinces(tx)
     const listed = await listOf(tx.db, tx.ability, year, tx.today)
     const rows = tickedAmong(
@@ -46,7 +46,7 @@ export async function advance(tx: Tx, {year, view, within = () => true}: Which, 
       ticks,
     )
     count = rows.length
-    return [rows, given as z.output<S>] as const
+    return [rows, input as z.output<S>] as const
   }
   const isUnderWay = view === 'proposed' || view === 'sent'
   if (isUnderWay && body.step === 'drop') await change(tx, ...(await ticked(dropping)), 'dropped')
@@ -67,34 +67,34 @@ async function lockProvinces({db, actor}: Tx): Promise<void> {
   for (const id of new Set(provinces.sort())) await lockProvince(db, id)
 }
 
-async function propose(tx: Tx, year: number, rows: Listed[], given: z.output<typeof byHand> | null) {
+async function propose(tx: Tx, year: number, rows: Listed[], input: z.output<typeof byHand> | null) {
   const problems = rows.flatMap(({career, family}) => {
-    const isOther = (given?.decoration === serviceMedal) !== (family === 'medal')
-    const key = given && (isOther ? 'otherFamily' : holds(career, given.decoration) && 'held')
+    const isOther = (input?.decoration === serviceMedal) !== (family === 'medal')
+    const key = input && (isOther ? 'otherFamily' : holds(career, input.decoration) && 'held')
     return key ? {field: '', message: {key: `decoration.problem.${key}`, values: {name: career.name}}} : []
   })
   if (problems.length > 0) throw invalid(problems)
   const made = rows.map(({career: {id: officialId, unitId}, family, decoration}) => ({
     ...{unitId, officialId, year, family, state: 'proposed' as const},
-    ...(given ?? {decoration: decoration ?? ''}),
+    ...(input ?? {decoration: decoration ?? ''}),
   }))
   await proposals.addAll(tx, made, 'proposed')
 }
 
-async function change(tx: Tx, rows: Listed[], given: Partial<Proposal>, state: Proposal['state']) {
-  for (const {proposal} of rows) await proposals.change(tx, proposal!, {...given, state}, state)
+async function change(tx: Tx, rows: Listed[], input: Partial<Proposal>, state: Proposal['state']) {
+  for (const {proposal} of rows) await proposals.change(tx, proposal!, {...input, state}, state)
 }
 
 /** The gazette writes the entry in each file, unless somebody has typed it there already. */
-async function announce(tx: Tx, rows: Listed[], given: {gazette: string; grantedOn: Day}): Promise<void> {
-  const early = rows.find(({proposal}) => (proposal?.sentOn ?? '') > given.grantedOn)
+async function announce(tx: Tx, rows: Listed[], input: {gazette: string; grantedOn: Day}): Promise<void> {
+  const early = rows.find(({proposal}) => (proposal?.sentOn ?? '') > input.grantedOn)
   if (early) {
     const values = {name: early.career.name, day: early.proposal?.sentOn ?? ''}
     throw invalidField('grantedOn', 'decoration.problem.beforeSent', values)
   }
-  await change(tx, rows, given, 'announced')
+  await change(tx, rows, input, 'announced')
   const granted = rows
     .filter(({career, decoration}) => !career.decorations.some(({name}) => usualName(name) === decoration))
     .map(({career: {id, unitId}, decoration}) => ({official: {id, unitId}, decoration: decoration ?? ''}))
-  await recordDecorations(tx, granted, given.grantedOn, given.gazette)
+  await recordDecorations(tx, granted, input.grantedOn, input.gazette)
 }

@@ -5,9 +5,9 @@ import {takeSheet} from '#services/exports'
 import {
   type Ctx,
   callerOf,
+  type FormState,
   formModel,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   rowsBefore,
@@ -27,7 +27,7 @@ import {termsOf} from './reach.ts'
 export function decorationRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: decorationsPath,
-    show: (ctx, given) => showList(ctx, deps, given),
+    show: (ctx, formState) => showList(ctx, deps, formState),
     async submit(ctx) {
       const asked = await askedOf(ctx, deps)
       const count = await transact(deps, callerOf(ctx), (tx) => advance(tx, asked, ctx.state.body))
@@ -55,7 +55,7 @@ async function askedOf(ctx: Ctx, {db, clock}: Deps) {
   }
 }
 
-async function showList(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {year, view, unit, directory, today, within, unitOf, address} = await askedOf(ctx, deps)
   const [{caller, lang}, t, before] = [ctx.state, wordsFor(ctx), rowsBefore(ctx)]
   const listed = Map.groupBy((await listOf(deps.db, caller.ability, year, today)).filter(within), (row) => row.view)
@@ -96,8 +96,8 @@ async function showList(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const items = rows
     .slice(before, before + ticksShown + 1)
     .map((row) => ({...listedRow(row, unitOf(row), t), ...(!mayActOn(caller, row) && {id: null})}))
-  const shown = {...given, values: given.values ?? {step: view}}
-  show(ctx, deps, 'development/decorations', tickPage(place, items, before, shown, t), given.status)
+  const shown = {...formState, values: formState.values ?? {step: view}}
+  show(ctx, deps, 'development/decorations', tickPage(place, items, before, shown, t), formState.status)
 }
 
 const exported = {type: 'development.decoration.exported', subject: 'Unit'}

@@ -97,10 +97,10 @@ const activityForm = ({fiscalYear}: Plan) =>
       startsOn: thaiDate(),
       endsOn: thaiDate(),
     }),
-    (given) => [
-      ...backwards(given),
+    (input) => [
+      ...backwards(input),
       ...(['startsOn', 'endsOn'] as const)
-        .filter((name) => given[name] && fiscalYearOf(given[name]) !== fiscalYear)
+        .filter((name) => input[name] && fiscalYearOf(input[name]) !== fiscalYear)
         .map((name) => problemAt(name, 'individualPlan.problem.year', {year: fiscalYear})),
     ],
   )
@@ -114,12 +114,12 @@ async function unsettled(tx: Tx, plan: Plan, id: string): Promise<Activity> {
 /** Adds an activity, or changes one. Every form carries the version of the whole plan. */
 export async function writeActivity(tx: Tx, id: string, activityId: string | null, body: Body): Promise<void> {
   const plan = await held(tx, id, 'write', body)
-  const given = readForm(activityForm(plan), body)
-  if (activityId === null) await activities.add(tx, {...given, planId: id, progress: 'open'}, 'activity-added')
+  const input = readForm(activityForm(plan), body)
+  if (activityId === null) await activities.add(tx, {...input, planId: id, progress: 'open'}, 'activity-added')
   else {
     const activity = await unsettled(tx, plan, activityId)
-    if (!differs(activity, given)) return
-    await activities.change(tx, activity, given, 'activity-changed')
+    if (!differs(activity, input)) return
+    await activities.change(tx, activity, input, 'activity-changed')
   }
   await reopen(tx, plan)
 }
@@ -177,14 +177,14 @@ const followForm = z.object({
 /** The official tells how far he is; only superior or HR find an activity done, or move it into next year's plan. */
 export async function followActivity(tx: Tx, id: string, activityId: string, body: Body): Promise<void> {
   const plan = await held(tx, id, 'write', body)
-  const given = readForm(followForm, body)
+  const input = readForm(followForm, body)
   if (!isAgreed(plan)) throw conflict('individualPlan.problem.notAgreed')
   const activity = await activities.locked(tx, activityId, null, {planId: id})
   if (activity.progress === 'moved') throw conflict('individualPlan.problem.settled')
-  const settles = given.progress !== 'running' || activity.progress === 'done'
+  const settles = input.progress !== 'running' || activity.progress === 'done'
   if (settles && !can(tx.ability, 'settle', planSubject, plan)) throw forbidden('individualPlan.problem.settles')
-  await activities.change(tx, activity, given, 'followed')
-  if (given.progress === 'moved')
+  await activities.change(tx, activity, input, 'followed')
+  if (input.progress === 'moved')
     await addNeeds(tx, await planFor(tx, plan.officialId, plan.fiscalYear + 1, null), [activity])
   const state = stateOf(await activitiesOf(tx.db, id))
   if (state === plan.state) await plans.update(tx, plan, {})

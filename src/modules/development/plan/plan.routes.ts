@@ -137,7 +137,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
   for (const [name, form] of Object.entries(forms))
     formRoute(router, {
       path: one + form.path,
-      async show(ctx, given) {
+      async show(ctx, formState) {
         const [plan, reading] = [await openPlan(ctx, deps), readingOf(ctx, deps)]
         const {ability, t} = reading
         if (!can(ability, form.may, it.planSubject, plan)) throw forbidden()
@@ -155,7 +155,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
           back,
           version: plan.version,
         }
-        show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+        show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
       },
       submit: (ctx) => change(ctx, deps, name, (tx, id) => form.act(tx, id, ctx)),
     })

@@ -11,10 +11,10 @@ const form = z.object({aims: requiredText(8000), budget: baht({zero: true}), sta
 /** Writes the aims and the budget of a year. @throws Refusal forbidden, invalid, conflict */
 export async function planYear(tx: Tx, year: Year, body: Body): Promise<void> {
   tx.require('keep', yearSubject, year)
-  const {version: seen, ...given} = readForm(form, body)
+  const {version: seen, ...input} = readForm(form, body)
   await assertOpen(tx.db, year)
   const there = await yearPlanOf(tx.db, year)
   const held = there && (await years.locked(tx, there.id, seen))
-  const execute = () => years.put(tx, held, {...year, ...given}, 'planned')
+  const execute = () => years.put(tx, held, {...year, ...input}, 'planned')
   await unlessThere({execute}, () => conflict('refusal.changed'))
 }

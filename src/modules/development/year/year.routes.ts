@@ -8,9 +8,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -32,7 +32,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
   router.get(developmentPath, (ctx) => showYear(ctx as Ctx, deps))
   formRoute(router, {
     path: `${developmentPath}/edit`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: async (ctx) => {
       const year = await yearAsked(ctx, deps, 'keep')
       await transact(deps, callerOf(ctx), (tx) => planYear(tx, year, ctx.state.body))
@@ -153,7 +153,7 @@ const fields: FieldDefinition[] = [
   },
 ]
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [year, t] = [await yearAsked(ctx, deps, 'keep'), wordsFor(ctx)]
   const {fiscalYear} = year
   const plan = await yearPlanOf(deps.db, year)
@@ -171,5 +171,5 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     budget: formatBaht(plan.budget),
     staffBudget: plan.staffBudget ? formatBaht(plan.staffBudget) : '',
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {aims: from?.aims, ...amounts}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, {aims: from?.aims, ...amounts}), formState.status)
 }

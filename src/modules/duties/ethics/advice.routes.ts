@@ -7,9 +7,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -34,12 +34,12 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
   router.get(ethicsPath, (ctx) => showAdvice(ctx as Ctx, deps))
   formRoute(router, {
     path: questionPath('new'),
-    async show(ctx, given) {
+    async show(ctx, formState) {
       await provinceOf(ctx, deps)
       const fields: FieldDefinition[] = [
         {name: 'question', kind: 'textarea', label: 'advice.question', max: most, rows: 6},
       ]
-      showForm(ctx, deps, given, {name: 'ask', lead: wordsFor(ctx)('advice.askLead'), fields})
+      showForm(ctx, deps, formState, {name: 'ask', lead: wordsFor(ctx)('advice.askLead'), fields})
     },
     async submit(ctx) {
       const unitId = await provinceOf(ctx, deps)
@@ -51,7 +51,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
   router.get(questionPath(':id'), (ctx) => showQuestion(ctx as Ctx, deps))
   formRoute(router, {
     path: `${questionPath(':id')}/answer`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const {question, answer, forAll, version, ...row} = await opened(ctx, deps)
       if (!can(ctx.state.caller.ability, 'answer', questionSubject, row)) throw forbidden()
       const fields: FieldDefinition[] = [
@@ -65,7 +65,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
           max: most,
         },
       ]
-      showForm(ctx, deps, given, {name: 'reply', lead: question, fields, version}, {answer, forAll})
+      showForm(ctx, deps, formState, {name: 'reply', lead: question, fields, version}, {answer, forAll})
     },
     async submit(ctx) {
       const {id} = await opened(ctx, deps)
@@ -74,8 +74,8 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
         forAll: optionalText(most),
         version: z.coerce.number().catch(0),
       })
-      const {version, ...given} = readForm(input, ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => advise(tx, id, version, given).then(() => ethicsPath))
+      const {version, ...values} = readForm(input, ctx.state.body)
+      await transact(deps, callerOf(ctx), (tx) => advise(tx, id, version, values).then(() => ethicsPath))
       return {location: ethicsPath, said: {key: 'dutyItem.said'}}
     },
   })
@@ -96,11 +96,11 @@ async function showQuestion(ctx: Ctx, deps: Deps): Promise<void> {
 
 type Form = {name: string; lead: string; fields: FieldDefinition[]; version?: number}
 
-function showForm(ctx: Ctx, deps: Deps, given: Given, {name, fields, ...more}: Form, values = {}): void {
+function showForm(ctx: Ctx, deps: Deps, formState: FormState, {name, fields, ...more}: Form, values = {}): void {
   const t = wordsFor(ctx)
   const [title, above] = [t(`advice.${name}`), [{label: t('ethics.way.advice'), href: ethicsPath}]]
   const place = {...more, title, above, verb: title, action: ctx.path, back: ethicsPath}
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {

@@ -8,10 +8,10 @@ import {formatDay} from '#thai'
 import {
   type Ctx,
   callerOf,
+  type FormState,
   fieldsIn,
   formPage,
   formRoute,
-  type Given,
   listPage,
   type Routes,
   show,
@@ -48,7 +48,11 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     ctx.redirect(`${officialPath(row.officialId)}#misconduct`)
   })
   for (const path of [`${breachesPath}/of/:official`, `${breachPath(':id')}/edit`])
-    formRoute(router, {path, show: (ctx, given) => showForm(ctx, deps, given), submit: (ctx) => submit(ctx, deps)})
+    formRoute(router, {
+      path,
+      show: (ctx, formState) => showForm(ctx, deps, formState),
+      submit: (ctx) => submit(ctx, deps),
+    })
 }
 
 async function submit(ctx: Ctx, deps: Deps) {
@@ -63,18 +67,18 @@ async function submit(ctx: Ctx, deps: Deps) {
     reason: optionalText(2000),
     version: z.coerce.number().catch(0),
   })
-  const {version, reason, ...given} = readForm(input, ctx.state.body)
+  const {version, reason, ...values} = readForm(input, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     if (row) {
       const held = await breaches.held(tx, row.id, 'keep', version)
-      await breaches.change(tx, held, {...given, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
-    } else await breaches.add(tx, 'keep', {...given, ...of})
+      await breaches.change(tx, held, {...values, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
+    } else await breaches.add(tx, 'keep', {...values, ...of})
     return breachesPath
   })
   return {location, said: {key: 'dutyItem.said'}}
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{row, of, name, standards}, t] = [await opened(ctx, deps), wordsFor(ctx)]
   const options = measures.map((value) => ({value, label: t(`misconduct.measure.${value}`)}))
   const fields = [
@@ -96,7 +100,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     ...(row && {version: row.version}),
   }
   const {version: _, ...values} = {...row, orderedOn: row && formatDay(row.orderedOn, 'th', 'numeric')}
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {

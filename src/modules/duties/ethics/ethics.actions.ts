@@ -13,40 +13,40 @@ const heldYear = async (tx: Tx, id: string) => whileOpen(await duties.held(tx, i
 type Named = Pick<YearTable, 'responsible' | 'namedBy' | 'remarks'>
 
 /** @param version of what was there; 0 for nothing */
-export async function nameResponsible(tx: Tx, dutyId: string, version: number, given: Named): Promise<void> {
+export async function nameResponsible(tx: Tx, dutyId: string, version: number, input: Named): Promise<void> {
   const [{unitId}, there] = [await heldYear(tx, dutyId), await ethicsYearOf(tx.db, dutyId)]
   if (there) assertUnchanged(there, version)
-  await ethicsYears.put(tx, there, {...given, unitId, dutyId}, 'named')
+  await ethicsYears.put(tx, there, {...input, unitId, dutyId}, 'named')
 }
 
 export type Activity = Pick<ActivityTable, 'kind' | 'title' | 'heldOn' | 'staff' | 'citizens' | 'words'>
 
-export async function addActivity(tx: Tx, dutyId: string, given: Activity): Promise<void> {
-  await activities.add(tx, {...given, dutyId, unitId: (await heldYear(tx, dutyId)).unitId}, 'held')
+export async function addActivity(tx: Tx, dutyId: string, input: Activity): Promise<void> {
+  await activities.add(tx, {...input, dutyId, unitId: (await heldYear(tx, dutyId)).unitId}, 'held')
 }
 
 /** Null removes it. */
-export async function changeActivity(tx: Tx, dutyId: string, id: string, version: number, given: Activity | null) {
+export async function changeActivity(tx: Tx, dutyId: string, id: string, version: number, input: Activity | null) {
   await heldYear(tx, dutyId)
   const row = await activities.locked(tx, id, version, {dutyId})
-  await (given ? activities.change(tx, row, given, 'corrected') : activities.remove(tx, row, 'struck'))
+  await (input ? activities.change(tx, row, input, 'corrected') : activities.remove(tx, row, 'struck'))
 }
 
 /** Keeps the report as it is now. Sent again, it is a further edition, and the first letter and its day still count. */
-export async function sendReport(tx: Tx, deps: Deps, dutyId: string, given: {sentOn: Day; letter: string}) {
+export async function sendReport(tx: Tx, deps: Deps, dutyId: string, input: {sentOn: Day; letter: string}) {
   await heldYear(tx, dutyId)
   const year = await ethicsYearOf(tx.db, dutyId)
   if (!year) throw conflict('ethics.nameFirst')
-  if (year.sentOn && year.sentOn < given.sentOn) ethicsYears.tell(tx, year, 'reported', {after: given})
-  else await ethicsYears.change(tx, year, given, 'reported')
-  await keepIssued(tx, deps, reportPaper, dutyId, {on: given.sentOn})
+  if (year.sentOn && year.sentOn < input.sentOn) ethicsYears.tell(tx, year, 'reported', {after: input})
+  else await ethicsYears.change(tx, year, input, 'reported')
+  await keepIssued(tx, deps, reportPaper, dutyId, {on: input.sentOn})
 }
 
 export const ask = (tx: Tx, unitId: string, question: string): Promise<string> =>
   questions.add(tx, null, {unitId, question, accountId: tx.actor.accountId ?? '', askedOn: tx.today}, 'asked')
 
-export async function advise(tx: Tx, id: string, version: number, given: {answer: string; forAll: string | null}) {
+export async function advise(tx: Tx, id: string, version: number, input: {answer: string; forAll: string | null}) {
   const row = await questions.held(tx, id, 'answer', version)
   const by = {answeredOn: row.answeredOn ?? tx.today, answeredByName: tx.actor.name}
-  await questions.change(tx, row, {...given, ...by}, 'answered')
+  await questions.change(tx, row, {...input, ...by}, 'answered')
 }

@@ -61,12 +61,12 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   ) =>
     formRoute(router, {
       path: `${ethicsYearPath(':id')}/${path}`,
-      async show(ctx, given) {
+      async show(ctx, formState) {
         const opened = await openedYear(ctx, deps, 'keep', 'ethics')
         const [{t, above, duty}, {fields, values, ...seen}] = [opened, await form(opened, ctx)]
         const said = {title: t(`ethics.way.${name}`), lead: t(`ethics.lead.${name}`), verb: t('dutyItem.save')}
         const place = {...said, ...seen, above, action: ctx.path, back: dutyPath(duty.id)}
-        show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+        show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
       },
       async submit(ctx) {
         const {duty} = await openedYear(ctx, deps, 'keep', 'ethics')
@@ -117,10 +117,10 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       }
     },
     (tx, duty, {state: {body}, params}) => {
-      const given = readForm(z.object({remove: flag()}), body).remove
+      const input = readForm(z.object({remove: flag()}), body).remove
         ? null
         : readForm(activityIn(duty, tx.today), body)
-      return changeActivity(tx, duty.id, String(params.activity), version.parse(body.version), given)
+      return changeActivity(tx, duty.id, String(params.activity), version.parse(body.version), input)
     },
   )
   route(

@@ -17,15 +17,15 @@ export type NewEvidence =
   | {form: 'page'; page: string; fiscalYear: number}
 
 /** @returns its id; for a live page that the item has already, the id of that. @throws Refusal */
-export async function addEvidence(tx: Tx, deps: Deps, itemId: string, given: NewEvidence): Promise<string> {
+export async function addEvidence(tx: Tx, deps: Deps, itemId: string, input: NewEvidence): Promise<string> {
   const item = await heldItem(tx, itemId, 'answer')
   const there = (await evidenceOf(tx.db, 'itemId', itemId)).filter(({withdrawnOn}) => withdrawnOn === null)
   if (there.length >= mostEvidence) throw conflict('dutyItem.tooMuchEvidence')
-  if (given.form === 'page') {
-    const same = there.find(({page, fiscalYear}) => page === given.page && fiscalYear === given.fiscalYear)
-    return same?.id ?? addPage(tx, deps, item, given)
+  if (input.form === 'page') {
+    const same = there.find(({page, fiscalYear}) => page === input.page && fiscalYear === input.fiscalYear)
+    return same?.id ?? addPage(tx, deps, item, input)
   }
-  const {uploads = [], onDay = tx.today, ...row} = given
+  const {uploads = [], onDay = tx.today, ...row} = input
   const id = await evidence.add(tx, {...row, onDay, itemId, dutyId: item.dutyId}, 'evidenced')
   await attachAll(tx, uploads, {subject: evidenceSubject, subjectId: id, unitId: item.unitId})
   return id

@@ -52,8 +52,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       values: today(),
     }),
     act(tx, {item}, {state}) {
-      const given = readForm(named.extend({url: webUrl()}), state.body)
-      return addEvidence(tx, deps, item.id, {form: 'link', ...given, uploads: uploadsOf(state.uploads)})
+      const input = readForm(named.extend({url: webUrl()}), state.body)
+      return addEvidence(tx, deps, item.id, {form: 'link', ...input, uploads: uploadsOf(state.uploads)})
     },
   })
   route({
@@ -71,8 +71,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     },
     act(tx, {item}, {state}) {
       const page = choice([...livePagesOf(deps).keys()])
-      const given = readForm(z.object({page, fiscalYear: wholeNumber(2550, fiscalYearOf(tx.today) + 1)}), state.body)
-      return addEvidence(tx, deps, item.id, {form: 'page', ...given})
+      const input = readForm(z.object({page, fiscalYear: wholeNumber(2550, fiscalYearOf(tx.today) + 1)}), state.body)
+      return addEvidence(tx, deps, item.id, {form: 'page', ...input})
     },
   })
   route({

@@ -67,17 +67,17 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
   const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(deps, form))
   formRoute(router, {
     path: `${dutyPath(':id')}/item`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const opened = await openedYear(ctx, deps, 'keep')
       const {duty, t, above} = opened
       const [title, back] = [t('duty.way.item'), dutyPath(duty.id)]
       const place = {title, above, lead: t('duty.lead.item'), verb: t('dutyItem.save'), action: ctx.path, back}
       const values = {dueOn: formatDay(fiscalYearEnd(duty.fiscalYear), 'th', 'numeric')}
-      show(ctx, deps, 'form', formPage(place, await itemFields(opened, true), given, t, values), given.status)
+      show(ctx, deps, 'form', formPage(place, await itemFields(opened, true), formState, t, values), formState.status)
     },
     async submit(ctx) {
-      const [{duty}, given] = [await openedYear(ctx, deps, 'keep'), readForm(ownItem, ctx.state.body)]
-      const location = await transact(deps, callerOf(ctx), async (tx) => itemPath(await addItem(tx, duty.id, given)))
+      const [{duty}, input] = [await openedYear(ctx, deps, 'keep'), readForm(ownItem, ctx.state.body)]
+      const location = await transact(deps, callerOf(ctx), async (tx) => itemPath(await addItem(tx, duty.id, input)))
       return {location, said: {key: 'dutyItem.said'}, created: true}
     },
   })
@@ -95,8 +95,8 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
       return {fields: await itemFields(opened, listed === 0), values}
     },
     act(tx, {item}, ctx) {
-      const given = readForm(item.listed ? handing : ownItem, ctx.state.body)
-      return changeItem(tx, item.id, versionIn(ctx), {title: item.title, demands: [], ...given})
+      const input = readForm(item.listed ? handing : ownItem, ctx.state.body)
+      return changeItem(tx, item.id, versionIn(ctx), {title: item.title, demands: [], ...input})
     },
   })
   route({
@@ -105,11 +105,11 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
     form: (opened) => answerForm(opened),
     async act(tx, opened, ctx) {
       const {item} = opened
-      const {met, ...given} = readForm((await answerForm(opened, tx.db)).input, ctx.state.body)
+      const {met, ...input} = readForm((await answerForm(opened, tx.db)).input, ctx.state.body)
       // the ticks count the demands as they were on the page
       assertUnchanged(item, versionIn(ctx))
       const ticked = demandsOf(item).filter((_, at) => met.includes(String(at)))
-      return answerItem(tx, item.id, item.version, {...given, met: ticked})
+      return answerItem(tx, item.id, item.version, {...input, met: ticked})
     },
   })
   route({

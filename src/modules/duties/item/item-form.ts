@@ -20,7 +20,7 @@ type ItemForm = {
 
 export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm): FormRoute => ({
   path: `${itemPath(':id')}/${name}${below}`,
-  async show(ctx, given) {
+  async show(ctx, formState) {
     const opened = await openedItem(ctx, deps, by)
     const [{item, duty, t, above}, {fields, values}] = [opened, await form(opened, ctx)]
     const place = {
@@ -32,8 +32,8 @@ export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm
       back: itemPath(item.id),
       version: item.version,
     }
-    const page = formPage(place, fields, given, t, values)
-    show(ctx, deps, 'form', fields.some(({name}) => name === 'met') ? doubted(page, duty, t) : page, given.status)
+    const page = formPage(place, fields, formState, t, values)
+    show(ctx, deps, 'form', fields.some(({name}) => name === 'met') ? doubted(page, duty, t) : page, formState.status)
   },
   async submit(ctx) {
     const opened = await openedItem(ctx, deps, by)

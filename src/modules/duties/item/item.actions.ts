@@ -46,23 +46,23 @@ export async function assignItem(tx: Tx, id: string, ownerId: string, dueOn: Day
 type Own = {title: string; demands: string[]; ownerId: string; dueOn: Day}
 
 /** An item that no list has. Such codes begin with `+`, which those of a list cannot. */
-export async function addItem(tx: Tx, dutyId: string, {demands, ...given}: Own): Promise<string> {
+export async function addItem(tx: Tx, dutyId: string, {demands, ...input}: Own): Promise<string> {
   const {unitId, kind} = whileOpen(await duties.held(tx, dutyId, 'keep', null))
-  const {name} = await ownerNamed(tx, unitId, given.ownerId)
+  const {name} = await ownerNamed(tx, unitId, input.ownerId)
   const all = await itemsOf(tx.db, dutyId)
   if (all.length >= mostItems) throw invalidField('title', 'dutyItem.tooMany', {most: mostItems})
   const number = 1 + Math.max(0, ...all.flatMap(({listed, code}) => (listed ? [] : [Number(code)])))
   const own = {code: `+${number}`, position: mostItems + number, listed: 0, yearsBack: 0, more: '{}', met: '[]'}
-  const row = {...given, ...own, dutyId, unitId, kind, demands: JSON.stringify(demands), state: 'open'} as const
+  const row = {...input, ...own, dutyId, unitId, kind, demands: JSON.stringify(demands), state: 'open'} as const
   return items.add(tx, null, row, 'added', {after: {owner: name}})
 }
 
 /** Of a listed item only the owner and the day are the office's to change. */
-export async function changeItem(tx: Tx, id: string, version: number, {title, demands, ...given}: Own) {
+export async function changeItem(tx: Tx, id: string, version: number, {title, demands, ...input}: Own) {
   const item = await heldItem(tx, id, 'keep', version)
-  const {name} = await ownerNamed(tx, item.unitId, given.ownerId)
+  const {name} = await ownerNamed(tx, item.unitId, input.ownerId)
   const own = item.listed ? {} : reworded(item, {title, demands: JSON.stringify(demands)})
-  await items.change(tx, item, {...given, ...own}, 'changed', {after: {owner: name}})
+  await items.change(tx, item, {...input, ...own}, 'changed', {after: {owner: name}})
 }
 
 /** An item that demands something else is open again, with the ticks that still apply. */
@@ -87,11 +87,11 @@ async function whyNotDone(tx: Tx, item: ItemTable, met: readonly string[]): Prom
 }
 
 /** Whoever finishes an item that has no owner becomes it. @throws Refusal invalid: unmet demands, or no evidence */
-export async function answerItem(tx: Tx, id: string, version: number | null, given: Answer & {done: boolean}) {
+export async function answerItem(tx: Tx, id: string, version: number | null, input: Answer & {done: boolean}) {
   const item = await heldItem(tx, id, 'answer', version)
-  const changes = {answer: given.answer, met: JSON.stringify(given.met)}
+  const changes = {answer: input.answer, met: JSON.stringify(input.met)}
   if (item.recordOn) return items.change(tx, item, changes, 'answered')
-  const problems = given.done ? await whyNotDone(tx, item, given.met) : []
+  const problems = input.done ? await whyNotDone(tx, item, input.met) : []
   if (problems.length > 0) throw invalid(problems)
   const done = {
     state: 'done',
@@ -99,7 +99,7 @@ export async function answerItem(tx: Tx, id: string, version: number | null, giv
     reason: null,
     ownerId: item.ownerId ?? tx.actor.accountId,
   } as const
-  if (given.done) await items.change(tx, item, {...changes, ...done}, 'finished')
+  if (input.done) await items.change(tx, item, {...changes, ...done}, 'finished')
   else await items.change(tx, item, {...changes, ...(item.state === 'done' && reopened)}, 'answered')
 }
 

@@ -111,10 +111,10 @@ export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason
 type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
 /** `version` is 0 for who saw none. @throws Refusal */
-export async function recordScore(tx: Tx, itemId: string, version: number, given: Score): Promise<void> {
+export async function recordScore(tx: Tx, itemId: string, version: number, input: Score): Promise<void> {
   const {dutyId, kind} = await heldItem(tx, itemId, 'keep')
   if (kind !== 'openness') throw notFound()
   const [there] = await scoresOf(tx.db, 'itemId', itemId)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})
-  await scores.put(tx, there, {...given, itemId, dutyId}, 'scored')
+  await scores.put(tx, there, {...input, itemId, dutyId}, 'scored')
 }

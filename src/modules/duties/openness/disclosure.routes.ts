@@ -40,7 +40,7 @@ type Form = {
 function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form): void {
   formRoute(router, {
     path: disclosurePath(':id', name + below),
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const opened = await openedItem(ctx, deps, 'keep', 'openness')
       const {item, duty, above, t} = opened
       const {fields, values, version = item.version, preview} = await form(opened)
@@ -53,10 +53,10 @@ function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form):
         back: itemPath(item.id),
         version,
       }
-      const page = formPage(place, fields, given, t, values)
+      const page = formPage(place, fields, formState, t, values)
       if (preview)
-        show(ctx, deps, 'duties/openness/publish', {...page, ...preview, doubt: doubtOf(duty, t)}, given.status)
-      else show(ctx, deps, 'form', name === 'link' ? doubted(page, duty, t) : page, given.status)
+        show(ctx, deps, 'duties/openness/publish', {...page, ...preview, doubt: doubtOf(duty, t)}, formState.status)
+      else show(ctx, deps, 'form', name === 'link' ? doubted(page, duty, t) : page, formState.status)
     },
     async submit(ctx) {
       const opened = await openedItem(ctx, deps, 'keep', 'openness')
@@ -140,8 +140,8 @@ const linking: Form = {
     const uploads = uploadsOf(state.uploads)
     const pictured = uploads.length > 0 || (await isPictured(tx.db, item.id, String(state.body.url).trim()))
     const none = pictured ? [] : [{field: 'files', message: {key: 'openness.problem.noPicture'}}]
-    const given = readForm(checkOf(item).input.extend({url: webUrl()}), state.body, none)
-    await publishLink(tx, deps, item.id, {...given, version, uploads})
+    const input = readForm(checkOf(item).input.extend({url: webUrl()}), state.body, none)
+    await publishLink(tx, deps, item.id, {...input, version, uploads})
   },
 }
 

@@ -6,9 +6,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   listPage,
   type Routes,
   show,
@@ -27,7 +27,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
   router.get(disclosuresPath(':id'), (ctx) => showAll(ctx as Ctx, deps))
   formRoute(router, {
     path: publicationPath(':id'),
-    show: (ctx, given) => showReady(ctx, deps, given),
+    show: (ctx, formState) => showReady(ctx, deps, formState),
     async submit(ctx) {
       const {duty} = await openedYear(ctx, deps, 'keep', 'openness')
       const some = choices((await itemsOf(deps.db, duty.id)).map(({code}) => code))
@@ -36,10 +36,10 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
         checked: flag(),
         seen: optionalText(20_000),
       })
-      const {items: codes, ...given} = readForm(input, ctx.state.body)
+      const {items: codes, ...values} = readForm(input, ctx.state.body)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         const ids = (await itemsOf(tx.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
-        await publishAll(tx, deps, ids, given)
+        await publishAll(tx, deps, ids, values)
         return dutyPath(duty.id)
       })
       return {location, said: {key: 'openness.said.all', values: {count: codes.length}}}
@@ -49,7 +49,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
 
 const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
 
-async function showReady(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReady(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {duty, above, t} = await openedYear(ctx, deps, 'keep', 'openness')
   const waiting = (await standingOf(deps.db, duty.id)).filter(
     ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',
@@ -79,12 +79,12 @@ async function showReady(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const values = {items: ready.filter(({latest}) => !latest).map(({item}) => item.code)}
   const items = empty.map(({item}) => ({text: nameOf(item), href: disclosurePath(item.id, 'pages')}))
   const page = {
-    ...formPage(place, fields, given, t, values),
+    ...formPage(place, fields, formState, t, values),
     doubt: doubtOf(duty, t),
     ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: partsModel(parts)})),
     lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
   }
-  show(ctx, deps, 'duties/openness/publish-all', page, given.status)
+  show(ctx, deps, 'duties/openness/publish-all', page, formState.status)
 }
 
 async function showAll(ctx: Ctx, deps: Deps): Promise<void> {

@@ -32,14 +32,14 @@ type Claim = {point: string; field: string; by: string}
 export type NewAnswer = Texts & {ties: string[]; claims: Claim[]; done: boolean; version: number}
 
 /** What is wrong with the texts together. */
-export function textProblems(given: Partial<Texts>, done: boolean): Problem[] {
-  const lines = answerParts.map((part) => linesOf([given[part] ?? null]))
+export function textProblems(input: Partial<Texts>, done: boolean): Problem[] {
+  const lines = answerParts.map((part) => linesOf([input[part] ?? null]))
   const all = lines.reduce((sum, each) => sum + each)
   const values = {lines: all, most: room.lines, letters: (all - room.lines) * room.letters}
   return answerParts.flatMap((field, at): Problem[] => {
     if (all > room.lines && at === lines.indexOf(Math.max(...lines)))
       return [{field, message: {key: 'pmqa.problem.tooLong', values}}]
-    return done && !given[field] ? [{field, message: {key: 'pmqa.problem.partMissing'}}] : []
+    return done && !input[field] ? [{field, message: {key: 'pmqa.problem.partMissing'}}] : []
   })
 }
 
@@ -52,22 +52,22 @@ async function evidenceFor(tx: Tx, deps: Deps, asked: Asked, fiscalYear: number,
 }
 
 /** An offered live page that is chosen for a check point becomes the item's evidence. @throws Refusal */
-export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, given: NewAnswer): Promise<void> {
+export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: NewAnswer): Promise<void> {
   const {dutyId, unitId, state} = await heldItem(tx, itemId, 'answer')
   const standing = await standingById(tx.db, dutyId)
   const asked = askedIn(standing, itemId)
   if (hasReached(standing.stage, 'reviewed')) throw conflict('pmqa.problem.reviewed')
-  if ((asked.answer?.version ?? 0) !== given.version) throw conflict('refusal.changed')
-  const problems = textProblems(given, given.done)
+  if ((asked.answer?.version ?? 0) !== input.version) throw conflict('refusal.changed')
+  const problems = textProblems(input, input.done)
   if (problems.length > 0) throw invalid(problems)
   const claims: Claims = {}
-  for (const claim of given.claims)
+  for (const claim of input.claims)
     claims[claim.point] = await evidenceFor(tx, deps, asked, standing.duty.fiscalYear, claim)
-  const {approach, deployment, outcome} = given
-  const said = {approach, deployment, outcome, ties: JSON.stringify(given.ties), claims: JSON.stringify(claims)}
+  const {approach, deployment, outcome} = input
+  const said = {approach, deployment, outcome, ties: JSON.stringify(input.ties), claims: JSON.stringify(claims)}
   await answers.put(tx, asked.answer, {itemId, dutyId, unitId, ...said}, 'pmqa-answered')
-  if (given.done && state !== 'done') await finishItem(tx, itemId)
-  if (!given.done && state === 'done') await reopenItem(tx, itemId)
+  if (input.done && state !== 'done') await finishItem(tx, itemId)
+  if (!input.done && state === 'done') await reopenItem(tx, itemId)
 }
 
 export type Gap = {opportunity: string; action: string; ownerId: string; dueOn: Day}

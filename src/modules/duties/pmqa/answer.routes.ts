@@ -7,10 +7,10 @@ import {
   type Ctx,
   changing,
   type FieldDefinition,
+  type FormState,
   type FormValues,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
 } from '#web'
@@ -52,22 +52,22 @@ const change = changing(async (ctx) => ({id: String(ctx.params.id)}), itemPath, 
 export function answerRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: itemWay(':id', 'answer'),
-    show: async (ctx, given) => showAnswer(ctx, await opened(ctx, deps, 'answer'), given),
+    show: async (ctx, formState) => showAnswer(ctx, await opened(ctx, deps, 'answer'), formState),
     async submit(ctx) {
       const [{asked}, {body}] = [await opened(ctx, deps, 'answer'), ctx.state]
       const texts = Object.fromEntries(answerParts.map((part) => [part, cleanLines(String(body[part] ?? ''))]))
-      const given = readForm(answerInput, body, textProblems(texts, flag().safeParse(body.done).data === true))
+      const input = readForm(answerInput, body, textProblems(texts, flag().safeParse(body.done).data === true))
       const claims = asked.checks
         .flat()
         .map(({point}) => ({point, field: fieldOf(point), by: String(body[fieldOf(point)] ?? '')}))
         .filter(({by}) => by !== '')
-      const answer = {...given, ties: [...new Set(given.ties)], claims}
+      const answer = {...input, ties: [...new Set(input.ties)], claims}
       return change(ctx, deps, 'answer', (tx, id) => writeAnswer(tx, deps, id, answer))
     },
   })
   formRoute(router, {
     path: itemWay(':id', 'gap'),
-    show: async (ctx, given) => showGap(ctx, await opened(ctx, deps, 'keep'), given),
+    show: async (ctx, formState) => showGap(ctx, await opened(ctx, deps, 'keep'), formState),
     async submit(ctx) {
       await opened(ctx, deps, 'keep')
       const dueOn = thaiDate().refine((day) => day >= deps.clock.today(), 'pmqa.problem.dayPast')
@@ -77,8 +77,8 @@ export function answerRoutes(router: Routes, deps: Deps): void {
         ownerId: requiredText(26),
         dueOn,
       })
-      const given = readForm(input, ctx.state.body)
-      return change(ctx, deps, 'gap', (tx, id) => planGap(tx, id, given))
+      const values = readForm(input, ctx.state.body)
+      return change(ctx, deps, 'gap', (tx, id) => planGap(tx, id, values))
     },
   })
   router.get(itemWay(':id', 'print'), async (ctx) => {
@@ -111,7 +111,7 @@ async function evidenceOptions({deps, duty: {unitId, fiscalYear}, asked, t}: Ope
   ]
 }
 
-async function showAnswer(ctx: Ctx, reading: Opened, given: Given): Promise<void> {
+async function showAnswer(ctx: Ctx, reading: Opened, formState: FormState): Promise<void> {
   const [{deps, standing, asked, item, t}, options] = [reading, await evidenceOptions(reading)]
   const fields: FieldDefinition[] = [
     ...answerParts.map(
@@ -154,10 +154,10 @@ async function showAnswer(ctx: Ctx, reading: Opened, given: Given): Promise<void
     done: item.state === 'done' ? 'yes' : '',
   }
   const place = {...placeOf(reading, 'answer'), version: asked.answer?.version ?? 0}
-  show(ctx, deps, 'form', doubted(formPage(place, fields, given, t, values), reading.duty, t), given.status)
+  show(ctx, deps, 'form', doubted(formPage(place, fields, formState, t, values), reading.duty, t), formState.status)
 }
 
-async function showGap(ctx: Ctx, reading: Opened, given: Given): Promise<void> {
+async function showGap(ctx: Ctx, reading: Opened, formState: FormState): Promise<void> {
   const {deps, item, asked, t} = reading
   const options = ownerOptions(await possibleOwners(deps.db, item.unitId, deps.clock.today()))
   const fields: FieldDefinition[] = [
@@ -171,7 +171,7 @@ async function showGap(ctx: Ctx, reading: Opened, given: Given): Promise<void> {
     ctx,
     deps,
     'form',
-    doubted(formPage(placeOf(reading, 'gap'), fields, given, t, values), reading.duty, t),
-    given.status,
+    doubted(formPage(placeOf(reading, 'gap'), fields, formState, t, values), reading.duty, t),
+    formState.status,
   )
 }

@@ -101,9 +101,9 @@ export async function recordSubmission(tx: Tx, dutyId: string, version: number |
 /** `scores`: hundredths by code. An item that is left out was confirmed as the office scored it. */
 export type Assessed = {assessedOn: Day; assessorNote: string | null; scores: Record<string, number>}
 
-export async function recordAssessor(tx: Tx, dutyId: string, version: number | null, given: Assessed) {
+export async function recordAssessor(tx: Tx, dutyId: string, version: number | null, input: Assessed) {
   const {row, marks} = await begun(tx, dutyId, 'assessor', version)
-  const {scores, ...said} = given
+  const {scores, ...said} = input
   assertBetween(tx, 'assessedOn', said.assessedOn, row.submittedOn)
   const changes = {...said, state: 'assessed', assessorScores: JSON.stringify(scores)} as const
   const overall = formatScore(scoresOf(marks, scores).overall)

@@ -91,10 +91,10 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
       })),
       values: Object.fromEntries(all.map(({name, owner}) => [name, owner])),
       act(tx, body) {
-        const given = readForm(z.object(Object.fromEntries(all.map(({name}) => [name, owner]))), body)
-        if (Object.values(given).every((id) => id === null)) throw invalidField('category-1', 'form.choiceRequired')
+        const input = readForm(z.object(Object.fromEntries(all.map(({name}) => [name, owner]))), body)
+        if (Object.values(input).every((id) => id === null)) throw invalidField('category-1', 'form.choiceRequired')
         const changed = all.flatMap(({name, number, owner}) => {
-          const id = given[name]
+          const id = input[name]
           return id && id !== owner ? [[number, id] as const] : []
         })
         return handOutCategories(tx, duty.id, new Map(changed))
@@ -194,14 +194,20 @@ const change = changing(async (ctx) => ({id: String(ctx.params.id)}), dutyPath, 
 
 const stepRoute = (deps: Deps, step: Step): FormRoute => ({
   path: yearWay(':id', step),
-  async show(ctx, given) {
+  async show(ctx, formState) {
     const year = await opened(ctx, deps, 'keep')
     const [{duty, above, assessment, t}, {fields, values, lead, told = []}] = [year, await forms[step](year)]
     const title = t(`pmqa.way.${step}`)
     const place = {title, above, verb: title, action: yearWay(duty.id, step), back: dutyPath(duty.id)}
     const version = assessment?.version ?? 0
-    const page = formPage({...place, lead: t(`pmqa.lead.${step}`, lead), version}, fields, given, t, values)
-    show(ctx, deps, 'form', {...page, refused: page.refused ?? notice([...told, ...warningsOf(year, t)])}, given.status)
+    const page = formPage({...place, lead: t(`pmqa.lead.${step}`, lead), version}, fields, formState, t, values)
+    show(
+      ctx,
+      deps,
+      'form',
+      {...page, refused: page.refused ?? notice([...told, ...warningsOf(year, t)])},
+      formState.status,
+    )
   },
   async submit(ctx) {
     const [{act}, {body}] = [await forms[step](await opened(ctx, deps, 'keep')), ctx.state]

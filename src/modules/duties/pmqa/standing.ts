@@ -30,8 +30,8 @@ export type Marks = {
 }
 
 /** `given`: hundredths by code, which stand in place of what the check points give. */
-export function scoresOf({levels, items}: Marks, given: Readonly<Record<string, number>> = {}) {
-  const other = new Map(Object.entries(given))
+export function scoresOf({levels, items}: Marks, input: Readonly<Record<string, number>> = {}) {
+  const other = new Map(Object.entries(input))
   const scored = items.map(({code, category, counts}) => {
     const score = other.get(code)
     return {code, category, score: score === undefined ? itemScore(levels, counts) : exact(score, 100)}

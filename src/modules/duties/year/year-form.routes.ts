@@ -8,10 +8,10 @@ import {
   changing,
   type FieldDefinition,
   type FormPlace,
+  type FormState,
   type FormValues,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -37,27 +37,27 @@ type Form = {fields?: FieldDefinition[]; values?: FormValues; place?: Partial<Fo
 /** A form at the year's address; `told` stands above it. */
 const shown = (deps: Deps, name: string, of: (opened: Opened) => Promise<Form>) => ({
   path: `${dutyPath(':id')}/${name}`,
-  async show(ctx: Ctx, given: Given) {
+  async show(ctx: Ctx, formState: FormState) {
     const opened = await openedYear(ctx, deps, 'keep')
     const [{duty, t, above}, {fields = [], values, place, told = []}] = [opened, await of(opened)]
     const [title, back] = [t(`duty.way.${name}`), dutyPath(duty.id)]
     const usual = {title, above, lead: t(`duty.lead.${name}`), verb: title, action: `${back}/${name}`, back}
-    const page = formPage({...usual, ...place}, fields, given, t, values)
+    const page = formPage({...usual, ...place}, fields, formState, t, values)
     const notice = {tone: 'attention', title: null, text: null, items: told.map((text) => ({text, href: null}))}
-    const refused = page.refused ?? (told.length > 0 && given.problems.length === 0 ? notice : null)
-    show(ctx, deps, 'form', {...page, refused}, given.status)
+    const refused = page.refused ?? (told.length > 0 && formState.problems.length === 0 ? notice : null)
+    show(ctx, deps, 'form', {...page, refused}, formState.status)
   },
 })
 
 export function yearFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: dutyPath('new'),
-    show: (ctx, given) => showOpening(ctx, deps, given),
+    show: (ctx, formState) => showOpening(ctx, deps, formState),
     async submit(ctx) {
       const {unitId, kinds, latest} = await keptBy(ctx, deps)
       const input = z.object({kind: choice(kinds), fiscalYear: wholeNumber(2560, latest), copy: flag()})
-      const given = {...readForm(input, ctx.state.body), unitId}
-      const location = await transact(deps, callerOf(ctx), async (tx) => dutyPath(await openDuty(tx, deps, given)))
+      const values = {...readForm(input, ctx.state.body), unitId}
+      const location = await transact(deps, callerOf(ctx), async (tx) => dutyPath(await openDuty(tx, deps, values)))
       return {location, said: {key: 'duty.said.opened'}, created: true}
     },
   })
@@ -89,8 +89,8 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
     })),
     submit: (ctx) =>
       change(ctx, deps, 'reopened', (tx, id) => {
-        const given = readForm(z.object({reason: requiredText(2000), version}), ctx.state.body)
-        return reopenDuty(tx, id, given.version, given.reason)
+        const input = readForm(z.object({reason: requiredText(2000), version}), ctx.state.body)
+        return reopenDuty(tx, id, input.version, input.reason)
       }),
   })
 }
@@ -103,7 +103,7 @@ async function keptBy(ctx: Ctx, {db, clock}: Deps) {
   return {unitId, kinds, latest: fiscalYearOf(clock.today()) + 1}
 }
 
-async function showOpening(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showOpening(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {kinds, latest} = await keptBy(ctx, deps)
   const [t, {kind = kinds[0], year}] = [wordsFor(ctx), queryOf(ctx)]
   const options = kinds.map((value) => ({value, label: t(`duty.kind.${value}`)}))
@@ -115,7 +115,7 @@ async function showOpening(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [title, above] = [t('duty.way.new'), [{label: t('duty.many'), href: dutiesPath}]]
   const place = {title, above, lead: t('duty.lead.new'), verb: title, action: dutyPath('new'), back: dutiesPath}
   const values = {kind, fiscalYear: year ?? String(latest - 1), copy: 'yes'}
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function ownersForm({deps: {db, clock}, duty}: Opened): Promise<Form> {

@@ -18,13 +18,13 @@ const unanswered = ({id, unitId, kind}: DutyTable) => ({dutyId: id, unitId, kind
 export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
 
 /** @returns its id. @throws Refusal */
-export async function openDuty(tx: Tx, deps: Deps, {copy, ...given}: NewDuty): Promise<string> {
-  const {unitId, kind, fiscalYear} = given
-  tx.require('keep', dutySubject, given)
+export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): Promise<string> {
+  const {unitId, kind, fiscalYear} = input
+  tx.require('keep', dutySubject, input)
   await lockProvince(tx.db, unitId)
   if (await dutyOfYear(tx.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
   const list = listFor(deps, kind, fiscalYear)
-  const duty = await dutyById(tx.db, await duties.add(tx, null, {...given, ...list.head}, 'opened'))
+  const duty = await dutyById(tx.db, await duties.add(tx, null, {...input, ...list.head}, 'opened'))
   const from = copy ? await dutyOfYear(tx.db, unitId, kind, fiscalYear - 1) : undefined
   const before = new Map((from ? await itemsOf(tx.db, from.id) : []).map((item) => [item.code, item]))
   const owners = new Set(from ? (await possibleOwners(tx.db, unitId, tx.today)).map(({id}) => id) : [])

@@ -19,10 +19,10 @@ export const penaltyCancelled = stepKind({
   handed: true,
   when: (now) => next(owedToRuling(now) === 'penalty-cancelled'),
   asks: filing.returnAsks,
-  details: async (at, given) => ({
+  details: async (at, input) => ({
     penaltyStepId: penaltyOf(at)?.id ?? '',
     orderId: null,
-    effect: await filing.releaseOf(at, given),
+    effect: await filing.releaseOf(at, input),
   }),
   problems: (at, {details: {effect}, onDay}) =>
     filing.problemsOfEffect(at, onDay, {kind: 'annul-penalty', effect}, filing.afterwards(at)),

@@ -50,11 +50,11 @@ export const accusedMoved = stepKind({
     ...postAsks((await postsOf(at)).now),
     commander: ask.optionalText(240, {help: 'branch.accused-moved.commanderHelp'}),
   }),
-  async details(at, given, refuse) {
+  async details(at, input, refuse) {
     const {before, now} = await postsOf(at)
-    const post = postGiven(given, [now, before], refuse)
+    const post = postGiven(input, [now, before], refuse)
     const stillOurs = powerOver(post).holder === 'governor'
-    return {commander: (!stillOurs && given.commander) || commanderOf(post, thai), stillOurs, before, post}
+    return {commander: (!stillOurs && input.commander) || commanderOf(post, thai), stillOurs, before, post}
   },
   says: ({who}, {details}, answers) => [
     {label: 'branch.accused-moved.before', value: withPost({...(who as AccusedTable), name: ''})},

@@ -10,9 +10,9 @@ import {
   callerOf,
   changing,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -45,17 +45,17 @@ const maskingFields: FieldDefinition[] = [
 export function complainantRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: at('custodian'),
-    show: (ctx, given) => showNaming(ctx, deps, given),
+    show: (ctx, formState) => showNaming(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'named', (tx, id) => act.nameCustodian(tx, id, String(ctx.state.body.accountId))),
   })
   formRoute(router, {
     path: at('opening'),
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const opened = await openDocket(ctx, deps)
       await act.assertCustodian({db: deps.db, actor: ctx.state.caller.actor}, opened.docket.id)
       const reason = {name: 'reason', kind: 'textarea', label: 'docket.field.unsealedFor', max: 1000} as const
-      showForm(ctx, deps, opened, 'opening', [reason], given)
+      showForm(ctx, deps, opened, 'opening', [reason], formState)
     },
     async submit(ctx) {
       await change(ctx, deps, '', (tx, id) =>
@@ -68,8 +68,8 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: at('masking'),
-    show: async (ctx, given) =>
-      showForm(ctx, deps, await openDocket(ctx, deps, 'keep'), 'masking', maskingFields, given),
+    show: async (ctx, formState) =>
+      showForm(ctx, deps, await openDocket(ctx, deps, 'keep'), 'masking', maskingFields, formState),
     submit: (ctx) => change(ctx, deps, 'masked', (tx, id) => maskInDocket(tx, deps.keys, id, ctx.state.body)),
   })
   actionRoute(router, at('noted'), (ctx) =>
@@ -100,7 +100,7 @@ function showForm(
   {docket}: Opened,
   name: string,
   fields: FieldDefinition[],
-  given: Given,
+  formState: FormState,
   first = {},
 ) {
   const t = wordsFor(ctx)
@@ -112,15 +112,15 @@ function showForm(
     action: sealedPath(docket.id, name),
     back: docketPath(docket.id),
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, first), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, first), formState.status)
 }
 
-async function showNaming(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNaming(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const opened = await openDocket(ctx, deps, 'assign')
   const options = act.mayGuard(opened, ctx.state.caller.actor.accountId).map(([value, label]) => ({value, label}))
   const field = {name: 'accountId', kind: 'radios', label: 'complainant.custodian.who', options} as const
   const accountId = (await custodianOf(deps.db, opened.docket.id))?.accountId ?? ''
-  showForm(ctx, deps, opened, 'custodian', [field], given, {accountId})
+  showForm(ctx, deps, opened, 'custodian', [field], formState, {accountId})
 }
 
 async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {

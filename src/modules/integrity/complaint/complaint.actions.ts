@@ -26,26 +26,26 @@ type Entered = {
  * @returns its id; null when it is closed to him
  */
 export async function enterComplaint(tx: Tx, deps: Deps, entered: Entered) {
-  const {unitId, given, accused, files} = entered
+  const {unitId, given: input, accused, files} = entered
   tx.require('enter', docketSubject, {unitId})
   const ids = accused.map(({officialId}) => officialId).sort()
-  const letterHash = letterHashOf(deps.keys, given, given.channel, given.letter, ids)
+  const letterHash = letterHashOf(deps.keys, input, input.channel, input.letter, ids)
   const earlier = await docketOfLetter(tx.db, letterHash, tx.ability)
   const dossier = earlier ? await lockDocket(tx, earlier) : await begin(tx, deps, entered)
   const {docket} = dossier
-  const {wantsSecrecy, named} = given
-  const sending = {identity: writerOf(given), wantsSecrecy, namesGovernor: named.includes('governor'), letterHash}
+  const {wantsSecrecy, named} = input
+  const sending = {identity: writerOf(input), wantsSecrecy, namesGovernor: named.includes('governor'), letterHash}
   const open = await sealUnclean(tx, deps.keys, await addComplainant(tx, deps.keys, docket, sending), files)
   await attachAll(tx, open, {subject: docketSubject, subjectId: docket.id, unitId, sealWith: deps.keys})
   return {id: earlier ?? ((await takeCharge(tx, dossier)) ? docket.id : null), isRepeated: earlier !== null}
 }
 
-async function begin(tx: Tx, deps: Deps, {unitId, given, accused}: Entered): Promise<Dossier> {
-  const {channel, receivedOn, letter, centreOn, handedBy, related, named} = given
+async function begin(tx: Tx, deps: Deps, {unitId, given: input, accused}: Entered): Promise<Dossier> {
+  const {channel, receivedOn, letter, centreOn, handedBy, related, named} = input
   const isNamedBody = channel === 'damrongtham' || bodies.includes(channel)
-  const sender = given.sender ?? (isNamedBody ? thai(`docket.channel.${channel}`) : null)
-  const anonymous = Number(given.signed === 'no' && !bodies.includes(channel))
-  const entry = {...textsOf(given), unitId, channel, sender, letter, receivedOn, anonymous}
+  const sender = input.sender ?? (isNamedBody ? thai(`docket.channel.${channel}`) : null)
+  const anonymous = Number(input.signed === 'no' && !bodies.includes(channel))
+  const entry = {...textsOf(input), unitId, channel, sender, letter, receivedOn, anonymous}
   let dossier = await beginDocket(tx, entry, {accused, named})
   if (centreOn && handedBy) {
     const record = handOver(dossier.docket, {centreOn, handedBy, takenBy: tx.actor.name})

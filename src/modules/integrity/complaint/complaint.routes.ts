@@ -5,7 +5,7 @@ import type {PostHeld} from '#modules/personnel'
 import {cleanUploads, fileProblems, uploadsOf} from '#services/files'
 import {readSetting} from '#services/settings'
 import {cleanText, formatDay} from '#thai'
-import {type Ctx, callerOf, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {complaintsPath, docketPath, docketSubject} from '../docket/docket.ts'
 import {officialMeant} from '../step/ask.ts'
@@ -15,7 +15,7 @@ import {bodies, entryFields, entryInput, entryPath, entryProblems} from './compl
 export function complaintRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: entryPath,
-    show: (ctx, given) => showEntry(ctx, deps, given),
+    show: (ctx, formState) => showEntry(ctx, deps, formState),
     submit: (ctx) => submitEntry(ctx, deps),
   })
 }
@@ -27,7 +27,7 @@ async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   return unitId
 }
 
-async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   await ownProvince(ctx, deps)
   const t = wordsFor(ctx)
   const place = {
@@ -40,12 +40,12 @@ async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   }
   const fields = entryFields(t)
   const first = {receivedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
-  const page = formPage(place, Object.values(fields).flat(), given, t, first)
+  const page = formPage(place, Object.values(fields).flat(), formState, t, first)
   const groups = Object.entries(fields).map(([name, own]) => ({
     heading: t(`intake.group.${name}`),
     list: own.map((field) => page.form.fields[field.name]),
   }))
-  show(ctx, deps, 'integrity/complaint/form', {...page, groups}, given.status)
+  show(ctx, deps, 'integrity/complaint/form', {...page, groups}, formState.status)
 }
 
 const mostAccused = 30
@@ -74,15 +74,15 @@ async function submitEntry(ctx: Ctx, deps: Deps): Promise<Done> {
   const [unitId, today, {body, uploads}] = [await ownProvince(ctx, deps), deps.clock.today(), ctx.state]
   const {accused, problems} = await accusedIn(deps, unitId, body.accused)
   const wrongFiles = await fileProblems(uploads, await readSetting(deps.db, 'files.megabytes', today))
-  const given = readForm(entryInput, body, [...entryProblems(body, today), ...problems, ...wrongFiles])
+  const input = readForm(entryInput, body, [...entryProblems(body, today), ...problems, ...wrongFiles])
   const open = uploadsOf(uploads)
   const files = [
-    ...(bodies.includes(given.channel) ? open.map((file) => ({...file, isClean: true})) : await cleanUploads(open)),
+    ...(bodies.includes(input.channel) ? open.map((file) => ({...file, isClean: true})) : await cleanUploads(open)),
     ...uploadsOf(uploads, 'sealedFiles').map((file) => ({...file, isClean: false})),
   ]
   let said = 'entered'
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, given, accused, files})
+    const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, given: input, accused, files})
     said = isRepeated ? 'repeated' : 'entered'
     return id === null ? complaintsPath : docketPath(id)
   })

@@ -1,4 +1,4 @@
-import type {Given, Tx} from '#core'
+import type {NewRow, Tx} from '#core'
 import type {PostHeld} from '#modules/personnel'
 import {accusedRows, dockets} from './docket.store.ts'
 import {type Desk, newReference} from './docket.ts'
@@ -9,7 +9,7 @@ import {restand} from './held.ts'
 import type {DocketTable} from './tables.ts'
 
 export type Entry = Omit<
-  Given<'docket'>,
+  NewRow<'docket'>,
   'reference' | 'state' | 'desk' | 'caseOn' | 'closedOn' | 'joinedToId' | 'destroyedOn'
 >
 

@@ -23,7 +23,7 @@ export async function reportGift(tx: Tx, deps: Deps, sent: Sent): Promise<string
   const {db, actor, today} = tx
   const [accountId, {officialId}] = [actor.accountId ?? '', actor]
   tx.require('report', giftSubject, {accountId, officialId})
-  const given = await readReport(db, sent.body, today)
+  const input = await readReport(db, sent.body, today)
   const [held] = await postsHeldOn(db, officialId ? [officialId] : [], today)
   const unitId = held ? await provinceOfUnit(db, held.agencyId) : await provinceUnit(db)
   if (!unitId) throw notFound()
@@ -34,7 +34,7 @@ export async function reportGift(tx: Tx, deps: Deps, sent: Sent): Promise<string
     agency: held?.agency ?? null,
     ofGovernor: Number(ofGovernor),
   }
-  const row = {unitId, accountId, officialId, ...reporter, ...given, reportedOn: today, state: 'reported'} as const
+  const row = {unitId, accountId, officialId, ...reporter, ...input, reportedOn: today, state: 'reported'} as const
   const id = await gifts.add(tx, 'report', row, 'reported')
   await attach(tx, {id, unitId}, sent)
   return id
@@ -101,11 +101,11 @@ const forms = {
     fields: rulingFields,
     async act(tx, gift, {body}, deps) {
       const law = await giftLaw(deps, tx.db)
-      const given = readForm(
+      const input = readForm(
         alsoBetween(z.object(ruled), ({ruling}) => rulingProblems(gift, law, ruling)),
         body,
       )
-      await rule(tx, gift, {...given, decidedOn: tx.today, decidedByName: tx.actor.name}, 'decided')
+      await rule(tx, gift, {...input, decidedOn: tx.today, decidedByName: tx.actor.name}, 'decided')
     },
   },
   sending: {

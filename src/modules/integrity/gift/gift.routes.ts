@@ -7,7 +7,18 @@ import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, formPage, formRoute, type Given, panelsOf, queryOf, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  callerOf,
+  type FormState,
+  formPage,
+  formRoute,
+  panelsOf,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
 import {recordFormRoutes, rowAsked, typedDay} from '../record-form.ts'
 import {correctGift, giftForms, isChangeable, reportGift} from './gift.actions.ts'
 import {giftPage, giftSheet, giftsPage, type PageReader} from './gift.page.ts'
@@ -27,7 +38,7 @@ export function giftRoutes(router: Routes, deps: Deps): void {
   router.get(giftsPath, (ctx) => showGifts(ctx as Ctx, deps))
   formRoute(router, {
     path: `${giftsPath}/new`,
-    show: (ctx, given) => showReport(ctx, deps, null, given),
+    show: (ctx, formState) => showReport(ctx, deps, null, formState),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         giftPath(await reportGift(tx, deps, ctx.state)),
@@ -39,7 +50,7 @@ export function giftRoutes(router: Routes, deps: Deps): void {
   router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${giftPath(':id')}/edit`,
-    show: async (ctx, given) => showReport(ctx, deps, await rowAsked(giftForms, ctx, deps), given),
+    show: async (ctx, formState) => showReport(ctx, deps, await rowAsked(giftForms, ctx, deps), formState),
     async submit(ctx) {
       const id = String(ctx.params.id)
       const location = await transact(deps, callerOf(ctx), (tx) =>
@@ -87,10 +98,10 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   )
 }
 
-async function showReport(ctx: Ctx, deps: Deps, gift: GiftTable | null, given: Given): Promise<void> {
+async function showReport(ctx: Ctx, deps: Deps, gift: GiftTable | null, formState: FormState): Promise<void> {
   const [{ability, t}, today] = [readerOf(ctx), deps.clock.today()]
   if (!can(ability, 'report', giftSubject, gift ?? ctx.state.caller.actor)) throw forbidden()
-  if (gift && given.values === null && !isChangeable(gift)) throw conflict('gift.problem.movedOn')
+  if (gift && formState.values === null && !isChangeable(gift)) throw conflict('gift.problem.movedOn')
   const law = await giftLaw(deps, deps.db)
   const place = {
     title: t(gift ? 'gift.correct' : 'gift.add'),
@@ -103,11 +114,11 @@ async function showReport(ctx: Ctx, deps: Deps, gift: GiftTable | null, given: G
   }
   const groups = reportFields(await agencyOptions(deps.db), t)
   const values = gift ? reportValues(gift) : {receivedOn: typedDay(today)}
-  const page = formPage(place, Object.values(groups).flat(), given, t, values)
+  const page = formPage(place, Object.values(groups).flat(), formState, t, values)
   const [first, ...folded] = Object.entries(groups).map(([name, fields]) => {
     const list = page.form.list.filter((shown) => fields.some((field) => field.name === shown.name))
     const isUsed = list.some(({name, value, error}) => error || (value !== '' && !name.startsWith('kind')))
     return {label: name === 'main' ? null : t(`gift.folded.${name}`), list, isUsed}
   })
-  show(ctx, deps, 'integrity/gift/form', {...page, first, folded}, given.status)
+  show(ctx, deps, 'integrity/gift/form', {...page, first, folded}, formState.status)
 }

@@ -4,7 +4,7 @@ import {provinceUnit} from '#modules/compliance'
 import {decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, callerOf, fieldsIn, formPage, formRoute, type Given, listPage, type Routes, show} from '#web'
+import {type Ctx, callerOf, type FormState, fieldsIn, formPage, formRoute, listPage, type Routes, show} from '#web'
 import {rowAsked} from '../record-form.ts'
 import {giftTabs} from './gift.page.ts'
 import {readerOf} from './gift.routes.ts'
@@ -17,7 +17,7 @@ export function policyRoutes(router: Routes, deps: Deps): void {
   router.get(policiesPath, (ctx) => showPolicies(ctx as Ctx, deps))
   formRoute(router, {
     path: `${policiesPath}/new`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
       const unitId = (await provinceUnit(deps.db)) ?? ''
       const location = await transact(deps, callerOf(ctx), async (tx) =>
@@ -68,7 +68,7 @@ async function showPolicies(ctx: Ctx, deps: Deps): Promise<void> {
 
 const field = fieldsIn('giftPolicy')
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability, t} = readerOf(ctx)
   const unitId = (await provinceUnit(deps.db)) ?? ''
   if (!can(ability, 'propose', policySubject, {unitId})) throw forbidden()
@@ -93,5 +93,5 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     words: earlier[0]?.words ?? usualWords,
     route: policyPaper.routes[0].id,
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }

@@ -31,10 +31,10 @@ export const agencyOptions = async (db: Reader): Promise<Option[]> =>
 const required = (field: string) => problemAt(field, 'form.required')
 
 /** An item needs both its name and its value; the first is needed anyway. */
-const itemProblems = (given: Record<string, unknown>): Problem[] =>
+const itemProblems = (input: Record<string, unknown>): Problem[] =>
   places.flatMap((at) => {
     const both = [`what${at}`, `value${at}`]
-    const empty = both.filter((name) => given[name] === null)
+    const empty = both.filter((name) => input[name] === null)
     return at === 1 || empty.length === 1 ? empty.map(required) : []
   })
 
@@ -60,10 +60,10 @@ export async function readReport(db: Reader, body: Sent['body'], today: Day) {
     relation: optionalText(60),
     knownOn: optionalThaiDate(),
   })
-  const schema = alsoBetween(fields, (given) => {
-    const {receiver, relation, knownOn, receivedOn} = given
+  const schema = alsoBetween(fields, (input) => {
+    const {receiver, relation, knownOn, receivedOn} = input
     return [
-      ...itemProblems(given),
+      ...itemProblems(input),
       ...dayProblems('receivedOn', receivedOn, today),
       ...dayProblems('knownOn', knownOn, today, receivedOn),
       ...(receiver && relation === null ? [required('relation')] : []),

@@ -43,10 +43,10 @@ const somebody = ({officialId = null, name}: Pick<PostHeld, 'name'> & {officialI
 export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], uploads: readonly Upload[]) {
   const {where, asks} = await grievanceForm(tx)
   const {answers, problems} = await readAsks(asks, body)
-  const given = answers as ask.Answers<typeof asks>
-  const {aggrieved, title, what, causeKnownOn, receivedOn} = given
+  const input = answers as ask.Answers<typeof asks>
+  const {aggrieved, title, what, causeKnownOn, receivedOn} = input
   const refuse = (field: string, key: string) => problems.push({field, message: {key}})
-  const meant = given.superior ? await ask.officialMeant(where, given.superior) : null
+  const meant = input.superior ? await ask.officialMeant(where, input.superior) : null
   const held = meant && !('key' in meant) ? meant : null
   if (meant && 'key' in meant && meant.key !== 'docket.problem.notInRegister')
     problems.push({field: 'superior', message: meant})
@@ -55,11 +55,11 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
   if (causeKnownOn > receivedOn) refuse('causeKnownOn', 'grievance.problem.knownLater')
   if (problems.length > 0) throw invalid(problems)
 
-  const superior = somebody(held ?? {name: given.superior})
+  const superior = somebody(held ?? {name: input.superior})
   const watchers = await watchersOn(tx.db, tx.today)
   const cause = watchers.some((one) => one.holds.includes('governor') && isSame(one, superior))
     ? 'governor'
-    : given.cause
+    : input.cause
   const entry = {
     kind: 'grievance',
     channel: 'letter',
@@ -69,7 +69,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
     what,
     receivedOn,
   } as const
-  const against = held ? withPost(held).slice(0, 240) : given.superior
+  const against = held ? withPost(held).slice(0, 240) : input.superior
   const {docket} = await beginDocket(
     tx,
     {...entry, unitId: where.provinceId, against},

@@ -1,7 +1,7 @@
 import {type Deps, transact} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
-import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {complaintsPath, docketPath} from '../docket/docket.ts'
 import {fieldOf} from '../step/step-form.ts'
 import {fileGrievance, grievanceForm} from './grievance.actions.ts'
@@ -10,7 +10,7 @@ import {newGrievancePath} from './grievance.ts'
 export function grievanceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: newGrievancePath,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         const {id, isFree} = await fileGrievance(tx, deps, ctx.state.body, uploadsOf(ctx.state.uploads))
@@ -21,7 +21,7 @@ export function grievanceRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const t = wordsFor(ctx)
   const {asks} = await grievanceForm({db: deps.db, ability: ctx.state.caller.ability, today: deps.clock.today()})
   const fields = [
@@ -43,5 +43,11 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     action: newGrievancePath,
     back: complaintsPath,
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: asks.receivedOn.first ?? ''}), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, fields, formState, t, {receivedOn: asks.receivedOn.first ?? ''}),
+    formState.status,
+  )
 }

@@ -84,21 +84,21 @@ export const inquiryOrdered = stepKind({
       ...compositionAsks(joint),
     }
   },
-  async details(at, given, refuse) {
-    const {accused: accusedIds, words, namesChecked} = given
+  async details(at, input, refuse) {
+    const {accused: accusedIds, words, namesChecked} = input
     const joint = isJoint(chosen(at, accusedIds))
     if (accusedIds.length === 0) refuse('accused', 'inquiry.problem.noAccused')
-    if (joint && !given.together) refuse('together', 'inquiry.problem.noTogether')
-    if (!joint && given.outside) refuse('outside', 'inquiry.problem.notJoint')
+    if (joint && !input.together) refuse('together', 'inquiry.problem.noTogether')
+    if (!joint && input.outside) refuse('outside', 'inquiry.problem.notJoint')
     for (const {field, message} of unnamedProblems(at, {words}, namesChecked))
       refuse(field, message.key, message.values)
     return {
       accusedIds,
       serious: candidatesOf(at).some(({who, serious}) => serious && accusedIds.includes(who.id)),
-      ...(await composed(at, given, refuse)),
+      ...(await composed(at, input, refuse)),
       fewest: await numberOf(at, 'leastMembers'),
       matter: words ?? '',
-      ...(joint && given.together && {together: given.together}),
+      ...(joint && input.together && {together: input.together}),
     }
   },
   async problems(at, {details}) {
@@ -152,9 +152,9 @@ export const membersChanged = stepKind({
   words: 'required',
   own: ['words'],
   asks: (at) => compositionAsks(sitting(at).order.details.together !== undefined, sitting(at).members),
-  async details(at, given, refuse) {
+  async details(at, input, refuse) {
     const {members} = sitting(at)
-    const order = await composed(at, given, refuse, members)
+    const order = await composed(at, input, refuse, members)
     const seats = (all: typeof members) =>
       all
         .map(({key, capacity, qualified}) => `${key} ${capacity} ${qualified}`)

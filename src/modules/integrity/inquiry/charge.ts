@@ -56,7 +56,7 @@ export const charged = stepKind({
     return {section, answerDays, act}
   },
   problems: (at) => workProblems(at, sittingOf(at)?.members ?? []),
-  async paper(at, {words, details}, given) {
+  async paper(at, {words, details}, input) {
     const [committee, {governor}] = [sittingOf(at), await provinceOf(at)]
     const who = at.who && withPost(at.who)
     const by = committee ? 'คณะกรรมการสอบสวน' : governor
@@ -64,18 +64,18 @@ export const charged = stepKind({
       ? await underOrder(at, committee.order)
       : `ด้วยกรณีมีมูลที่ควรกล่าวหาว่ามีการกระทำผิดวินัย${gravity(false)} อาศัยอำนาจตามความในมาตรา 92 แห่ง${act}`
     const members = committee?.members ?? []
-    const signers = [...members.filter(({capacity}) => capacity === 'chair'), ...keyed(members, given.signers ?? [])]
+    const signers = [...members.filter(({capacity}) => capacity === 'chair'), ...keyed(members, input.signers ?? [])]
     return {
       form: 'record',
       title: `บันทึกการแจ้งข้อกล่าวหาและสรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา${lastOf(at, 'charge-served') ? ' (เพิ่มเติม)' : ''}`,
       opening: `${from} ${by}จึงแจ้งข้อกล่าวหาและสรุปพยานหลักฐานให้ ${who} ทราบ ดังนี้`,
       blocks: [
-        ...part('1. ข้อกล่าวหา', given.act),
-        facts({'วัน เวลา และสถานที่': given.whenWhere, เป็นความผิดวินัยตาม: details.section}),
+        ...part('1. ข้อกล่าวหา', input.act),
+        facts({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
         ...part('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', words),
         heading('3. สิทธิของผู้ถูกกล่าวหา'),
         text(
-          `ผู้ถูกกล่าวหามีสิทธิให้ถ้อยคำหรือยื่นคำชี้แจงแก้ข้อกล่าวหาเป็นหนังสือ และแสดงหรืออ้างพยานหลักฐานเพื่อขอให้เรียกมา ภายใน ${given.answerDays} วันนับแต่วันที่ทราบหรือถือว่าทราบข้อกล่าวหา ถ้าไม่ชี้แจงภายในกำหนด ให้ถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`,
+          `ผู้ถูกกล่าวหามีสิทธิให้ถ้อยคำหรือยื่นคำชี้แจงแก้ข้อกล่าวหาเป็นหนังสือ และแสดงหรืออ้างพยานหลักฐานเพื่อขอให้เรียกมา ภายใน ${input.answerDays} วันนับแต่วันที่ทราบหรือถือว่าทราบข้อกล่าวหา ถ้าไม่ชี้แจงภายในกำหนด ให้ถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`,
         ),
       ],
       closing: 'บันทึกนี้ทำขึ้นสองฉบับ มีข้อความตรงกัน มอบให้ผู้ถูกกล่าวหาหนึ่งฉบับ และเก็บไว้ในสำนวนหนึ่งฉบับ',
@@ -99,8 +99,8 @@ export const chargeServed = stepKind({
   own: ['onDay', 'files'],
   earliest: (now) => lastOf(now, 'charged')?.onDay,
   asks: servingAsks,
-  async details(at, given, refuse) {
-    const {way, knownOn} = served('charge', given, refuse)
+  async details(at, input, refuse) {
+    const {way, knownOn} = served('charge', input, refuse)
     const days = lastOf(at, 'charged')?.details.answerDays ?? 0
     return {way, knownOn, answerBy: await personsLastDay(at, addDays(knownOn, days))}
   },

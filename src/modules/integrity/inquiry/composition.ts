@@ -38,15 +38,15 @@ export function compositionAsks(joint: boolean, before: readonly Member[] = []) 
   }
 }
 
-type Given = Parameters<typeof membersTyped>[1] & {
+type CompositionInput = Parameters<typeof membersTyped>[1] & {
   rankConfirmed: boolean
   qualified: string | null
   qualification: string | null
 }
 
-export async function composed(at: At, given: Given, refuse: Refuse, before: readonly Member[] = []) {
-  const members = await membersTyped(at, given, refuse, before)
-  const {qualified, qualification, rankConfirmed} = given
+export async function composed(at: At, input: CompositionInput, refuse: Refuse, before: readonly Member[] = []) {
+  const members = await membersTyped(at, input, refuse, before)
+  const {qualified, qualification, rankConfirmed} = input
   const meant = members.filter(({name}) => qualified !== null && isCalled(name, qualified.replace(/\s*\(.*\)$/, '')))
   if (qualified !== null && meant.length === 0) refuse('qualified', 'inquiry.problem.notAMember', {name: qualified})
   if (qualified !== null && qualification === null) refuse('qualification', 'inquiry.problem.noQualification')

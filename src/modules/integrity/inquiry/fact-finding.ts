@@ -38,7 +38,7 @@ export const factFindingOrdered = stepKind({
     members: ask.optionalLines(4000, {...field('members'), rows: 3}),
     secretary: ask.optionalText(240, field('secretary')),
   }),
-  details: async (at, given, refuse) => ({members: await membersTyped(at, given, refuse)}),
+  details: async (at, input, refuse) => ({members: await membersTyped(at, input, refuse)}),
   problems: (at, {details}) => namingProblems(at, details.members),
   says: (_at, {details}) => membersSaid(details.members),
   async paper(at, {details: {members}, words}) {

@@ -87,7 +87,7 @@ export const orderServed = stepKind({
   own: ['onDay', 'files'],
   earliest: (now) => latestOrder(sitting(now)).onDay,
   asks: servingAsks,
-  details: (_at, given, refuse) => served('order', given, refuse),
+  details: (_at, input, refuse) => served('order', input, refuse),
   says: servingSays,
   async paper(at, {onDay, details}, {witness, posted}) {
     const cited = orderCited((await provinceOf(at)).province, latestOrder(sitting(at)))

@@ -31,9 +31,9 @@ function opinionAsks(at: At, who: AccusedTable): ask.Asks {
   }
 }
 
-function opinionOn(at: At, who: AccusedTable, given: Record<string, unknown>, refuse: Refuse): Opinion {
+function opinionOn(at: At, who: AccusedTable, input: Record<string, unknown>, refuse: Refuse): Opinion {
   const place = placeOf(at, who)
-  const [guilt, section, penalty] = ['guilt', 'section', 'penalty'].map((name) => given[`${name}${place}`])
+  const [guilt, section, penalty] = ['guilt', 'section', 'penalty'].map((name) => input[`${name}${place}`])
   const opinion = {accusedId: who.id, guilt, section, penalty} as Opinion
   const say = (name: string, key: string) => refuse(`${name}${place}`, `inquiry.problem.${key}`)
   if (guilt === 'none') {
@@ -94,16 +94,16 @@ export const inquiryReported = stepKind({
       dissent: ask.optionalLines(8000),
     }
   },
-  details(at, given, refuse) {
+  details(at, input, refuse) {
     const committee = sitting(at)
-    const {dissenters, dissent} = given
+    const {dissenters, dissent} = input
     const voters = opinionMeetingOf(committee)?.details.present.length ?? 0
     if (dissenters.length > 0 && dissent === null) refuse('dissent', 'inquiry.problem.noDissent')
     if (dissenters.length === 0 && dissent !== null) refuse('dissenters', 'inquiry.problem.noDissenter')
     if (dissenters.length * 2 > voters) refuse('dissenters', 'inquiry.problem.majorityDissents')
     return {
       accusedIds: committee.accused.map(({id}) => id),
-      opinions: committee.accused.map((who) => opinionOn(at, who, given, refuse)),
+      opinions: committee.accused.map((who) => opinionOn(at, who, input, refuse)),
     }
   },
   problems: (at) => workProblems(at, sitting(at).members),

@@ -61,7 +61,7 @@ export const interestForms: RecordForms<InterestTable, 'Interest'> = {
       ],
       async act(tx, row, {body}) {
         const fields = z.object({givenUpOn: thaiDate(), reason: requiredText(1000)})
-        const schema = alsoBetween(fields, (given) => dayProblems('givenUpOn', given.givenUpOn, tx.today))
+        const schema = alsoBetween(fields, (input) => dayProblems('givenUpOn', input.givenUpOn, tx.today))
         const {givenUpOn, reason} = readForm(schema, body)
         await interests.change(tx, row, {givenUpOn}, 'given-up', {reason})
       },

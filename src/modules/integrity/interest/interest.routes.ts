@@ -7,10 +7,10 @@ import {timelineFor} from '#services/history'
 import {
   type Ctx,
   callerOf,
+  type FormState,
   fieldsIn,
   formPage,
   formRoute,
-  type Given,
   optionsOf,
   panelsOf,
   queryOf,
@@ -40,7 +40,7 @@ export function interestRoutes(router: Routes, deps: Deps): void {
   router.get(interestsOfPath(':id'), (ctx) => showAsked(ctx as Ctx, deps))
   formRoute(router, {
     path: `${interestsOfPath(':id')}/new`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await declareInterest(tx, String(ctx.params.id), ctx.state.body)
@@ -125,7 +125,7 @@ async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
 
 const field = fieldsIn('interest')
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{ability, t}, from] = [readerOf(ctx), fromOf(ctx)]
   const holder = await holderOf(deps.db, ability, String(ctx.params.id), deps.clock.today())
   if (!can(ability, 'declare', interestSubject, holder)) throw forbidden()
@@ -144,5 +144,5 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     field('agencyId', 'select', {optional: true, options: await agencyOptions(deps.db), help: 'gift.help.agencyId'}),
     field('words', 'textarea', {optional: true, max: 1000}),
   ]
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {heldBy: 'self'}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, {heldBy: 'self'}), formState.status)
 }

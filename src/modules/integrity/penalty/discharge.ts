@@ -45,10 +45,10 @@ export const discharged = stepKind({
   words: 'required',
   own: ['words'],
   asks: async (at) => ({way: ask.one(ask.worded('penalty.discharge', waysOf(at))), ...(await filing.returnAsks(at))}),
-  async details(at, given, refuse) {
-    const {way, letter} = given
+  async details(at, input, refuse) {
+    const {way, letter} = input
     if (letter !== null && suspensionOf(at)) refuse('letter', 'penalty.problem.numbersItself')
-    const effect = suspensionOf(at) && (await filing.releaseOf(at, given))
+    const effect = suspensionOf(at) && (await filing.releaseOf(at, input))
     return {outcome: way === 'no-guilt' ? way : 'remitted', way, ...(effect && {effect})}
   },
   async problems(at, {details: {way, effect}, onDay}) {

@@ -170,18 +170,18 @@ export const penaltyOrdered = stepKind({
   words: 'required',
   own: ['words'],
   asks,
-  async details(at, given, refuse) {
-    const {penalty, effectiveOn = null, positionNumber = null} = given
+  async details(at, input, refuse) {
+    const {penalty, effectiveOn = null, positionNumber = null} = input
     const needed = <T>(field: string, is: boolean, value: T | null | undefined): T | null => {
       if (is && !value) refuse(field, `penalty.problem.${field}`)
       if (!is && value && field !== 'salary') refuse(field, 'penalty.problem.notForThis')
       return (is && value) || null
     }
-    const leniency = needed('leniency', penalty === 'ภาคทัณฑ์' && 'leniency' in given, given.leniency)
-    const cutPercent = Number(needed('cutPercent', isMoney(penalty), given.cutPercent)) || null
-    const cutMonths = Number(needed('cutMonths', penalty === 'ตัดเงินเดือน', given.cutMonths)) || null
+    const leniency = needed('leniency', penalty === 'ภาคทัณฑ์' && 'leniency' in input, input.leniency)
+    const cutPercent = Number(needed('cutPercent', isMoney(penalty), input.cutPercent)) || null
+    const cutMonths = Number(needed('cutMonths', penalty === 'ตัดเงินเดือน', input.cutMonths)) || null
     const since = loweredSince(at, {penalty, cutPercent, cutMonths})
-    const salary = needed('salary', isMoney(penalty), (await salaryOf(at, since)) ?? given.salary)
+    const salary = needed('salary', isMoney(penalty), (await salaryOf(at, since)) ?? input.salary)
     const {percents, step} = await numbersOn(at, at.today)
     if (isMoney(penalty) && cutPercent && !percents[penalty].includes(cutPercent))
       refuse('cutPercent', 'form.choiceUnknown')
@@ -192,7 +192,7 @@ export const penaltyOrdered = stepKind({
       positionNumber,
       salaryBy: filing.reductionOf(at) - (penalty === 'ลดเงินเดือน' ? (cutAMonth ?? 0) : 0),
     })
-    const section = given.section.replace(/^(มาตรา|ม\.)\s*/, '')
+    const section = input.section.replace(/^(มาตรา|ม\.)\s*/, '')
     const links = {replacesStepId: penaltyOf(at)?.id ?? null, orderId: null, ...(since && {since})}
     const money = {salary, cutPercent, cutMonths, cutAMonth}
     return {penalty, serious: isGrave(penalty), section, ...money, ...links, effect, ...(leniency && {leniency})}

@@ -16,7 +16,7 @@ export const penaltyServed = stepKind({
   files: 'optional',
   own: ['onDay', 'files'],
   asks: servingAsks,
-  details: (_at, given, refuse) => served('order', given, refuse),
+  details: (_at, input, refuse) => served('order', input, refuse),
   says: servingSays,
   paper(at, {details: {way, knownOn}, onDay}, {witness, posted}) {
     const order = penaltyOf(at)

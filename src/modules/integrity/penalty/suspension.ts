@@ -84,8 +84,8 @@ export const broughtBack = stepKind({
   when: (now) => suspensionOf(now) !== undefined && (mustReturn(now) ? 'next' : 'possible'),
   words: 'required',
   asks: filing.returnAsks,
-  async details(at, given) {
-    const effect = await filing.releaseOf(at, given)
+  async details(at, input) {
+    const effect = await filing.releaseOf(at, input)
     return {backOn: effect.from ?? at.today, orderId: null, effect}
   },
   problems: (at, {details: {effect}, onDay}) =>

@@ -44,14 +44,14 @@ export const postAsks = (post: Post) => ({
 })
 
 /** `known`: posts whose agency may be the one that was typed. */
-export function postGiven(given: ask.Answers<ReturnType<typeof postAsks>>, known: Post[], refuse: Refuse): Post {
-  const {personnelType, agency, administration, department, ministry} = given
-  const [positionType = null, positionLevel = null] = (personnelType === civilServant && given.rank?.split(' ')) || []
+export function postGiven(input: ask.Answers<ReturnType<typeof postAsks>>, known: Post[], refuse: Refuse): Post {
+  const {personnelType, agency, administration, department, ministry} = input
+  const [positionType = null, positionLevel = null] = (personnelType === civilServant && input.rank?.split(' ')) || []
   const agencyId = known.find((each) => each.agency === agency)?.agencyId ?? null
   const placed = {personnelType, positionType, positionLevel, administration}
   if (powerOver(placed).missing === 'positionLevel') refuse('rank', 'power.problem.rank')
   if (powerOver(placed).missing === 'administration') refuse('administration', 'power.problem.administration')
-  return {...placed, post: given.post, agency, agencyId, department, ministry}
+  return {...placed, post: input.post, agency, agencyId, department, ministry}
 }
 
 /** Papers name him by the post that he has now. The step keeps the one before. */
@@ -79,9 +79,9 @@ export const postStated = stepKind({
     return isWanted ? 'next' : possible(!isEnd(state))
   },
   asks: ({who}) => ({...postAsks(postOf(who as AccusedTable)), source: ask.text(240)}),
-  details({who}, given, refuse) {
+  details({who}, input, refuse) {
     const before = postOf(who as AccusedTable)
-    return {before, post: postGiven(given, [before], refuse)}
+    return {before, post: postGiven(input, [before], refuse)}
   },
   done: (tx, at, {details}) => writePost(tx, at, details.post),
   withdrawn: (tx, at, {details}) => writePost(tx, at, details.before),

@@ -13,7 +13,7 @@ import {
 } from '#services/portal'
 import {readSetting} from '#services/settings'
 import {type Day, withoutOthers} from '#thai'
-import type {FieldDefinition, Given} from '#web'
+import type {FieldDefinition, FormState} from '#web'
 import {newsForCentre} from '../centre/centre.ts'
 import {complainantsOf} from '../complainant/complainant.store.ts'
 import {identityOf} from '../complainant/complainant.ts'
@@ -26,10 +26,10 @@ import type {DocketTable} from '../docket/tables.ts'
 import {idsJoinedTo} from '../screening/joined.store.ts'
 import {docketsOnWay} from './report.actions.ts'
 
-export function reportPage(office: string, ticket: string, given: Given, t: Translate) {
+export function reportPage(office: string, ticket: string, formState: FormState, t: Translate) {
   const {matter, writer} = letterFields('publicReport', t)
-  const form = strangersForm([...matter, ...writer], given, t)
-  return {title: t('publicReport.title'), crumbs: [], office, ticket, form, refused: refusedNotice(given, t)}
+  const form = strangersForm([...matter, ...writer], formState, t)
+  return {title: t('publicReport.title'), crumbs: [], office, ticket, form, refused: refusedNotice(formState, t)}
 }
 
 /** Five words for some thirty states: which of them it is would tell what becomes of an official. */
@@ -94,7 +94,7 @@ export async function progressPage(
     },
     atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
     told: await toldOn(db, keys, sender, way, t),
-    refused: refusedNotice(sent.given, t),
+    refused: refusedNotice(sent.formState, t),
     isOpen: !isEnd(now.state),
     // what he typed comes back even when it can no longer be added
     words: isEnd(now.state) && sent.form !== 'words' ? null : addingForm('words', words, sent, t),

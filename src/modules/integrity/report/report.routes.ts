@@ -17,9 +17,9 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   doorRoutes(router, deps, {
     door: reportDoor,
     area: 'publicReport',
-    async showForm(ctx, given, ticket) {
+    async showForm(ctx, formState, ticket) {
       const office = await readSetting(deps.db, 'office.name', deps.clock.today())
-      show(ctx, deps, 'integrity/report/form', reportPage(office, ticket, given, wordsFor(ctx)), given.status)
+      show(ctx, deps, 'integrity/report/form', reportPage(office, ticket, formState, wordsFor(ctx)), formState.status)
     },
     async readLetter({state: {body}}) {
       const letter = readForm(letterInput, body, signatureProblems(body))
@@ -28,7 +28,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     senderOf: complainantByReceipt,
     async showProgress(ctx, following, sent) {
       const page = await progressPage(deps, following, sent, deps.clock.today(), wordsFor(ctx))
-      show(ctx, deps, 'integrity/report/progress', page, sent.given.status)
+      show(ctx, deps, 'integrity/report/progress', page, sent.formState.status)
     },
     forms: {
       words({state}, sender) {

@@ -4,7 +4,7 @@ import type {Deps, Reader} from '#core'
 import {conflict, notFound} from '#lib'
 import {mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
 import type {Day} from '#thai'
-import {type Ctx, changing, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {docketPath, stepPath, stepSubject} from '../docket/docket.ts'
@@ -21,7 +21,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   coverRoutes(router, deps)
   formRoute(router, {
     path: `${stepPath(':id', ':step')}/placing`,
-    show: (ctx, given) => showPlacing(ctx, deps, given),
+    show: (ctx, formState) => showPlacing(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'placed', async (tx, id) => {
         const offer = await unattendedOffer(tx, await holdDocket(tx, id, 'keep'), ctx.params.step)
@@ -40,7 +40,7 @@ async function unattendedOffer(of: {db: Reader; today: Day}, dossier: Dossier, s
   return matter.offer
 }
 
-async function showPlacing(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showPlacing(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [opened, t, today] = [await openDocket(ctx, deps, 'keep'), wordsFor(ctx), deps.clock.today()]
   const offer = await unattendedOffer({db: deps.db, today}, opened, ctx.params.step)
   const meetings = await meetingsAhead(deps.db, offer.committeeId, today)
@@ -58,5 +58,5 @@ async function showPlacing(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     back: docketPath(opened.docket.id),
   }
   const field = {name: 'meetingId', kind: 'radios', label: 'offer.field.meeting', options} as const
-  show(ctx, deps, 'form', formPage(place, [field], given, t, {meetingId: meetings[0]?.id ?? ''}), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], formState, t, {meetingId: meetings[0]?.id ?? ''}), formState.status)
 }

@@ -68,7 +68,7 @@ export const sentToCommittee = stepKind({
     if (own && own !== to) return refused('notHis', {by: own})
     return to === 'province' && !(await committeeAt(at)) ? refused('noCommittee') : []
   },
-  async paper(at, {details, words}, given) {
+  async paper(at, {details, words}, input) {
     const [{who}, name] = [at, await nameOf(at, details.to)]
     const report = basisOf(at) === 'inquiry' ? last(at, 'inquiry-reported') : undefined
     const opinion = opinionOf(at)
@@ -77,7 +77,7 @@ export const sentToCommittee = stepKind({
       title: `ขอให้ ${name} พิจารณาการดำเนินการทางวินัยอย่างร้ายแรง`,
       to: `ประธาน ${name}`,
       enclosed: 'สำนวนการดำเนินการทางวินัย จำนวน 1 ชุด',
-      opening: `ด้วย ${who && withPost(who)} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง ในเรื่อง ${given.matter ?? matterOf(at)} และ${reasons[basisOf(at)]}`,
+      opening: `ด้วย ${who && withPost(who)} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง ในเรื่อง ${input.matter ?? matterOf(at)} และ${reasons[basisOf(at)]}`,
       blocks: [
         ...(report && opinion
           ? [

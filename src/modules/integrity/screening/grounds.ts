@@ -47,10 +47,10 @@ export const groundsDecided = stepKind({
     }),
     ...((suspensionOf(at) && (await filing.returnAsks(at))) as Awaited<ReturnType<typeof filing.returnAsks>>),
   }),
-  async details(at, {grounds, corruption, ...given}, refuse) {
+  async details(at, {grounds, corruption, ...input}, refuse) {
     if (corruption && grounds === 'minor') refuse('grounds', 'triage.problem.corruptionIsSerious')
-    const effect = grounds === 'none' && suspensionOf(at) ? await filing.releaseOf(at, given) : undefined
-    if (effect && given.letter !== null) refuse('letter', 'penalty.problem.numbersItself')
+    const effect = grounds === 'none' && suspensionOf(at) ? await filing.releaseOf(at, input) : undefined
+    if (effect && input.letter !== null) refuse('letter', 'penalty.problem.numbersItself')
     return {grounds, corruption: corruption && grounds === 'serious', ...(effect && {effect})}
   },
   async problems(at, {details: {grounds, effect}, onDay}) {

@@ -26,10 +26,10 @@ export const servingAsks = () => ({
 /** For `details`. A refusal to sign counts only before a witness. */
 export function served(
   paper: Paper,
-  given: {way: Service; onDay: Day; witness: string | null},
+  input: {way: Service; onDay: Day; witness: string | null},
   refuse: Refuse,
 ): Served {
-  const {way, onDay, witness} = given
+  const {way, onDay, witness} = input
   if (way === 'refused' && witness === null) refuse('witness', 'serving.noWitness')
   return {way, knownOn: knownOn(paper, way, onDay)}
 }

@@ -77,14 +77,14 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
   const isReadable = problems.every(({field}) => sharedNames.includes(field))
   const refuse: Refuse = (field, key, values) => void problems.push({field, message: values ? {key, values} : {key}})
   const from = kind.takenFrom?.(at)
-  const given = {
+  const input = {
     onDay: from?.onDay ?? at.today,
     letter: from?.letter ?? null,
     words: null,
     ...answers,
     uploads,
   } as ask.Answers<ask.Asks> & Shared
-  const {onDay, letter, words} = given
+  const {onDay, letter, words} = input
   // what came after office hours counts as received on a day that is still to come
   const earliest = kind.earliest?.(at) ?? (at.docket.receivedOn < at.today ? at.docket.receivedOn : at.today)
   if (onDay > at.today) refuse('onDay', 'docket.problem.notYet')
@@ -93,7 +93,7 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
   if (kind.handed) problems.push(...unnamedProblems(at, {words}, true))
   if (kind.isOrder && letter) problems.push(...(await orderNumberProblems(at, letter)))
   if (!isReadable) throw invalid(problems)
-  const draft = {kind: kind.kind, onDay, letter, words, details: await kind.details(at, given, refuse)} as Draft
+  const draft = {kind: kind.kind, onDay, letter, words, details: await kind.details(at, input, refuse)} as Draft
   problems.push(...((await kind.problems?.(at, draft)) ?? []))
   if (problems.length > 0) throw invalid(problems)
   const said: Said = Object.entries(asks).flatMap(([name, each]) => {
@@ -101,5 +101,5 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
     return value === null ? [] : [{label: labelOf(kind, name, each), value}]
   })
   const typed = Object.fromEntries(Object.keys(asks).map((name) => [name, body[name]]))
-  return {draft, given, typed, said: kind.says?.(at, draft, said) ?? said}
+  return {draft, given: input, typed, said: kind.says?.(at, draft, said) ?? said}
 }

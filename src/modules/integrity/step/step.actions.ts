@@ -56,8 +56,8 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
   const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
-  const {draft, given, said, typed} = await readStep(kind, at, body, uploads)
-  const paper = await kind.paper?.(at, draft, given)
+  const {draft, given: input, said, typed} = await readStep(kind, at, body, uploads)
+  const paper = await kind.paper?.(at, draft, input)
   const step = {...draft, said, paper, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
   const {id, dossier: after} = await writeStep(tx, atWork(tx, deps, dossier, kind.whose?.(draft) ?? at.who?.id), step)
   if (kind.isOrder && draft.letter) await keepOrderNumber(tx, at, id, draft.letter)

@@ -6,9 +6,9 @@ import {uploadsOf} from '#services/files'
 import {
   type Ctx,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -35,7 +35,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
   router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx as Ctx, deps))
   formRoute(router, {
     path: newStepPath(':id', ':kind'),
-    show: (ctx, given) => showNewStep(ctx, deps, given),
+    show: (ctx, formState) => showNewStep(ctx, deps, formState),
     submit(ctx) {
       const kind = String(ctx.params.kind)
       const taken = {
@@ -55,7 +55,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
   ] as const)
     formRoute(router, {
       path: `${one}/${name}`,
-      show: (ctx, given) => showChange(ctx, deps, name, field, given),
+      show: (ctx, formState) => showChange(ctx, deps, name, field, formState),
       submit: (ctx) =>
         changeDocket(ctx, deps, `docket.said.${name}`, (tx, id) => {
           const typed = readForm(z.object({[field.name]: requiredText(field.max)}), ctx.state.body)
@@ -79,7 +79,7 @@ async function leadToDocket(ctx: Ctx, {db}: Deps): Promise<void> {
   ctx.redirect(`${docketPath(step.docketId)}#step-${step.id}`)
 }
 
-async function showNewStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNewStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const kind = kindOf(String(ctx.params.kind))
   if (!kind?.by) throw notFound()
   const opened = await openDocket(ctx, deps, kind.by)
@@ -87,7 +87,7 @@ async function showNewStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   const at = {...opened, who: whoOf(kind, opened, accused), today: deps.clock.today(), deps, db: deps.db, ability}
   // whoever came second still gets back what he typed
-  if (given.values === null && !whenOf(kind, at)) throw conflict('docket.problem.notNow')
+  if (formState.values === null && !whenOf(kind, at)) throw conflict('docket.problem.notNow')
   const {fields, first} = await formOf(kind, at, t)
   const earlier = from === undefined ? null : (await stepIn(deps, opened, from)).typed
   const place = {
@@ -99,10 +99,22 @@ async function showNewStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     back: docketPath(id),
     hidden: [{name: 'taken', value: String(timesTaken(kind, at))}],
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, earlier ? JSON.parse(earlier) : first), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, fields, formState, t, earlier ? JSON.parse(earlier) : first),
+    formState.status,
+  )
 }
 
-async function showChange(ctx: Ctx, deps: Deps, name: string, field: FieldDefinition, given: Given): Promise<void> {
+async function showChange(
+  ctx: Ctx,
+  deps: Deps,
+  name: string,
+  field: FieldDefinition,
+  formState: FormState,
+): Promise<void> {
   const opened = await openDocket(ctx, deps, 'inquire')
   const [step, t] = [await stepIn(deps, opened, ctx.params.step), wordsFor(ctx)]
   const place = {
@@ -113,7 +125,7 @@ async function showChange(ctx: Ctx, deps: Deps, name: string, field: FieldDefini
     action: `${stepPath(step.docketId, step.id)}/${name}`,
     back: docketPath(step.docketId),
   }
-  show(ctx, deps, 'form', formPage(place, [field], given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], formState, t), formState.status)
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {

@@ -64,14 +64,14 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   takenFrom?(now: Now): Pick<Draft, 'onDay' | 'letter'> | undefined
   asks?(at: At): A | Promise<A>
   /** From the answers, once each could be read. `refuse` what does not fit together. */
-  details(at: At, given: Answers<A> & Shared, refuse: Refuse): Details[K] | Promise<Details[K]>
+  details(at: At, input: Answers<A> & Shared, refuse: Refuse): Details[K] | Promise<Details[K]>
   /** For a step about the docket whose answers may make it one about an accused: his id. */
   whose?(draft: Draft<K>): string | null
   /** What prevents it. Asked with the form, and again when it is signed. */
   problems?(at: At, draft: Draft<K>): Promise<Problem[]>
   /** What stands under the step, where it is more than the answers, or other. */
   says?(at: At, draft: Draft<K>, answers: Said): Said
-  paper?(at: At, draft: Draft<K>, given: Answers<A> & Shared): StepPaper | Promise<StepPaper>
+  paper?(at: At, draft: Draft<K>, input: Answers<A> & Shared): StepPaper | Promise<StepPaper>
   /** What follows when it counts; `at` holds the step already. @returns details that are known only then */
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
   done?(tx: Tx, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {frameworkOf, possiblePeriods, scales} from '../framework/framework.ts'
 import type {Draft} from '../indicator/draft.actions.ts'
 import type {PageReader} from '../reader.ts'
@@ -39,7 +39,7 @@ export function placeOf(row: NamedAgreement, form: string, action: string, {t}: 
 }
 
 /** A change asks for the scale and periods only, because the parties stay the same. */
-export function termsPage(row: NamedAgreement, {change}: Draft, given: Given, reader: PageReader) {
+export function termsPage(row: NamedAgreement, {change}: Draft, formState: FormState, reader: PageReader) {
   const {t} = reader
   const outside = frameworkOf(row.framework, row.fiscalYear).receiver.side === 'outside'
   const parties = [
@@ -64,7 +64,7 @@ export function termsPage(row: NamedAgreement, {change}: Draft, given: Given, re
   ]
   const {makerName, makerPost, receiverName, receiverPost, scale} = row
   const place = placeOf(row, change ? 'changeTerms' : 'terms', 'terms', reader)
-  return formPage({...place, version: (change ?? row).version}, fields, given, t, {
+  return formPage({...place, version: (change ?? row).version}, fields, formState, t, {
     makerName,
     makerPost,
     receiverName,
@@ -75,24 +75,31 @@ export function termsPage(row: NamedAgreement, {change}: Draft, given: Given, re
 }
 
 /** `penned`: somebody else records that the official signed on paper. */
-export function proposalPage(row: NamedAgreement, penned: boolean, given: Given, reader: PageReader) {
+export function proposalPage(row: NamedAgreement, penned: boolean, formState: FormState, reader: PageReader) {
   const form = penned ? 'penned' : row.officialId === null ? 'proposal' : 'ownProposal'
   const fields = [
     ...(penned ? [field('signedOn', 'date', {help: 'agreement.field.signedOnHelp'}), scan] : []),
     field('note', 'textarea', {optional: true, max: 2000, help: 'agreement.field.noteHelp'}),
   ]
-  return formPage({...placeOf(row, form, 'proposal', reader), version: row.version}, fields, given, reader.t)
+  return formPage({...placeOf(row, form, 'proposal', reader), version: row.version}, fields, formState, reader.t)
 }
 
-export function outsidePage(row: NamedAgreement, given: Given, reader: PageReader) {
+export function outsidePage(row: NamedAgreement, formState: FormState, reader: PageReader) {
   const fields = [field('receiverName', 'text', {max: 255}), field('signedOn', 'date'), scan]
   const {receiverName, version} = row
-  return formPage({...placeOf(row, 'outside', 'signature', reader), version}, fields, given, reader.t, {receiverName})
+  return formPage({...placeOf(row, 'outside', 'signature', reader), version}, fields, formState, reader.t, {
+    receiverName,
+  })
 }
 
 /** The form that begins a change or cancels an agreement; both need a reason. */
-export function reasonPage(row: NamedAgreement, form: 'change' | 'cancellation', given: Given, reader: PageReader) {
+export function reasonPage(
+  row: NamedAgreement,
+  form: 'change' | 'cancellation',
+  formState: FormState,
+  reader: PageReader,
+) {
   const place = {...placeOf(row, form, form, reader), version: row.version}
   const grave = form === 'cancellation' ? {grave: true as const} : {}
-  return formPage({...place, ...grave}, [field('reason', 'textarea', {max: 2000})], given, reader.t)
+  return formPage({...place, ...grave}, [field('reason', 'textarea', {max: 2000})], formState, reader.t)
 }

@@ -26,17 +26,17 @@ async function personOf(tx: Tx, {unitId, official}: NewAgreement) {
  * Drafts an agreement with the scale and periods of its framework.
  * @returns its id @throws Refusal invalid, forbidden; conflict: this side already has one
  */
-export async function draftAgreement(tx: Tx, deps: Deps, given: NewAgreement): Promise<string> {
-  const kind = agreementKinds.find(({value}) => value === given.kind)
+export async function draftAgreement(tx: Tx, deps: Deps, input: NewAgreement): Promise<string> {
+  const kind = agreementKinds.find(({value}) => value === input.kind)
   if (!kind) throw invalidField('kind', 'form.choiceUnknown')
   const {framework, level} = kind
-  const person = isPersonal(level) ? await personOf(tx, given) : null
-  const unitId = person?.unitId ?? given.unitId
+  const person = isPersonal(level) ? await personOf(tx, input) : null
+  const unitId = person?.unitId ?? input.unitId
   if (!unitId) throw invalidField('unitId', 'form.choiceRequired')
-  const side = {framework, level, fiscalYear: given.fiscalYear, unitId, officialId: person?.id ?? null}
+  const side = {framework, level, fiscalYear: input.fiscalYear, unitId, officialId: person?.id ?? null}
   if (!can(tx.ability, 'draft', 'Agreement', side))
     throw invalidField(person ? 'official' : 'unitId', 'agreement.problem.notYours')
-  const {scale, periods} = frameworkOf(framework, given.fiscalYear, tx.today)
+  const {scale, periods} = frameworkOf(framework, input.fiscalYear, tx.today)
   const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await makerOf(deps, tx.db, side)
   const receiver = await receiverOf(deps, tx.db, side)
   await assertFirst(tx.db, side)

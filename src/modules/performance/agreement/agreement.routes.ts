@@ -5,7 +5,7 @@ import {signedSides} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, queryOf, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, panelsOf, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {frameworks, levels} from '../framework/framework.ts'
 import {draftOf} from '../indicator/draft.actions.ts'
@@ -29,7 +29,7 @@ export function agreementRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${agreementsPath}/new`,
     action: agreementsPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(`${agreementsPath}/:id`, (ctx) => showAgreement(ctx as Ctx, deps))
@@ -72,11 +72,11 @@ async function unitsToDraft(deps: Deps, {ability}: PageReader) {
     .map(({id, label}) => ({value: id, label}))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'draft', 'Agreement')) throw forbidden()
   const units = await unitsToDraft(deps, reader)
-  show(ctx, deps, 'form', newAgreementPage(units, yearAsked(ctx, deps), given, reader), given.status)
+  show(ctx, deps, 'form', newAgreementPage(units, yearAsked(ctx, deps), formState, reader), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -1,5 +1,5 @@
 import {can, canSome} from '#core'
-import {formModel, formPage, type Given, type Option} from '#web'
+import {type FormState, formModel, formPage, type Option} from '#web'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatScore} from '../decimal.ts'
 import {frameworkName, frameworks} from '../framework/framework.ts'
@@ -115,7 +115,7 @@ export const kindsFor = ({ability, actor}: PageReader, unitIds: readonly string[
   )
 
 /** `/agreements/new`. `units`: those for which the reader may draft. */
-export function newAgreementPage(units: readonly Option[], year: number, given: Given, reader: PageReader) {
+export function newAgreementPage(units: readonly Option[], year: number, formState: FormState, reader: PageReader) {
   const {lang, t} = reader
   const kinds = kindsFor(
     reader,
@@ -152,7 +152,7 @@ export function newAgreementPage(units: readonly Option[], year: number, given: 
     back: agreementsPath,
   }
   const [only] = units
-  return formPage(place, fields, given, t, {
+  return formPage(place, fields, formState, t, {
     kind: kinds.length === 1 ? (kinds[0]?.value ?? '') : '',
     fiscalYear: String(year),
     unitId: units.length === 1 ? (only?.value ?? '') : '',

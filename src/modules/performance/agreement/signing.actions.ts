@@ -25,20 +25,20 @@ type Proposal = {note: string | null; version: number; signedOn: Day | null}
  * Sends the agreement to be signed. Officials who send their own agreement sign it by doing so.
  * @throws Refusal invalid, with everything that is missing
  */
-export async function proposeAgreement(tx: Tx, deps: Deps, id: string, given: Proposal): Promise<string> {
-  const row = await agreements.held(tx, id, 'propose', given.version)
+export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Proposal): Promise<string> {
+  const row = await agreements.held(tx, id, 'propose', input.version)
   const change = row.state === 'draft' ? null : await openChange(tx.db, id)
   if (row.state !== 'draft' && change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
   const now = editionOf(row, await indicatorsOf(tx.db, id))
   if (change && differences(now, editionAfter(change), thai).length === 0) throw conflict('agreement.problem.unchanged')
   const problems = lacking(row, change ? editionAfter(change) : now)
   if (problems.length > 0) throw invalid(problems)
-  const makerSignedOn = row.officialId === null ? null : penOf(tx, row, given.signedOn)
+  const makerSignedOn = row.officialId === null ? null : penOf(tx, row, input.signedOn)
   const sent = {state: 'proposed', makerSignedOn} as const
   if (change) await agreements.change(tx, row, {}, 'change-proposed', await changes.update(tx, change, sent))
   else await agreements.change(tx, row, sent, 'proposed')
   const route = await signingRoute(deps, tx.db, row)
-  return propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: given.note})
+  return propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: input.note})
 }
 
 function lacking(row: AgreementTable, {scale, indicators}: Edition): Problem[] {

@@ -3,7 +3,7 @@
 import {type Action, type Deps, type Tx, transact} from '#core'
 import {decisionPath} from '#services/approvals'
 import {storeFile} from '#services/files'
-import {actionRoute, type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {actionRoute, type Ctx, callerOf, changing, type Done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {type PageReader, readerOf} from '../reader.ts'
 import {cancelAgreement} from './agreement.actions.ts'
@@ -28,47 +28,47 @@ import {settleTerms} from './terms.actions.ts'
 const one = agreementPath(':id')
 const change = changing(agreementOf, agreementPath, 'agreement.said.')
 
-type Page = (row: NamedAgreement, given: Given, reader: PageReader) => Parameters<typeof show>[3]
+type Page = (row: NamedAgreement, formState: FormState, reader: PageReader) => Parameters<typeof show>[3]
 
 export function signingRoutesOf(router: Routes, deps: Deps): void {
   const form = (path: string, action: Action<'Agreement'>, page: Page, submit: (ctx: Ctx) => Promise<Done>) =>
     formRoute(router, {
       path: `${one}/${path}`,
-      show: async (ctx, given) => {
-        const model = page(await agreementTo(ctx, deps, action), given, readerOf(ctx, deps))
-        show(ctx, deps, 'form', model, given.status)
+      show: async (ctx, formState) => {
+        const model = page(await agreementTo(ctx, deps, action), formState, readerOf(ctx, deps))
+        show(ctx, deps, 'form', model, formState.status)
       },
       submit,
     })
   formRoute(router, {
     path: `${one}/terms`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const {agreement, draft} = await drafted(ctx, deps)
-      show(ctx, deps, 'form', termsPage(agreement, draft, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', termsPage(agreement, draft, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: async (ctx) => {
       const {draft} = await drafted(ctx, deps)
-      const given = draft.change ? readForm(changeTerms, ctx.state.body) : readForm(agreementTerms, ctx.state.body)
-      return change(ctx, deps, 'settled', (tx, id) => settleTerms(tx, id, given))
+      const input = draft.change ? readForm(changeTerms, ctx.state.body) : readForm(agreementTerms, ctx.state.body)
+      return change(ctx, deps, 'settled', (tx, id) => settleTerms(tx, id, input))
     },
   })
   form(
     'proposal',
     'propose',
-    (row, given, reader) => proposalPage(row, isAnothers(row, reader.actor.officialId), given, reader),
+    (row, formState, reader) => proposalPage(row, isAnothers(row, reader.actor.officialId), formState, reader),
     (ctx) => submitProposal(ctx, deps),
   )
   form('signature', 'propose', outsidePage, (ctx) => submitOutside(ctx, deps))
   form(
     'change',
     'draft',
-    (row, given, reader) => reasonPage(row, 'change', given, reader),
+    (row, formState, reader) => reasonPage(row, 'change', formState, reader),
     (ctx) => change(ctx, deps, 'changing', (tx, id) => beginChange(tx, id, readForm(changeBeginning, ctx.state.body))),
   )
   form(
     'cancellation',
     'draft',
-    (row, given, reader) => reasonPage(row, 'cancellation', given, reader),
+    (row, formState, reader) => reasonPage(row, 'cancellation', formState, reader),
     (ctx) =>
       change(ctx, deps, 'cancelled', (tx, id) => cancelAgreement(tx, id, readForm(cancellation, ctx.state.body))),
   )
@@ -82,12 +82,12 @@ const isAnothers = ({officialId}: NamedAgreement, reader: string | null) => offi
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const row = await agreementTo(ctx, deps, 'propose')
-  const given = isAnothers(row, ctx.state.caller.actor.officialId)
+  const input = isAnothers(row, ctx.state.caller.actor.officialId)
     ? readForm(penned, ctx.state.body)
     : {...readForm(agreementProposal, ctx.state.body), signedOn: null}
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await keepScans(tx, row, ctx)
-    return decisionPath(await proposeAgreement(tx, deps, row.id, given))
+    return decisionPath(await proposeAgreement(tx, deps, row.id, input))
   })
   return {location, said: {key: 'agreement.said.proposed'}}
 }

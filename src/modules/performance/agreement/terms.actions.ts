@@ -14,14 +14,14 @@ import type {AgreementTerms, ChangeTerms} from './agreement.ts'
  * reported are kept.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function settleTerms(tx: Tx, id: string, given: AgreementTerms | ChangeTerms): Promise<void> {
+export async function settleTerms(tx: Tx, id: string, input: AgreementTerms | ChangeTerms): Promise<void> {
   const draft = await draftFor(tx, id)
   const {agreement, change, indicators} = draft
-  assertUnchanged(change ?? agreement, given.version)
-  const wanted = [...new Set([...given.periods.map(Number), ...(await begunPeriods(tx.db, id))])]
+  assertUnchanged(change ?? agreement, input.version)
+  const wanted = [...new Set([...input.periods.map(Number), ...(await begunPeriods(tx.db, id))])]
   const periods = JSON.stringify(wanted.sort((a, b) => a - b))
-  const {scale} = given
-  const terms = {...('makerName' in given && !change ? partiesOf(given) : {}), scale, periods}
+  const {scale} = input
+  const terms = {...('makerName' in input && !change ? partiesOf(input) : {}), scale, periods}
   if (!change) await agreements.update(tx, agreement, terms)
   const rows = scale === agreement.scale ? indicators : indicators.map((row) => onScale(row, agreement.scale, scale))
   await keepDraft(tx, {...draft, agreement: {...agreement, ...terms}}, rows)

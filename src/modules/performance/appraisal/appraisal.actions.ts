@@ -38,18 +38,18 @@ async function formHeld(
  * A superior agrees with the scores, or disagrees and says why. The form then goes to the next superior, if there is
  * one.
  */
-export async function reviewForm(tx: Tx, id: string, given: Review): Promise<void> {
-  const form = await formHeld(tx, id, 'review', given.version)
-  await takeReview(tx, form, {...given, on: tx.today, onPaper: false})
+export async function reviewForm(tx: Tx, id: string, input: Review): Promise<void> {
+  const form = await formHeld(tx, id, 'review', input.version)
+  await takeReview(tx, form, {...input, on: tx.today, onPaper: false})
 }
 
 /** HR records a review that was signed on the printed form. @throws Refusal invalid at `on` */
-export async function recordReviewOnPaper(tx: Tx, id: string, given: ReviewOnPaper): Promise<void> {
-  const form = await formHeld(tx, id, 'transcribe', given.version)
-  if (given.on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
+export async function recordReviewOnPaper(tx: Tx, id: string, input: ReviewOnPaper): Promise<void> {
+  const form = await formHeld(tx, id, 'transcribe', input.version)
+  if (input.on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   const round = await roundById(tx.db, form.roundId)
-  if (round && given.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
-  await takeReview(tx, form, {...given, onPaper: true})
+  if (round && input.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
+  await takeReview(tx, form, {...input, onPaper: true})
 }
 
 type Taken = Omit<ReviewOnPaper, 'version'> & {onPaper: boolean}
@@ -100,9 +100,9 @@ export async function acknowledge(tx: Tx, id: string, version: number): Promise<
  * Records that the official signed the printed result, or refused to, and who witnessed the refusal. @throws Refusal
  * invalid at `on`
  */
-export async function recordToldOnPaper(tx: Tx, id: string, given: ToldOnPaper): Promise<void> {
-  const form = await formHeld(tx, id, 'witness', given.version)
-  const {signed, on, witness, reason} = given
+export async function recordToldOnPaper(tx: Tx, id: string, input: ToldOnPaper): Promise<void> {
+  const form = await formHeld(tx, id, 'witness', input.version)
+  const {signed, on, witness, reason} = input
   if (on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   if (form.toldOn !== null && on < form.toldOn)
     throw invalidField('on', 'appraisal.problem.beforeTold', {day: form.toldOn})
@@ -115,9 +115,9 @@ export async function recordToldOnPaper(tx: Tx, id: string, given: ToldOnPaper):
  * Adds something the official is to learn; official and assessor both may. @throws Refusal forbidden: the result has
  * been told
  */
-export async function planDevelopment(tx: Tx, id: string, given: Development): Promise<void> {
+export async function planDevelopment(tx: Tx, id: string, input: Development): Promise<void> {
   const {unitId} = await formHeld(tx, id, 'develop', null)
-  await developments.add(tx, {appraisalId: id, ...given}, 'development-planned', {unitId})
+  await developments.add(tx, {appraisalId: id, ...input}, 'development-planned', {unitId})
 }
 
 export async function dropDevelopment(tx: Tx, id: string, entryId: string): Promise<void> {
@@ -128,18 +128,18 @@ export async function dropDevelopment(tx: Tx, id: string, entryId: string): Prom
 }
 
 /** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
-export async function fileGrievance(tx: Tx, id: string, given: GrievanceTyped): Promise<void> {
+export async function fileGrievance(tx: Tx, id: string, input: GrievanceTyped): Promise<void> {
   const form = await formHeld(tx, id, 'grieve', null)
-  if (given.filedOn > tx.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
-  if (form.toldOn !== null && given.filedOn < form.toldOn)
+  if (input.filedOn > tx.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
+  if (form.toldOn !== null && input.filedOn < form.toldOn)
     throw invalidField('filedOn', 'appraisal.problem.beforeTold', {day: form.toldOn})
   const {officialId, unitId} = form
-  await grievances.add(tx, null, {appraisalId: id, officialId, unitId, ...given}, 'filed')
+  await grievances.add(tx, null, {appraisalId: id, officialId, unitId, ...input}, 'filed')
 }
 
 /** Records how a grievance was decided. @throws Refusal invalid at `decidedOn`; conflict: already decided */
-export async function recordOutcome(tx: Tx, id: string, grievanceId: string, given: Outcome): Promise<void> {
-  const {version, ...outcome} = given
+export async function recordOutcome(tx: Tx, id: string, grievanceId: string, input: Outcome): Promise<void> {
+  const {version, ...outcome} = input
   const row = await grievances.held(tx, grievanceId, 'keep', version)
   if (row.appraisalId !== id) throw notFound()
   if (row.decidedOn !== null) throw conflict('refusal.changed')

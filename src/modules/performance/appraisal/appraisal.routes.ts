@@ -7,8 +7,8 @@ import {
   type Ctx,
   callerOf,
   changing,
+  type FormState,
   formRoute,
-  type Given,
   panelsOf,
   queryOf,
   type Routes,
@@ -88,13 +88,13 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/review`,
-    show: (ctx, given) => showOwn(ctx, deps, 'review', given, reviewPage),
+    show: (ctx, formState) => showOwn(ctx, deps, 'review', formState, reviewPage),
     submit: (ctx) =>
       change(ctx, deps, 'reviewed', (tx, id) => reviewAppraisal(tx, id, readForm(reviewForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/review/paper`,
-    show: (ctx, given) => showOwn(ctx, deps, 'transcribe', given, reviewOnPaperPage),
+    show: (ctx, formState) => showOwn(ctx, deps, 'transcribe', formState, reviewOnPaperPage),
     submit: (ctx) =>
       change(ctx, deps, 'reviewed', (tx, id) =>
         recordReviewOnPaper(tx, id, readForm(reviewOnPaperForm, ctx.state.body)),
@@ -107,7 +107,7 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${one}/paper`,
-    show: (ctx, given) => showOwn(ctx, deps, 'witness', given, toldOnPaperPage),
+    show: (ctx, formState) => showOwn(ctx, deps, 'witness', formState, toldOnPaperPage),
     submit: (ctx) =>
       change(ctx, deps, 'toldOnPaper', (tx, id) =>
         recordToldOnPaper(tx, id, readForm(toldOnPaperForm, ctx.state.body)),
@@ -116,7 +116,7 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/development/new`,
     action: `${one}/development`,
-    show: (ctx, given) => showOwn(ctx, deps, 'develop', given, developmentPage),
+    show: (ctx, formState) => showOwn(ctx, deps, 'develop', formState, developmentPage),
     submit: (ctx) =>
       change(ctx, deps, 'planned', (tx, id) => planDevelopment(tx, id, readForm(developmentForm, ctx.state.body))),
   })
@@ -126,13 +126,13 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/grievances/new`,
     action: `${one}/grievances`,
-    show: (ctx, given) => showOwn(ctx, deps, 'grieve', given, grievancePage),
+    show: (ctx, formState) => showOwn(ctx, deps, 'grieve', formState, grievancePage),
     submit: (ctx) =>
       change(ctx, deps, 'grieved', (tx, id) => fileGrievance(tx, id, readForm(grievanceForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/grievances/:grievance`,
-    show: (ctx, given) => showOutcome(ctx, deps, given),
+    show: (ctx, formState) => showOutcome(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'decided', (tx, id) =>
         recordOutcome(tx, id, String(ctx.params.grievance), readForm(outcomeForm, ctx.state.body)),
@@ -188,20 +188,26 @@ async function historyOf(ctx: Ctx, deps: Deps, id: string) {
 type OwnPage = typeof reviewPage
 
 /** Opens a form only for people who may send it. */
-async function showOwn(ctx: Ctx, deps: Deps, action: Action<'Appraisal'>, given: Given, page: OwnPage): Promise<void> {
+async function showOwn(
+  ctx: Ctx,
+  deps: Deps,
+  action: Action<'Appraisal'>,
+  formState: FormState,
+  page: OwnPage,
+): Promise<void> {
   const form = await formOf(ctx, deps)
-  if (given.values === null && !can(ctx.state.caller.ability, action, appraisalSubject, form)) throw forbidden()
-  show(ctx, deps, 'form', page(form, given, readerOf(ctx, deps)), given.status)
+  if (formState.values === null && !can(ctx.state.caller.ability, action, appraisalSubject, form)) throw forbidden()
+  show(ctx, deps, 'form', page(form, formState, readerOf(ctx, deps)), formState.status)
 }
 
-async function showOutcome(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showOutcome(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const form = await formOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   const rows = await grievancesOf(deps.db, reader.ability, form.id)
   const row = rows.find(({id}) => id === ctx.params.grievance)
   if (!row) throw notFound()
   if (!can(reader.ability, 'keep', grievanceSubject, row)) throw forbidden()
-  show(ctx, deps, 'form', outcomePage(form, row, given, reader), given.status)
+  show(ctx, deps, 'form', outcomePage(form, row, formState, reader), formState.status)
 }
 
 const afterOf = (ctx: Ctx): string | null => {

@@ -60,17 +60,17 @@ const typedIndicators = alsoBetween(
     agreed: flag(),
     version,
   }),
-  (given) => indicatorProblems(given as Record<string, unknown>),
+  (input) => indicatorProblems(input as Record<string, unknown>),
 )
 
-function indicatorProblems(given: Record<string, unknown>): Problem[] {
-  const used = rows.filter(({name, target, weight}) => given[name] || given[target] || given[weight])
+function indicatorProblems(input: Record<string, unknown>): Problem[] {
+  const used = rows.filter(({name, target, weight}) => input[name] || input[target] || input[weight])
   const missing = used.flatMap(({name, weight}): Problem[] => [
-    ...(given[name] === null ? [problemAt(name, 'form.required')] : []),
-    ...(given[weight] === null ? [problemAt(weight, 'form.required')] : []),
+    ...(input[name] === null ? [problemAt(name, 'form.required')] : []),
+    ...(input[weight] === null ? [problemAt(weight, 'form.required')] : []),
   ])
   if (used.length === 0) return [problemAt(indicatorFields(0).name, 'form.required')]
-  const weights = used.map(({weight}) => given[weight])
+  const weights = used.map(({weight}) => input[weight])
   const sum = weights.reduce<number>((total, weight) => total + (typeof weight === 'number' ? weight : 0), 0)
   // a weight that cannot be read has a problem of its own, and the sum would be wrong
   if (missing.length > 0 || weights.includes(undefined) || sum === wholeWeight) return missing
@@ -78,8 +78,8 @@ function indicatorProblems(given: Record<string, unknown>): Problem[] {
 }
 
 /** The indicators of a share, in order. Their weights add up to 100. `agreed`: the assessor settles them. */
-export const indicatorsForm = typedIndicators.transform((given) => {
-  const typed = given as Record<string, unknown> & {agreed: boolean; version: number}
+export const indicatorsForm = typedIndicators.transform((input) => {
+  const typed = input as Record<string, unknown> & {agreed: boolean; version: number}
   const indicators = rows.flatMap((row): Indicator[] =>
     typeof typed[row.name] === 'string'
       ? [
@@ -115,21 +115,21 @@ export const levelsForm = (items: Items) =>
       version,
     }),
     (typed) => {
-      const given = typed as Record<string, unknown>
-      const missing = items.filter((item) => given.finished && given[levelField(item)] === null)
+      const input = typed as Record<string, unknown>
+      const missing = items.filter((item) => input.finished && input[levelField(item)] === null)
       return missing.map((item) => problemAt(levelField(item), 'appraisal.problem.level'))
     },
   ).transform((typed) => {
-    const given = typed as Record<string, unknown>
+    const input = typed as Record<string, unknown>
     return {
       levels: items.map((item) => ({
         id: item.id,
-        level: given[levelField(item)] as number | null,
-        note: given[noteField(item)] as string | null,
+        level: input[levelField(item)] as number | null,
+        note: input[noteField(item)] as string | null,
       })),
-      comment: given.comment as string | null,
-      finished: given.finished === true,
-      version: Number(given.version),
+      comment: input.comment as string | null,
+      finished: input.finished === true,
+      version: Number(input.version),
     }
   })
 export type Levels = z.output<ReturnType<typeof levelsForm>>

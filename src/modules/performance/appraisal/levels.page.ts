@@ -1,5 +1,5 @@
 import {can} from '#core'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
 import {levelField, noteField, shareSubject} from './appraisal.ts'
@@ -13,14 +13,14 @@ const wholeLevels = ['1', '2', '3', '4', '5'].map((value) => ({value, label: val
 type LevelsRead = ShareRead & {reported: ReadonlyMap<string, number>}
 
 /** The form for levels from 1 to 5. Assessors also see how the official rated each item. */
-export function levelsPage(read: LevelsRead, by: 'self' | 'assessor', given: Given, reader: PageReader) {
+export function levelsPage(read: LevelsRead, by: 'self' | 'assessor', formState: FormState, reader: PageReader) {
   const {items, share} = read
   const {ability, t, today} = reader
   const assesses = by === 'assessor'
   const scores = can(ability, 'assess', shareSubject, share) ? 'scores' : 'scoresOnPaper'
   const words = assesses ? scores : 'selfAssessment'
   const place = placeOf(read, words, assesses ? 'scores' : 'self-assessment', reader)
-  const page = formPage(place, fieldsOf(items, assesses), given, t, valuesOf(read, assesses))
+  const page = formPage(place, fieldsOf(items, assesses), formState, t, valuesOf(read, assesses))
   const row = (item: AppraisalItemTable) => ({
     target: item.target,
     expected: item.expected === null ? null : String(item.expected),

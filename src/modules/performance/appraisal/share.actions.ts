@@ -90,23 +90,23 @@ export async function agreeIndicators(tx: Tx, place: Place, {indicators, agreed,
 const aboutForm = ({unitId}: AppraisalTable) => ({subject: appraisalSubject, unitId})
 
 /** Records how the official rates their own work. @throws Refusal conflict: the indicators are not settled yet */
-export async function assessOneself(tx: Tx, place: Place, given: Levels): Promise<void> {
-  const {form, share} = await shareHeld(tx, place, given.version, 'self-assess')
+export async function assessOneself(tx: Tx, place: Place, input: Levels): Promise<void> {
+  const {form, share} = await shareHeld(tx, place, input.version, 'self-assess')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
-  for (const {id, level} of given.levels) await updateItem(tx.db, id, {selfScore: level})
-  const own = {selfComment: given.comment, selfAssessedAt: given.finished ? tx.now : null}
-  await shares.change(tx, share, own, given.finished ? 'self-assessed' : 'self-assessment-written', aboutForm(form))
+  for (const {id, level} of input.levels) await updateItem(tx.db, id, {selfScore: level})
+  const own = {selfComment: input.comment, selfAssessedAt: input.finished ? tx.now : null}
+  await shares.change(tx, share, own, input.finished ? 'self-assessed' : 'self-assessment-written', aboutForm(form))
 }
 
 /**
  * Records the assessor's levels. `finished` closes the share; when the last share of a form is closed, the form goes to
  * the reviewer. @throws Refusal conflict: indicators not settled, or the time of the share is not over
  */
-export async function scoreShare(tx: Tx, place: Place, given: Levels): Promise<void> {
-  const {form, share, items} = await shareHeld(tx, place, given.version, 'assess', 'transcribe')
+export async function scoreShare(tx: Tx, place: Place, input: Levels): Promise<void> {
+  const {form, share, items} = await shareHeld(tx, place, input.version, 'assess', 'transcribe')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
-  if (given.finished && share.endsOn > tx.today) throw conflict('appraisal.problem.notOver')
-  const levels = new Map(given.levels.map(({id, ...said}) => [id, said]))
+  if (input.finished && share.endsOn > tx.today) throw conflict('appraisal.problem.notOver')
+  const levels = new Map(input.levels.map(({id, ...said}) => [id, said]))
   for (const [id, {level, note}] of levels) await updateItem(tx.db, id, {score: level, note})
   const scored = items.map((item) => ({...item, score: levels.get(item.id)?.level ?? null}))
   const scores = {
@@ -115,11 +115,11 @@ export async function scoreShare(tx: Tx, place: Place, given: Levels): Promise<v
   }
   const fromPaper = isFromPaper(tx, share)
   const ended = {scoredAt: tx.now, scoredByName: tx.actor.name, onPaper: fromPaper ? 1 : 0}
-  const changes = {...scores, comment: given.comment, ...(given.finished ? {state: 'scored' as const, ...ended} : {})}
-  const verb = given.finished ? `share-scored${fromPaper ? '-on-paper' : ''}` : 'scores-written'
+  const changes = {...scores, comment: input.comment, ...(input.finished ? {state: 'scored' as const, ...ended} : {})}
+  const verb = input.finished ? `share-scored${fromPaper ? '-on-paper' : ''}` : 'scores-written'
   const after = {from: share.startsOn, to: share.endsOn, ...shares.fieldsOf(scores)}
   await shares.change(tx, share, changes, verb, {unitId: form.unitId, after})
-  if (given.finished) await settleForm(tx, form)
+  if (input.finished) await settleForm(tx, form)
 }
 
 /** Once every share is scored, the form gets its score and grade and goes to the superior above the assessor. */

@@ -1,6 +1,6 @@
 import {can} from '#core'
 import {fullName} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
 import {crumbsOf} from './appraisal.page.ts'
@@ -34,9 +34,9 @@ export function placeOf({form, share, back}: ShareRead, words: string, action: s
 const openRows = 4
 
 /** A row for each indicator and some empty ones. `settles`: whether the reader may settle the indicators. */
-export function indicatorsPage(read: ShareRead, settles: boolean, given: Given, reader: PageReader) {
+export function indicatorsPage(read: ShareRead, settles: boolean, formState: FormState, reader: PageReader) {
   const known = read.items.filter(({kind}) => kind === 'result')
-  const typed = given.values ?? {}
+  const typed = formState.values ?? {}
   const filled = Array.from({length: mostIndicators}, (_, at) => at).filter(
     (at) => known[at] !== undefined || Object.values(indicatorFields(at)).some((name) => typed[name]),
   )
@@ -61,7 +61,7 @@ export function indicatorsPage(read: ShareRead, settles: boolean, given: Given, 
     }),
   )
   const words = settles && !can(reader.ability, 'assess', shareSubject, read.share) ? 'indicatorsOnPaper' : 'indicators'
-  const page = formPage(placeOf(read, words, 'indicators', reader), fields, given, reader.t, values)
+  const page = formPage(placeOf(read, words, 'indicators', reader), fields, formState, reader.t, values)
   const toSettle = settles && read.share.state === 'agreeing'
   return {
     ...page,

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {readerOf} from '../reader.ts'
 import {appraisalById, itemsOfShares, namesOf, visibleShare} from './appraisal.store.ts'
@@ -30,25 +30,25 @@ export function shareRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/indicators`,
-    show: async (ctx, given) => {
-      const read = await shareFor(ctx, deps, given, ...scoring, 'self-assess')
+    show: async (ctx, formState) => {
+      const read = await shareFor(ctx, deps, formState, ...scoring, 'self-assess')
       const settles = scoring.some((action) => may(ctx, action, read))
-      if (!settles && read.share.state !== 'agreeing' && given.values === null)
+      if (!settles && read.share.state !== 'agreeing' && formState.values === null)
         throw conflict('appraisal.problem.settled')
-      const page = indicatorsPage(read, settles, given, readerOf(ctx, deps))
-      show(ctx, deps, 'performance/appraisal/indicators', page, given.status)
+      const page = indicatorsPage(read, settles, formState, readerOf(ctx, deps))
+      show(ctx, deps, 'performance/appraisal/indicators', page, formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'agreed', (tx, place) => agreeIndicators(tx, place, readForm(indicatorsForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/self-assessment`,
-    show: (ctx, given) => showLevels(ctx, deps, 'self', given),
+    show: (ctx, formState) => showLevels(ctx, deps, 'self', formState),
     submit: (ctx) => submitLevels(ctx, deps, ['self-assess'], 'selfAssessed', assessOneself),
   })
   formRoute(router, {
     path: `${one}/scores`,
-    show: (ctx, given) => showLevels(ctx, deps, 'assessor', given),
+    show: (ctx, formState) => showLevels(ctx, deps, 'assessor', formState),
     submit: (ctx) => submitLevels(ctx, deps, scoring, 'scored', scoreShare),
   })
   actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, deps, 'reopened', reopenShare))
@@ -79,24 +79,24 @@ const may = (ctx: Ctx, action: Action<'AppraisalShare'>, {share}: Pick<ShareRead
 async function shareFor(
   ctx: Ctx,
   deps: Deps,
-  given: Given,
+  formState: FormState,
   ...actions: Action<'AppraisalShare'>[]
 ): Promise<ShareRead> {
   const read = await shareOf(ctx, deps)
   if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
-  if (given.values === null && read.share.state === 'scored') throw conflict('appraisal.problem.scored')
+  if (formState.values === null && read.share.state === 'scored') throw conflict('appraisal.problem.scored')
   return read
 }
 
-async function showLevels(ctx: Ctx, deps: Deps, by: 'self' | 'assessor', given: Given): Promise<void> {
-  const read = await shareFor(ctx, deps, given, ...(by === 'self' ? (['self-assess'] as const) : scoring))
-  if (given.values === null && read.share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
+async function showLevels(ctx: Ctx, deps: Deps, by: 'self' | 'assessor', formState: FormState): Promise<void> {
+  const read = await shareFor(ctx, deps, formState, ...(by === 'self' ? (['self-assess'] as const) : scoring))
+  if (formState.values === null && read.share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   const reported = await reportedLevels(
     deps.db,
     read.items.flatMap(({indicatorId}) => indicatorId ?? []),
   )
-  const page = levelsPage({...read, reported}, by, given, readerOf(ctx, deps))
-  show(ctx, deps, 'performance/appraisal/levels', page, given.status)
+  const page = levelsPage({...read, reported}, by, formState, readerOf(ctx, deps))
+  show(ctx, deps, 'performance/appraisal/levels', page, formState.status)
 }
 
 async function submitLevels(
@@ -108,8 +108,8 @@ async function submitLevels(
 ): Promise<Done> {
   const read = await shareOf(ctx, deps)
   if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
-  const given = readForm(levelsForm(read.items), ctx.state.body)
-  return change(ctx, deps, given.finished ? said : `${said}Draft`, (tx, place) => act(tx, place, given))
+  const input = readForm(levelsForm(read.items), ctx.state.body)
+  return change(ctx, deps, input.finished ? said : `${said}Draft`, (tx, place) => act(tx, place, input))
 }
 
 /** Changes the share in the address, then returns to the page on which the reader sees it. */

@@ -39,7 +39,7 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
  * Names the assessor of one share, whatever the register says.
  * @throws Refusal invalid at `assessor`: the official, or somebody the official assesses; conflict
  */
-export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, given: AssessorTyped): Promise<void> {
+export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, input: AssessorTyped): Promise<void> {
   const seen = await visibleAppraisal(tx.db, tx.ability, appraisalId)
   if (!seen) throw notFound()
   const form = await forms.locked(tx, appraisalId, null)
@@ -47,9 +47,9 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, give
   const share = all.find(({id}) => id === shareId)
   if (!share) throw notFound()
   tx.require('keep', appraisalSubject, form)
-  assertUnchanged(share, given.version)
+  assertUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
-  const officialId = await officialMeant(tx.db, form.unitId, given.assessor)
+  const officialId = await officialMeant(tx.db, form.unitId, input.assessor)
   if (officialId === form.officialId) throw invalidField('assessor', 'appraisal.problem.himself')
   const isLast = all.at(-1)?.id === shareId
   if (isLast) await refuseCircle(tx.db, form.roundId, form.officialId, officialId)
@@ -66,7 +66,7 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, give
     unitId: form.unitId,
     before: {assessor: names.get(share.assessorId ?? '') ?? share.assessorOffice},
     after: {assessor: names.get(officialId) ?? ''},
-    reason: given.reason,
+    reason: input.reason,
   })
 }
 
@@ -87,10 +87,10 @@ async function refuseCircle(db: Reader, roundId: string, officialId: string, ass
  * Names who assesses the people of a unit from a day on. The one named before ends the day before. Forms that nobody
  * has scored change at once.
  */
-export async function nameUnitAssessor(tx: Tx, given: UnitAssessorTyped): Promise<void> {
-  const {unitId, fromDay, reason} = given
+export async function nameUnitAssessor(tx: Tx, input: UnitAssessorTyped): Promise<void> {
+  const {unitId, fromDay, reason} = input
   tx.require('keep', unitAssessorSubject, {unitId})
-  const officialId = await officialMeant(tx.db, unitId, given.assessor)
+  const officialId = await officialMeant(tx.db, unitId, input.assessor)
   const [latest] = await assessorsOfUnit(tx.db, unitId)
   if (latest && latest.fromDay >= fromDay)
     throw invalidField('fromDay', 'appraisal.problem.afterLatest', {day: latest.fromDay})

@@ -1,5 +1,5 @@
 import {formatDay, fullName} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {placeOf, type ShareRead} from '../appraisal/share.page.ts'
 import type {PageReader} from '../reader.ts'
 import {appraisalsPath} from '../round/round.ts'
@@ -47,7 +47,11 @@ export function assessorsPage(rows: readonly Named[], reader: PageReader) {
 const assessor = field('assessor', 'text', {max: 300, help: 'unitAssessor.field.assessorHelp'})
 const reason = field('reason', 'textarea', {max: 2000, rows: 2})
 
-export function newAssessorPage(units: readonly {id: string; name: string}[], given: Given, reader: PageReader) {
+export function newAssessorPage(
+  units: readonly {id: string; name: string}[],
+  formState: FormState,
+  reader: PageReader,
+) {
   const {t, today, lang} = reader
   const place = {
     title: t('unitAssessor.name.title'),
@@ -59,10 +63,10 @@ export function newAssessorPage(units: readonly {id: string; name: string}[], gi
   }
   const options = units.map(({id, name}) => ({value: id, label: name}))
   const fields = [field('unitId', 'select', {options}), assessor, field('fromDay', 'date'), reason]
-  return formPage(place, fields, given, t, {fromDay: formatDay(today, lang, 'numeric')})
+  return formPage(place, fields, formState, t, {fromDay: formatDay(today, lang, 'numeric')})
 }
 
-export function endAssessorPage(row: Named, given: Given, reader: PageReader) {
+export function endAssessorPage(row: Named, formState: FormState, reader: PageReader) {
   const {t, today, lang} = reader
   const place = {
     title: t('unitAssessor.end.title'),
@@ -72,9 +76,9 @@ export function endAssessorPage(row: Named, given: Given, reader: PageReader) {
     action: `${assessorsPath}/${row.id}/end`,
     back: assessorsPath,
   }
-  return formPage(place, [field('toDay', 'date'), reason], given, t, {toDay: formatDay(today, lang, 'numeric')})
+  return formPage(place, [field('toDay', 'date'), reason], formState, t, {toDay: formatDay(today, lang, 'numeric')})
 }
 
 /** The form that names another assessor for one share. */
-export const assignmentPage = (read: ShareRead, given: Given, reader: PageReader) =>
-  formPage(placeOf(read, 'assign', 'assessor', reader), [assessor, reason], given, reader.t)
+export const assignmentPage = (read: ShareRead, formState: FormState, reader: PageReader) =>
+  formPage(placeOf(read, 'assign', 'assessor', reader), [assessor, reason], formState, reader.t)

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {formOf} from '../appraisal/appraisal.routes.ts'
 import {sharesOfForm} from '../appraisal/appraisal.store.ts'
@@ -28,28 +28,28 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${assessorsPath}/new`,
     action: assessorsPath,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const reader = keeperOf(ctx, deps)
       const units = await unitsToAppraise(deps.db, reader.ability)
-      show(ctx, deps, 'form', newAssessorPage(units, given, reader), given.status)
+      show(ctx, deps, 'form', newAssessorPage(units, formState, reader), formState.status)
     },
     submit: (ctx) =>
       submit(ctx, deps, 'named', (tx) => nameUnitAssessor(tx, readForm(unitAssessorForm, ctx.state.body))),
   })
   formRoute(router, {
     path: end,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const reader = keeperOf(ctx, deps)
       const row = (await assessorsNamed(deps.db, reader.ability)).find(({id}) => id === ctx.params.id)
       if (!row) throw notFound()
-      show(ctx, deps, 'form', endAssessorPage(row, given, reader), given.status)
+      show(ctx, deps, 'form', endAssessorPage(row, formState, reader), formState.status)
     },
     submit: (ctx) =>
       submit(ctx, deps, 'ended', (tx) => endAssessor(tx, String(ctx.params.id), readForm(assessorEnd, ctx.state.body))),
   })
   formRoute(router, {
     path: `${sharePath({appraisalId: ':id', id: ':share'})}/assessor`,
-    show: (ctx, given) => showAssignment(ctx, deps, given),
+    show: (ctx, formState) => showAssignment(ctx, deps, formState),
     submit: async (ctx) => {
       const {id} = await formOf(ctx, deps)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
@@ -77,11 +77,11 @@ async function submit(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx) => Promi
   return {location, said: {key: `unitAssessor.said.${said}`}}
 }
 
-async function showAssignment(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showAssignment(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const form = await formOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', appraisalSubject, form)) throw forbidden()
   const share = (await sharesOfForm(deps.db, form.id)).find(({id}) => id === ctx.params.share)
   if (!share) throw notFound()
-  const page = assignmentPage({form, share, items: [], back: formPath(form.id)}, given, readerOf(ctx, deps))
-  show(ctx, deps, 'form', page, given.status)
+  const page = assignmentPage({form, share, items: [], back: formPath(form.id)}, formState, readerOf(ctx, deps))
+  show(ctx, deps, 'form', page, formState.status)
 }

@@ -1,7 +1,7 @@
 import {can, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, callerOf, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementsPath} from '../agreement/agreement.ts'
@@ -15,7 +15,7 @@ import {carriersPath, handOnForm, isBelow} from './hand-on.ts'
 export function handOnRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: carriersPath(':id'),
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => submit(ctx, deps),
   })
 }
@@ -34,7 +34,7 @@ async function readIndicator(ctx: Ctx, deps: Deps) {
   return {indicator, above, below}
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {indicator, above, below} = await readIndicator(ctx, deps)
   const t = wordsFor(ctx)
   const directory = await directoryFor(deps.db, ctx.state.caller.ability)
@@ -59,19 +59,19 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       {name: 'agreements', kind: 'checkboxes', label: 'cascade.handOn.agreements', options},
       {name: 'weight', kind: 'text', label: 'cascade.handOn.weight', help: 'cascade.handOn.weightHelp', width: 'short'},
     ],
-    given,
+    formState,
     t,
     {weight: formatWeight(indicator.weight)},
   )
-  show(ctx, deps, 'form', page, given.status)
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
   const {indicator, above, below} = await readIndicator(ctx, deps)
-  const given = readForm(handOnForm(below.map(({id}) => id)), ctx.state.body)
+  const input = readForm(handOnForm(below.map(({id}) => id)), ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await handOn(tx, indicator.id, given)
+    await handOn(tx, indicator.id, input)
     return `${coveragePath}?year=${above.fiscalYear}`
   })
-  return {location, said: {key: 'cascade.said.handedOn', values: {count: given.agreements.length}}}
+  return {location, said: {key: 'cascade.said.handedOn', values: {count: input.agreements.length}}}
 }

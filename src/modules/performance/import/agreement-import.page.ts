@@ -1,5 +1,5 @@
 import {saidAt, tableField} from '#services/imports'
-import {confirmButton, formPage, type Given} from '#web'
+import {confirmButton, type FormState, formPage} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-form.page.ts'
@@ -16,7 +16,7 @@ const titleOf = (what: string, t: PageReader['t']): string =>
 export function uploadPage(
   agreement: NamedAgreement,
   {what, columns}: {what: string; columns: readonly Column[]},
-  given: Given,
+  formState: FormState,
   {t}: PageReader,
 ) {
   const path = importsPath(agreement.id, what)
@@ -30,7 +30,7 @@ export function uploadPage(
       back: agreementPath(agreement.id),
     },
     [tableField('agreementImport.file', mostRows)],
-    given,
+    formState,
     t,
   )
   return {...page, template: `${path}/template.xlsx`}

@@ -1,7 +1,17 @@
 import {can, type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {readingPanel, receiveTable, sentOf, versionSeen} from '#services/imports'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, sendWorkbook, show} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  sendWorkbook,
+  show,
+} from '#web'
 import {agreementPath} from '../agreement/agreement.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
@@ -23,11 +33,11 @@ const all = importsPath(':id', ':what')
 export function agreementImportRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: all,
-    show: async (ctx, given: Given) => {
+    show: async (ctx, formState: FormState) => {
       const {agreement, office, ...of} = await importAt(ctx, deps)
-      const page = uploadPage(agreement, of, given, readerOf(ctx, deps))
+      const page = uploadPage(agreement, of, formState, readerOf(ctx, deps))
       const keepsWords = can(ctx.state.caller.ability, 'keep', 'TableAnswer', office)
-      show(ctx, deps, 'performance/import/upload', {...page, keepsWords}, given.status)
+      show(ctx, deps, 'performance/import/upload', {...page, keepsWords}, formState.status)
     },
     submit: (ctx) => receiveTable(ctx, deps, 'agreement', ctx.params),
   })

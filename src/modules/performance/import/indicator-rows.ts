@@ -20,8 +20,8 @@ function areFractions(rows: readonly TableRow[]): boolean {
 }
 
 function directionOf(typed: TableRow['values']) {
-  const given = readable(typed)
-  const [first = 0, ...rest] = targetNames.flatMap((name) => given[name] ?? [])
+  const input = readable(typed)
+  const [first = 0, ...rest] = targetNames.flatMap((name) => input[name] ?? [])
   const last = rest.at(-1)
   return last === undefined ? undefined : last < first ? 'falling' : 'rising'
 }

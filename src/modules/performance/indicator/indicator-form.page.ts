@@ -1,4 +1,4 @@
-import {confirmButton, type FieldDefinition, formPage, type Given} from '#web'
+import {confirmButton, type FieldDefinition, type FormState, formPage} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {field, placeOf} from '../agreement/agreement-form.page.ts'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
@@ -24,7 +24,7 @@ export function indicatorFormPage(
   agreement: NamedAgreement,
   draft: Draft,
   {row, owner}: {row: IndicatorTable | null; owner: string | null},
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const {t} = reader
@@ -49,7 +49,13 @@ export function indicatorFormPage(
   ]
   const form = row ? 'indicatorChange' : 'indicator'
   const place = placeOf(agreement, form, row ? `indicators/${row.id}` : 'indicators', reader)
-  const page = formPage(row ? {...place, version: row.version} : place, fields, given, t, valuesOf(row, left, owner))
+  const page = formPage(
+    row ? {...place, version: row.version} : place,
+    fields,
+    formState,
+    t,
+    valuesOf(row, left, owner),
+  )
   return {...page, removal: row ? removalOf(place.action, row, reader) : null}
 }
 
@@ -65,7 +71,7 @@ const removalOf = (path: string, {version}: IndicatorTable, {t}: PageReader) =>
     t,
   )
 
-function valuesOf(row: IndicatorTable | null, left: number, owner: string | null): Given['values'] {
+function valuesOf(row: IndicatorTable | null, left: number, owner: string | null): FormState['values'] {
   if (!row) return {weight: left > 0 ? formatWeight(left) : '', direction: 'rising'}
   const targets = targetsOf(row)
   return {
@@ -83,7 +89,7 @@ function valuesOf(row: IndicatorTable | null, left: number, owner: string | null
 }
 
 /** A form for the weights of all indicators at once. */
-export function weightsPage(agreement: NamedAgreement, {indicators}: Draft, given: Given, reader: PageReader) {
+export function weightsPage(agreement: NamedAgreement, {indicators}: Draft, formState: FormState, reader: PageReader) {
   const fields = indicators.map((row) => ({
     name: `weight-${row.id}`,
     kind: 'text' as const,
@@ -97,5 +103,5 @@ export function weightsPage(agreement: NamedAgreement, {indicators}: Draft, give
     ...placeOf(agreement, 'weights', 'weights', reader),
     hidden: [{name: 'seen', value: weighedVersion(indicators)}],
   }
-  return formPage(place, fields, given, reader.t, values)
+  return formPage(place, fields, formState, reader.t, values)
 }

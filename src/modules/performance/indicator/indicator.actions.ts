@@ -36,46 +36,46 @@ export async function indicatorProblems(
   db: Reader,
   {agreement, indicators}: Draft,
   id: string | null,
-  given: ReadableInput,
+  input: ReadableInput,
 ) {
   const others = indicators.filter((row) => row.id !== id)
-  const owner = await ownerOf(db, agreement.unitId, given.owner)
+  const owner = await ownerOf(db, agreement.unitId, input.owner)
   return [
-    ...overWhole(weightsTotal(others) + (given.weight ?? 0), 'weight'),
-    ...targetProblems(given, agreement.scale),
+    ...overWhole(weightsTotal(others) + (input.weight ?? 0), 'weight'),
+    ...targetProblems(input, agreement.scale),
     ...owner.problems,
   ]
 }
 
-async function fieldsOf(tx: Tx, draft: Draft, id: string | null, given: IndicatorInput) {
-  const problems = await indicatorProblems(tx.db, draft, id, given)
+async function fieldsOf(tx: Tx, draft: Draft, id: string | null, input: IndicatorInput) {
+  const problems = await indicatorProblems(tx.db, draft, id, input)
   if (problems.length > 0) throw invalid(problems)
   const {agreement} = draft
-  const {name, weight, measure, direction, dataSource, evidence} = given
+  const {name, weight, measure, direction, dataSource, evidence} = input
   return {
     name,
     weight,
     measure,
     direction,
-    targets: JSON.stringify(targetsGiven(given, agreement.scale)),
+    targets: JSON.stringify(targetsGiven(input, agreement.scale)),
     dataSource,
     evidence,
-    ownerOfficialId: (await ownerOf(tx.db, agreement.unitId, given.owner)).id,
+    ownerOfficialId: (await ownerOf(tx.db, agreement.unitId, input.owner)).id,
   }
 }
 
-const targetsGiven = (given: IndicatorInput, scale: Scale): number[] =>
-  targetNames.slice(0, levelPoints[scale].length).flatMap((name) => given[name] ?? [])
+const targetsGiven = (input: IndicatorInput, scale: Scale): number[] =>
+  targetNames.slice(0, levelPoints[scale].length).flatMap((name) => input[name] ?? [])
 
 /** @returns the id of the indicator @throws Refusal invalid, with every problem at its field */
-export async function addIndicator(tx: Tx, agreementId: string, given: IndicatorInput): Promise<string> {
+export async function addIndicator(tx: Tx, agreementId: string, input: IndicatorInput): Promise<string> {
   const draft = await draftFor(tx, agreementId)
   const row: IndicatorTable = {
     id: newId(),
     agreementId,
     parentId: null,
     number: draft.indicators.length + 1,
-    ...(await fieldsOf(tx, draft, null, given)),
+    ...(await fieldsOf(tx, draft, null, input)),
     ...recordedBy(tx),
   }
   await keepDraft(tx, draft, [...draft.indicators, row])
@@ -90,10 +90,10 @@ function drafted({indicators}: Draft, id: string, version: number): IndicatorTab
   return row
 }
 
-export async function changeIndicator(tx: Tx, agreementId: string, id: string, given: IndicatorInput): Promise<void> {
+export async function changeIndicator(tx: Tx, agreementId: string, id: string, input: IndicatorInput): Promise<void> {
   const draft = await draftFor(tx, agreementId)
-  const row = drafted(draft, id, given.version)
-  const fields = await fieldsOf(tx, draft, id, given)
+  const row = drafted(draft, id, input.version)
+  const fields = await fieldsOf(tx, draft, id, input)
   const changed = {...row, ...fields, version: row.version + 1}
   await keepDraft(
     tx,

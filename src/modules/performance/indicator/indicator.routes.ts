@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {invalid, notFound, type Problem} from '#lib'
-import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm, zodProblems} from '#web/fields'
 import {agreementPath} from '../agreement/agreement.ts'
 import {agreementOf, drafted} from '../agreement/agreement-of.routes.ts'
@@ -27,7 +27,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/indicators/new`,
     action: `${one}/indicators`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: async (ctx) => {
       const input = await inputOf(ctx, deps)
       return change(ctx, deps, 'indicatorAdded', (tx, id) => addIndicator(tx, id, input))
@@ -35,7 +35,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/indicators/:indicator`,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: async (ctx) => {
       const input = await inputOf(ctx, deps)
       return change(ctx, deps, 'indicatorChanged', (tx, id) =>
@@ -50,9 +50,9 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
   )
   formRoute(router, {
     path: `${one}/weights`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const {agreement, draft} = await drafted(ctx, deps)
-      show(ctx, deps, 'form', weightsPage(agreement, draft, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', weightsPage(agreement, draft, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) => submitWeights(ctx, deps),
   })
@@ -65,12 +65,12 @@ const indicatorAt = (ctx: Ctx, {indicators}: Draft) => {
   return row
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {agreement, draft} = await drafted(ctx, deps)
   const row = indicatorAt(ctx, draft)
   const owner = row ? ((await ownersOf(deps.db, [row])).get(row.ownerOfficialId ?? '') ?? null) : null
-  const page = indicatorFormPage(agreement, draft, {row, owner}, given, readerOf(ctx, deps))
-  show(ctx, deps, 'performance/indicator/form', page, given.status)
+  const page = indicatorFormPage(agreement, draft, {row, owner}, formState, readerOf(ctx, deps))
+  show(ctx, deps, 'performance/indicator/form', page, formState.status)
 }
 
 /** Collects problems with single fields and with the indicator among the others, so that all are shown at once. */

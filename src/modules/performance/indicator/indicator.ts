@@ -65,22 +65,22 @@ const at = (field: string, key: string, values?: Record<string, string | number>
  * Problems with targets, each at its field. Either all levels have a target or none, and each must go further than the
  * one before.
  */
-export function targetProblems(given: ReadableInput, scale: Scale): Problem[] {
-  if (given.direction === null) return []
+export function targetProblems(input: ReadableInput, scale: Scale): Problem[] {
+  if (input.direction === null) return []
   const levels = levelPoints[scale].length
-  const typed = targetNames.map((name) => given[name])
+  const typed = targetNames.map((name) => input[name])
   const some = typed.some((each) => each !== null)
   return targetNames.flatMap((name, place): Problem[] => {
     const value = typed[place] ?? null
-    if (value !== null && given.direction === 'yes-no') return [at(name, 'yesNoHasNone')]
+    if (value !== null && input.direction === 'yes-no') return [at(name, 'yesNoHasNone')]
     if (value !== null && place >= levels) return [at(name, 'beyondScale', {scale, levels})]
-    if (value === null) return some && place < levels && given.direction !== 'yes-no' ? [at(name, 'targetMissing')] : []
+    if (value === null) return some && place < levels && input.direction !== 'yes-no' ? [at(name, 'targetMissing')] : []
     const before = typed[place - 1] ?? null
     if (before === null) return []
-    const further = given.direction === 'falling' ? value < before : value > before
+    const further = input.direction === 'falling' ? value < before : value > before
     return further
       ? []
-      : [at(name, given.direction === 'falling' ? 'notFalling' : 'notRising', {before: formatValue(before)})]
+      : [at(name, input.direction === 'falling' ? 'notFalling' : 'notRising', {before: formatValue(before)})]
   })
 }
 

@@ -24,7 +24,7 @@ export async function recordResult(
   tx: Tx,
   indicatorId: string,
   period: number,
-  given: ResultInput,
+  input: ResultInput,
   evidence: readonly Upload[],
 ): Promise<void> {
   const indicator = await visibleIndicator(tx.db, tx.ability, indicatorId)
@@ -33,12 +33,12 @@ export async function recordResult(
   if (!mayReport(tx.ability, agreement, indicator)) throw forbidden()
   await assertOpen(tx, agreement, period)
   if (isDropped(indicator)) throw conflict('agreement.problem.dropped')
-  if (given.value === null && given.note === null) throw invalidField('note', 'agreement.problem.noData')
+  if (input.value === null && input.note === null) throw invalidField('note', 'agreement.problem.noData')
   const {direction} = indicator
-  const {value, note} = given
+  const {value, note} = input
   const score = scoreOf({scale: agreement.scale, direction, targets: targetsOf(indicator), value})
   const before = await lockedResult(tx.db, indicatorId, period)
-  if ((before?.version ?? 0) !== given.version) throw conflict('refusal.changed')
+  if ((before?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const {id: agreementId, unitId} = agreement
   const result = {indicatorId, agreementId, period, value, score, note}
   const about = {unitId, after: {indicator: indicator.name, period}, ...(note !== null && {reason: note})}

@@ -2,7 +2,7 @@ import {can} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import type {ShownFile} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {crumbsTo, field} from '../agreement/agreement-form.page.ts'
@@ -82,7 +82,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
 /** `/indicators/:id/results/:period` */
 export function resultPage(
   of: Of & {period: number; result: IndicatorResultTable | null},
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const {indicator, period, result} = of
@@ -124,7 +124,7 @@ export function resultPage(
   }
   const known = result?.value ?? null
   const value = known === null ? '' : yesNo ? (known > 0 ? 'yes' : 'no') : formatValue(known)
-  return formPage(place, fields, given, t, {value, note: result?.note ?? ''})
+  return formPage(place, fields, formState, t, {value, note: result?.note ?? ''})
 }
 
 type Owned = IndicatorTable & {fiscalYear: number; makerName: string; officialId: string | null; unitName: string}

@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {readerOf} from '../reader.ts'
@@ -28,12 +28,12 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   router.get(indicatorPath(':id'), (ctx) => showIndicator(ctx as Ctx, deps))
   formRoute(router, {
     path: resultPath(':id', ':period'),
-    show: (ctx, given) => showResult(ctx, deps, given),
+    show: (ctx, formState) => showResult(ctx, deps, formState),
     submit: async (ctx) => {
       const {direction} = await indicatorOf(ctx, deps)
-      const given = readForm(resultForm(direction), ctx.state.body)
+      const input = readForm(resultForm(direction), ctx.state.body)
       return change(ctx, deps, 'resultRecorded', (tx, id) =>
-        recordResult(tx, id, Number(ctx.params.period), given, ctx.state.uploads),
+        recordResult(tx, id, Number(ctx.params.period), input, ctx.state.uploads),
       )
     },
   })
@@ -72,11 +72,11 @@ async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'performance/indicator/show', indicatorPage(read, reader))
 }
 
-async function showResult(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showResult(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const of = await withAgreement(ctx, deps)
   if (!mayReport(ctx.state.caller.ability, of.agreement, of.indicator)) throw forbidden()
   const period = Number(ctx.params.period)
   if (!(await reportsOf(deps.db, of.agreement.id)).some((report) => report.period === period)) throw notFound()
   const result = (await resultsOfIndicator(deps.db, of.indicator.id)).find((row) => row.period === period) ?? null
-  show(ctx, deps, 'form', resultPage({...of, period, result}, given, readerOf(ctx, deps)), given.status)
+  show(ctx, deps, 'form', resultPage({...of, period, result}, formState, readerOf(ctx, deps)), formState.status)
 }

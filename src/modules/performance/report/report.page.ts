@@ -1,5 +1,5 @@
 import {can} from '#core'
-import {confirmButton, formPage, type Given} from '#web'
+import {confirmButton, type FormState, formPage} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
 import {crumbsTo, field, shortTitle} from '../agreement/agreement-form.page.ts'
@@ -13,10 +13,15 @@ import type {PageReader} from '../reader.ts'
 import type {AgreementReportTable} from '../tables.ts'
 import {type Progress, reportPath, scoreOfPeriod} from './report.ts'
 
-type Read = {agreement: NamedAgreement; report: AgreementReportTable; progress: readonly Progress[]; given: Given}
+type Read = {
+  agreement: NamedAgreement
+  report: AgreementReportTable
+  progress: readonly Progress[]
+  formState: FormState
+}
 
 /** `/agreements/:id/reports/:period`: รายงานการประเมินตนเอง */
-export function reportPage({agreement, report, progress, given}: Read, reader: PageReader) {
+export function reportPage({agreement, report, progress, formState}: Read, reader: PageReader) {
   const {ability, today, t} = reader
   const path = reportPath(agreement.id, report.period)
   const sent = report.sentOn !== null
@@ -44,13 +49,13 @@ export function reportPage({agreement, report, progress, given}: Read, reader: P
     send: writes && today >= report.endsOn ? sendButton(path, report, t) : null,
     reopen: sent && can(ability, 'reopen', 'Agreement', agreement) ? `${path}/reopening` : null,
     problems:
-      given.problems.length === 0 && given.refused === null
+      formState.problems.length === 0 && formState.refused === null
         ? null
         : {
             tone: 'attention',
-            title: t(given.refused?.key ?? 'agreement.report.notYet', given.refused?.values),
+            title: t(formState.refused?.key ?? 'agreement.report.notYet', formState.refused?.values),
             text: null,
-            items: given.problems.map(({message}) => ({text: t(message.key, message.values), href: null})),
+            items: formState.problems.map(({message}) => ({text: t(message.key, message.values), href: null})),
           },
     score: scoreShown(report.score ?? score),
     partly: complete || score === null ? null : t('agreement.report.partly', {weight: formatWeight(reported)}),
@@ -103,7 +108,7 @@ const placeOf = ({agreement, report}: Of, form: 'writing' | 'reopening', action:
   }
 }
 
-export function reportFormPage(of: Of, given: Given, reader: PageReader) {
+export function reportFormPage(of: Of, formState: FormState, reader: PageReader) {
   const fields = [
     field('achievements', 'textarea', {max: 20_000, rows: 8}),
     field('obstacles', 'textarea', {max: 20_000, rows: 5, optional: true}),
@@ -111,8 +116,13 @@ export function reportFormPage(of: Of, given: Given, reader: PageReader) {
   ]
   const {achievements, obstacles, plans} = of.report
   const values = {achievements: achievements ?? '', obstacles: obstacles ?? '', plans: plans ?? ''}
-  return formPage(placeOf(of, 'writing', 'edit', reader), fields, given, reader.t, values)
+  return formPage(placeOf(of, 'writing', 'edit', reader), fields, formState, reader.t, values)
 }
 
-export const reopeningPage = (of: Of, given: Given, reader: PageReader) =>
-  formPage(placeOf(of, 'reopening', 'reopening', reader), [field('reason', 'textarea', {max: 2000})], given, reader.t)
+export const reopeningPage = (of: Of, formState: FormState, reader: PageReader) =>
+  formPage(
+    placeOf(of, 'reopening', 'reopening', reader),
+    [field('reason', 'textarea', {max: 2000})],
+    formState,
+    reader.t,
+  )

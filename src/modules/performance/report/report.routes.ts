@@ -1,6 +1,6 @@
 import {can, type Deps, type Tx} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
@@ -17,16 +17,16 @@ const one = reportPath(':id', ':period')
 const change = (ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<unknown>) =>
   changing(agreementOf, (id) => reportPath(id, Number(ctx.params.period)), 'agreement.said.')(ctx, deps, said, act)
 
-const asShown: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
+const asShown: FormState = {values: null, problems: [], refused: null, detail: {}, status: 200}
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   const periodOf = (ctx: Ctx) => Number(ctx.params.period)
   router.get(one, (ctx) => showReport(ctx as Ctx, deps, asShown))
   formRoute(router, {
     path: `${one}/edit`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const of = await reportTo(ctx, deps, 'report')
-      show(ctx, deps, 'form', reportFormPage(of, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', reportFormPage(of, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'reportWritten', (tx, id) =>
@@ -35,7 +35,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/sending`,
-    show: (ctx, given) => showReport(ctx, deps, given),
+    show: (ctx, formState) => showReport(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'reported', (tx, id) =>
         sendReport(tx, deps, id, periodOf(ctx), readForm(reportSending, ctx.state.body).version),
@@ -43,9 +43,9 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/reopening`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const of = await reportTo(ctx, deps, 'reopen')
-      show(ctx, deps, 'form', reopeningPage(of, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', reopeningPage(of, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'reopened', (tx, id) =>
@@ -67,9 +67,15 @@ async function reportTo(ctx: Ctx, deps: Deps, action: 'report' | 'reopen') {
   return of
 }
 
-async function showReport(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const of = await reportAt(ctx, deps)
   const {id} = of.agreement
   const progress = progressIn(of.report, await indicatorsOf(deps.db, id), await resultsOf(deps.db, id))
-  show(ctx, deps, 'performance/report/show', reportPage({...of, progress, given}, readerOf(ctx, deps)), given.status)
+  show(
+    ctx,
+    deps,
+    'performance/report/show',
+    reportPage({...of, progress, formState}, readerOf(ctx, deps)),
+    formState.status,
+  )
 }

@@ -1,5 +1,5 @@
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
@@ -26,7 +26,7 @@ const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldD
 type Choices = {units: {id: string; name: string; kind: string}[]; years: readonly number[]}
 
 /** The form that makes the rounds of a fiscal year for all kinds of staff. */
-export function newRoundsForm({units, years}: Choices, given: Given, {t}: PageReader) {
+export function newRoundsForm({units, years}: Choices, formState: FormState, {t}: PageReader) {
   const usual = units.find(({kind}) => kind === 'province') ?? units[0]
   const place = {
     title: t('appraisalRound.make.title'),
@@ -43,7 +43,7 @@ export function newRoundsForm({units, years}: Choices, given: Given, {t}: PageRe
     }),
     field('unitId', 'select', {options: units.map(({id, name}) => ({value: id, label: name}))}),
   ]
-  return formPage(place, fields, given, t, {fiscalYear: String(years[0]), unitId: usual?.id ?? ''})
+  return formPage(place, fields, formState, t, {fiscalYear: String(years[0]), unitId: usual?.id ?? ''})
 }
 
 /** The frame of a form about a round; its texts are the messages under `appraisalRound.<form>`. */
@@ -64,7 +64,7 @@ function placeOf(round: AppraisalRoundTable, form: string, action: string, reade
   }
 }
 
-export function announcementPage(round: AppraisalRoundTable, given: Given, reader: PageReader) {
+export function announcementPage(round: AppraisalRoundTable, formState: FormState, reader: PageReader) {
   const {lang, t} = reader
   const day = (of: string) => formatDay(of, lang, 'numeric')
   const bands = bandsOf(round)
@@ -89,7 +89,7 @@ export function announcementPage(round: AppraisalRoundTable, given: Given, reade
       }),
     ),
   ]
-  return formPage(placeOf(round, 'settle', 'edit', reader), fields, given, t, {
+  return formPage(placeOf(round, 'settle', 'edit', reader), fields, formState, t, {
     method: round.method,
     resultsWeight: formatWeight(round.resultsWeight),
     behaviourWeight: formatWeight(round.behaviourWeight),
@@ -105,17 +105,17 @@ export function announcementPage(round: AppraisalRoundTable, given: Given, reade
 }
 
 /** The form for sending the announcement up, with the route and a note to those who decide. */
-export function proposalPage(round: AppraisalRoundTable, given: Given, reader: PageReader) {
+export function proposalPage(round: AppraisalRoundTable, formState: FormState, reader: PageReader) {
   const {t} = reader
   const options = roundPaper.routes.map(({id, label}) => ({value: id, label: t(label)}))
   const fields = [field('route', 'radios', {options}), field('note', 'textarea', {optional: true, max: 2000})]
   const {version: _, ...place} = placeOf(round, 'propose', 'proposal', reader)
-  return formPage(place, fields, given, t, {route: roundPaper.routes[0].id})
+  return formPage(place, fields, formState, t, {route: roundPaper.routes[0].id})
 }
 
-export function publicationPage(round: AppraisalRoundTable, given: Given, reader: PageReader) {
+export function publicationPage(round: AppraisalRoundTable, formState: FormState, reader: PageReader) {
   const fields = [field('announcementNumber', 'text', {max: 120, width: 'medium'}), field('announcedOn', 'date')]
-  return formPage(placeOf(round, 'publish', 'announcement', reader), fields, given, reader.t, {
+  return formPage(placeOf(round, 'publish', 'announcement', reader), fields, formState, reader.t, {
     announcedOn: formatDay(reader.today, reader.lang, 'numeric'),
   })
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Deps, type Given, type Tx} from '#core'
+import {assertUnchanged, can, type Deps, type NewRow, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -31,7 +31,7 @@ export async function makeRounds(tx: Tx, {unitId, fiscalYear}: Made): Promise<nu
             (each) => each.staffKind === staffKind && each.fiscalYear === fiscalYear && each.number === number,
           ),
       )
-      .map((period): Given<'appraisalRound'> => {
+      .map((period): NewRow<'appraisalRound'> => {
         const earlier = there.find(
           (each) => each.staffKind === staffKind && each.startsOn < period.startsOn && !each.destroyedOn,
         )
@@ -110,10 +110,10 @@ export async function removeRound(tx: Tx, id: string, version: number): Promise<
 type Proposal = {route: string | null; note: string | null}
 
 /** Sends the announcement up for decision. @returns the id of the paper */
-export async function proposeRound(tx: Tx, deps: Deps, id: string, given: Proposal): Promise<string> {
+export async function proposeRound(tx: Tx, deps: Deps, id: string, input: Proposal): Promise<string> {
   const round = await roundKept(tx, id, 'draft')
   await rounds.change(tx, round, {state: 'proposed'}, 'proposed')
-  return propose(tx, deps, {matter: roundMatter, subjectId: id, ...given})
+  return propose(tx, deps, {matter: roundMatter, subjectId: id, ...input})
 }
 
 /** Settles the round when its paper has been decided. After a rejection or return it is a draft again. */
@@ -129,9 +129,9 @@ export async function roundEnded(tx: Tx, id: string, {state, on, decisionId}: En
  * Records the number and day of the announcement.
  * @throws Refusal invalid: the day lies before the approval, or in the future
  */
-export async function announceRound(tx: Tx, deps: Deps, id: string, given: Publication): Promise<void> {
+export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publication): Promise<void> {
   const round = await roundKept(tx, id, 'approved')
-  const {version, ...published} = given
+  const {version, ...published} = input
   assertUnchanged(round, version)
   if (published.announcedOn > tx.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
   if (round.approvedOn !== null && published.announcedOn < round.approvedOn)

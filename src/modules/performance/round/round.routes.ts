@@ -11,8 +11,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -51,14 +51,14 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${roundsPath}/new`,
     action: roundsPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showRound(ctx as Ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: (ctx, given) => showOwn(ctx, deps, given, 'draft', announcementPage),
+    show: (ctx, formState) => showOwn(ctx, deps, formState, 'draft', announcementPage),
     submit: (ctx) =>
       change(ctx, deps, 'settled', (tx, id) =>
         settleAnnouncement(tx, id, (round) => readForm(announcementForm(round), ctx.state.body)),
@@ -66,12 +66,12 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showOwn(ctx, deps, given, 'draft', proposalPage),
+    show: (ctx, formState) => showOwn(ctx, deps, formState, 'draft', proposalPage),
     submit: (ctx) => submitProposal(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/announcement`,
-    show: (ctx, given) => showOwn(ctx, deps, given, 'approved', publicationPage),
+    show: (ctx, formState) => showOwn(ctx, deps, formState, 'approved', publicationPage),
     submit: (ctx) =>
       change(ctx, deps, 'announced', (tx, id) => announceRound(tx, deps, id, readForm(publication, ctx.state.body))),
   })
@@ -112,21 +112,21 @@ async function showRounds(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'performance/round/index', roundsPage({year, years, rounds, own}, reader))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'keep', roundSubject)) throw forbidden()
   const now = fiscalYearOf(reader.today)
   const units = await unitsToAppraise(deps.db, reader.ability)
-  show(ctx, deps, 'form', newRoundsForm({units, years: [now, now + 1, now - 1]}, given, reader), given.status)
+  show(ctx, deps, 'form', newRoundsForm({units, years: [now, now + 1, now - 1]}, formState, reader), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', roundSubject)) throw forbidden()
-  const given = readForm(newRounds, ctx.state.body)
+  const input = readForm(newRounds, ctx.state.body)
   let count = 0
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    count = await makeRounds(tx, given)
-    return `${appraisalsPath}?year=${given.fiscalYear}`
+    count = await makeRounds(tx, input)
+    return `${appraisalsPath}?year=${input.fiscalYear}`
   })
   return {location, said: {key: 'appraisalRound.said.made', values: {count}}, created: true}
 }
@@ -163,16 +163,16 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
 
 type OwnPage = (
   round: AppraisalRoundTable,
-  given: Given,
+  formState: FormState,
   reader: ReturnType<typeof readerOf>,
 ) => ReturnType<typeof announcementPage>
 
 /** Opens a form only for HR, and only in the state in which it can be sent. */
-async function showOwn(ctx: Ctx, deps: Deps, given: Given, state: RoundState, page: OwnPage): Promise<void> {
+async function showOwn(ctx: Ctx, deps: Deps, formState: FormState, state: RoundState, page: OwnPage): Promise<void> {
   const round = await roundOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
-  if (given.values === null && round.state !== state) throw conflict(`appraisalRound.problem.state.${round.state}`)
-  show(ctx, deps, 'form', page(round, given, readerOf(ctx, deps)), given.status)
+  if (formState.values === null && round.state !== state) throw conflict(`appraisalRound.problem.state.${round.state}`)
+  show(ctx, deps, 'form', page(round, formState, readerOf(ctx, deps)), formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

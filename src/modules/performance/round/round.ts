@@ -99,15 +99,15 @@ type Typed = z.output<typeof announcement> & Record<string, unknown>
  */
 export const announcementForm = (round: AppraisalRoundTable) =>
   typedAnnouncement(round).transform((typed) => {
-    const given = typed as unknown as Typed
-    return {changes: announced(given, round), version: given.version}
+    const input = typed as unknown as Typed
+    return {changes: announced(input, round), version: input.version}
   })
 
 const typedAnnouncement = (round: AppraisalRoundTable) =>
-  alsoBetween(announcement.extend({...bandFields, ...typeFields}), (given) => [
-    ...weightProblems(given, schemeOf(round)),
-    ...bandProblems(given as Typed, schemeOf(round)),
-    ...dayProblems(given, round),
+  alsoBetween(announcement.extend({...bandFields, ...typeFields}), (input) => [
+    ...weightProblems(input, schemeOf(round)),
+    ...bandProblems(input as Typed, schemeOf(round)),
+    ...dayProblems(input, round),
   ])
 
 function weightProblems(
@@ -124,8 +124,8 @@ function weightProblems(
   return problems
 }
 
-function bandProblems(given: Typed, {lowestPass}: Scheme): Problem[] {
-  const from = [0, 1, 2, 3].map((at) => given[bandField(at)] as number | undefined)
+function bandProblems(input: Typed, {lowestPass}: Scheme): Problem[] {
+  const from = [0, 1, 2, 3].map((at) => input[bandField(at)] as number | undefined)
   const falls = from.flatMap((value, at) => {
     const above = from[at - 1]
     return value !== undefined && above !== undefined && value >= above
@@ -140,19 +140,19 @@ function bandProblems(given: Typed, {lowestPass}: Scheme): Problem[] {
 const steps = ['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const
 
 function dayProblems(
-  given: Partial<Record<(typeof steps)[number], Day>>,
+  input: Partial<Record<(typeof steps)[number], Day>>,
   {startsOn, endsOn}: Pick<AppraisalRoundTable, 'startsOn' | 'endsOn'>,
 ): Problem[] {
   return steps.flatMap((step, at): Problem[] => {
-    const day = given[step]
-    const before = at === 0 ? startsOn : at === 1 ? endsOn : given[steps[at - 1] ?? step]
+    const day = input[step]
+    const before = at === 0 ? startsOn : at === 1 ? endsOn : input[steps[at - 1] ?? step]
     if (day === undefined || before === undefined || day >= before) return []
     return [problemAt(step, 'appraisalRound.problem.order', {day: before})]
   })
 }
 
-function announced(given: Typed, {bands}: Pick<AppraisalRoundTable, 'bands'>) {
-  const {method, resultsWeight, behaviourWeight, lateLimit, agreedBy, scoredBy, reviewedBy, acknowledgedBy} = given
+function announced(input: Typed, {bands}: Pick<AppraisalRoundTable, 'bands'>) {
+  const {method, resultsWeight, behaviourWeight, lateLimit, agreedBy, scoredBy, reviewedBy, acknowledgedBy} = input
   const names = (text: unknown) => [
     ...new Set(
       String(text ?? '')
@@ -161,11 +161,11 @@ function announced(given: Typed, {bands}: Pick<AppraisalRoundTable, 'bands'>) {
         .filter(Boolean),
     ),
   ]
-  const byType = Object.fromEntries(positionTypes.map((type, at) => [type, names(given[typeField(at)])]))
-  const competencies: Competencies = {forAll: given.forAll, byType}
+  const byType = Object.fromEntries(positionTypes.map((type, at) => [type, names(input[typeField(at)])]))
+  const competencies: Competencies = {forAll: input.forAll, byType}
   const grades = bandsOf({bands}).map(({grade}, at, all) => ({
     grade,
-    from: at === all.length - 1 ? 0 : Number(given[bandField(at)]),
+    from: at === all.length - 1 ? 0 : Number(input[bandField(at)]),
   }))
   return {
     method,

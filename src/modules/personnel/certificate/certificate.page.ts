@@ -2,7 +2,7 @@ import {type Ability, can, type Translate} from '#core'
 import type {Signer} from '#services/approvals'
 import {writtenNumber} from '#services/registers'
 import {fullName} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import type {CertificateRow} from './certificate.store.ts'
@@ -54,7 +54,7 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
   }
 }
 
-export function askCertificateForm(row: OfficialRow, isOwn: boolean, given: Given, t: Translate) {
+export function askCertificateForm(row: OfficialRow, isOwn: boolean, formState: FormState, t: Translate) {
   const path = officialPath(row.id)
   return formPage(
     {
@@ -76,16 +76,16 @@ export function askCertificateForm(row: OfficialRow, isOwn: boolean, given: Give
       },
       {name: 'withSalary', kind: 'checkbox', label: 'certificate.withSalary', optional: true},
     ],
-    given,
+    formState,
     t,
     {withSalary: 'yes'},
   )
 }
 
-type Issuing = {row: CertificateRow; text: string[]; signers: Signer[]; given: Given}
+type Issuing = {row: CertificateRow; text: string[]; signers: Signer[]; formState: FormState}
 
 /** The form to issue a certificate, with the exact text above it. */
-export const issueForm = ({row, text, signers, given}: Issuing, t: Translate) => ({
+export const issueForm = ({row, text, signers, formState}: Issuing, t: Translate) => ({
   ...formPage(
     {
       title: t('certificate.issueFor', {name: fullName(row)}),
@@ -123,7 +123,7 @@ export const issueForm = ({row, text, signers, given}: Issuing, t: Translate) =>
         optional: true,
       },
     ],
-    given,
+    formState,
     t,
     {outcome: 'issue', signer: signers[0]?.id ?? ''},
   ),

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -28,17 +28,17 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${ofOfficial}/new`,
     action: ofOfficial,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const row = await officialOf(ctx, deps)
-      const page = askCertificateForm(row, isOwn(ctx, row), given, wordsFor(ctx))
-      show(ctx, deps, 'form', page, given.status)
+      const page = askCertificateForm(row, isOwn(ctx, row), formState, wordsFor(ctx))
+      show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) => submitAsked(ctx, deps),
   })
   router.get(certificatesPath, (ctx) => showCertificates(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/issue`,
-    show: (ctx, given) => showIssue(ctx, deps, given),
+    show: (ctx, formState) => showIssue(ctx, deps, formState),
     submit: (ctx) => submitIssue(ctx, deps),
   })
   router.get(`${one}/print`, async (ctx) => {
@@ -91,14 +91,20 @@ async function certificateOf(ctx: Ctx, deps: Deps): Promise<CertificateRow> {
   return row
 }
 
-async function showIssue(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showIssue(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await certificateOf(ctx, deps)
   const {ability} = ctx.state.caller
   const official = await visibleOfficial(deps.db, ability, row.officialId)
   if (!official || !can(ability, 'issue', 'Certificate', official)) throw forbidden()
   const text = await certificateWords(deps.db, official, row)
   const signers = await certificateSigners(deps, deps.db, official)
-  show(ctx, deps, 'personnel/certificate/issue', issueForm({row, text, signers, given}, wordsFor(ctx)), given.status)
+  show(
+    ctx,
+    deps,
+    'personnel/certificate/issue',
+    issueForm({row, text, signers, formState}, wordsFor(ctx)),
+    formState.status,
+  )
 }
 
 async function submitIssue(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -4,10 +4,10 @@ import {newId} from '#lib'
 import type {EntryTable} from '../tables.ts'
 import type {Entry} from './entry.ts'
 import {entryEvent, fieldsOfEntry} from './entry-event.ts'
-import type {EntryGiven} from './entry-form.ts'
+import type {EntryInput} from './entry-form.ts'
 import type {EntryKind} from './entry-kind.ts'
 
-export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind; given: EntryGiven}
+export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind; given: EntryInput}
 
 /** Adds entries that were checked before, for somebody who may keep all of them. @throws Refusal forbidden */
 export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promise<void> {
@@ -16,10 +16,10 @@ export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promi
     return addedRow(tx, newId(), {officialId: official.id, kind: kind.name, validFrom, validTo, details})
   })
   await insertMany(tx.db, 'officialEntry', rows)
-  for (const [at, {official, kind, given}] of entries.entries())
+  for (const [at, {official, kind, given: input}] of entries.entries())
     tx.record({
       ...entryEvent('recorded', {entryId: rows[at]?.entryId ?? '', kind: kind.name}, official.unitId),
-      after: fieldsOfEntry({kind: kind.name, ...given}),
+      after: fieldsOfEntry({kind: kind.name, ...input}),
     })
 }
 

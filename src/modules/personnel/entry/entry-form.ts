@@ -23,7 +23,7 @@ import type {EntryField, EntryKind} from './entry-kind.ts'
 export type Body = Record<string, string | string[]>
 
 /** The values of an entry as the form gives them. */
-export type EntryGiven = {validFrom: Day | null; validTo: Day | null; details: Details}
+export type EntryInput = {validFrom: Day | null; validTo: Day | null; details: Details}
 
 /** The days that an entry is checked against. */
 export type Days = {birthDate: Day; today: Day}
@@ -50,21 +50,21 @@ const dayOf = (rule: 'required' | 'optional' | 'none') =>
           .transform(() => null)
 
 /** @throws Refusal invalid with all problems of the form */
-export function readEntry(kind: EntryKind, body: Body, days: Days, more: Problem[] = []): EntryGiven {
+export function readEntry(kind: EntryKind, body: Body, days: Days, more: Problem[] = []): EntryInput {
   const fields = Object.fromEntries(kind.fields.map((field) => [field.name, schemaOf(field)]))
   const schema = z.object({...fields, validFrom: dayOf(kind.from), validTo: dayOf(kind.to)})
-  const given: Record<string, string | number | null> = readForm(
+  const input: Record<string, string | number | null> = readForm(
     alsoBetween(schema, (values) => problemsBetween(kind, values, days)),
     body,
     more,
   )
-  const {validFrom, validTo, ...details} = given
+  const {validFrom, validTo, ...details} = input
   return {validFrom: validFrom as Day | null, validTo: validTo as Day | null, details: tidy(kind, details)}
 }
 
-function problemsBetween(kind: EntryKind, given: Record<string, unknown>, {birthDate, today}: Days): Problem[] {
+function problemsBetween(kind: EntryKind, input: Record<string, unknown>, {birthDate, today}: Days): Problem[] {
   const problems: Problem[] = []
-  const {validFrom, validTo} = given as {validFrom?: Day | null; validTo?: Day | null}
+  const {validFrom, validTo} = input as {validFrom?: Day | null; validTo?: Day | null}
   if (validFrom) {
     if (kind.name !== 'family' && validFrom < birthDate)
       problems.push(problemAt('validFrom', 'official.form.beforeBirth', {day: birthDate}))
@@ -76,10 +76,10 @@ function problemsBetween(kind: EntryKind, given: Record<string, unknown>, {birth
   if (validTo && validFrom && validTo < validFrom) problems.push(problemAt('validTo', 'entry.problem.backward'))
   if (validTo && validTo > addYears(today, yearsAhead))
     problems.push(problemAt('validTo', 'entry.problem.farAhead', {day: validTo}))
-  if (kind.name === 'name') problems.push(...nameProblems(given))
-  if (typeof given.appraisalScore === 'string' && !isScore(given.appraisalScore))
+  if (kind.name === 'name') problems.push(...nameProblems(input))
+  if (typeof input.appraisalScore === 'string' && !isScore(input.appraisalScore))
     problems.push(problemAt('appraisalScore', 'entry.problem.notScore'))
-  if (kind.name === 'belonging' && kind.fields.every(({name}) => name in given && given[name] === null))
+  if (kind.name === 'belonging' && kind.fields.every(({name}) => name in input && input[name] === null))
     problems.push(problemAt('', 'entry.problem.nothingSaid'))
   return problems
 }
@@ -87,21 +87,21 @@ function problemsBetween(kind: EntryKind, given: Record<string, unknown>, {birth
 /** A score out of a hundred with at most two decimals. */
 const isScore = (text: string): boolean => /^(100(\.0{1,2})?|\d{1,2}(\.\d{1,2})?)$/.test(text)
 
-function nameProblems(given: Record<string, unknown>): Problem[] {
+function nameProblems(input: Record<string, unknown>): Problem[] {
   const problems: Problem[] = []
   for (const field of ['formerTitle', 'newTitle'])
-    if (typeof given[field] === 'string') {
-      const read = readTitle(given[field])
+    if (typeof input[field] === 'string') {
+      const read = readTitle(input[field])
       if (!read.ok) problems.push({field, message: read.problem})
     }
   for (const field of ['formerFirstName', 'formerSurname', 'newFirstName', 'newSurname'])
-    if (typeof given[field] === 'string') {
-      const read = readPersonName(given[field])
+    if (typeof input[field] === 'string') {
+      const read = readPersonName(input[field])
       if (!read.ok) problems.push({field, message: read.problem})
     }
   const parts = ['Title', 'FirstName', 'Surname']
   const isSame = parts.every(
-    (part) => given[`new${part}`] !== undefined && given[`new${part}`] === given[`former${part}`],
+    (part) => input[`new${part}`] !== undefined && input[`new${part}`] === input[`former${part}`],
   )
   if (isSame) problems.push(problemAt('newFirstName', 'entry.problem.sameName'))
   return problems

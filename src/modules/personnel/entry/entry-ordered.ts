@@ -3,7 +3,7 @@ import {type Ability, can, type Reader} from '#core'
 import {conflict, invalid} from '#lib'
 import {orderedEntryIds} from './entry.store.ts'
 import type {Entry} from './entry.ts'
-import type {EntryGiven} from './entry-form.ts'
+import type {EntryInput} from './entry-form.ts'
 import type {EntryKind} from './entry-kind.ts'
 
 export type EntryVerb = 'correction' | 'end' | 'removal'
@@ -24,7 +24,7 @@ export async function requireByHand(db: Reader, ability: Ability, {kind, row, en
 }
 
 /** @throws Refusal invalid at each field that differs from what the order wrote */
-export function requireAsOrdered(kind: EntryKind, before: Entry, after: EntryGiven): void {
+export function requireAsOrdered(kind: EntryKind, before: Entry, after: EntryInput): void {
   const days = (['validFrom', 'validTo'] as const).filter((name) => before[name] !== after[name])
   const fields = Object.keys(after.details).filter(
     (name) => !kind.besideOrder?.includes(name) && (before.details[name] ?? null) !== after.details[name],

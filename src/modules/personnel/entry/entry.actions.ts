@@ -11,7 +11,7 @@ import {entriesOf, entryHolding, insertEntry, supersedeEntry} from './entry.stor
 import type {Entry} from './entry.ts'
 import {entryEvent, fieldsOfEntry} from './entry-event.ts'
 import {attachAll} from './entry-files.ts'
-import {type Body, type EntryGiven, readEntry} from './entry-form.ts'
+import {type Body, type EntryInput, readEntry} from './entry-form.ts'
 import type {EntryKind} from './entry-kind.ts'
 import {requireAsOrdered, requireByHand} from './entry-ordered.ts'
 import {formerName, nameOn, namesSought} from './name-borne.ts'
@@ -51,9 +51,9 @@ export async function recordEntry(tx: Tx, place: Place, {body, uploads, keys}: S
   const row = await kept(tx, place)
   const {kind} = place
   if (kind.of && row.personnelType !== kind.of) throw conflict(`entry.problem.notOf.${kind.name}`)
-  const given = readEntry(kind, body, {birthDate: row.birthDate, today: tx.today})
-  await requireNoOverlap(tx, place, given, null)
-  const entry = said(tx, place, given, {deed: 'added', reason: null, version: 1, entryId: newId()})
+  const input = readEntry(kind, body, {birthDate: row.birthDate, today: tx.today})
+  await requireNoOverlap(tx, place, input, null)
+  const entry = said(tx, place, input, {deed: 'added', reason: null, version: 1, entryId: newId()})
   await insertEntry(tx.db, entry)
   tx.record({...entryEvent('recorded', entry, row.unitId), after: fieldsOfEntry(entry)})
   await attachAll(tx, keys, kind, entry, row, uploads)
@@ -70,12 +70,12 @@ export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: 
   const isOrdered = await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
   const asked = reasoned.safeParse({...sent.body})
   const problems: Problem[] = asked.success ? [] : reasonProblems(sent.body)
-  const given = readEntry(kind, sent.body, {birthDate: row.birthDate, today: tx.today}, problems)
+  const input = readEntry(kind, sent.body, {birthDate: row.birthDate, today: tx.today}, problems)
   const {version, reason} = readForm(reasoned, sent.body)
   const before = await holding(tx, place, entryId, version)
-  if (isOrdered) requireAsOrdered(kind, before, given)
-  await requireNoOverlap(tx, place, given, entryId)
-  const after = said(tx, place, given, {deed: 'corrected', reason, version: before.version + 1, entryId})
+  if (isOrdered) requireAsOrdered(kind, before, input)
+  await requireNoOverlap(tx, place, input, entryId)
+  const after = said(tx, place, input, {deed: 'corrected', reason, version: before.version + 1, entryId})
   const isSame = JSON.stringify(fieldsOfEntry(before)) === JSON.stringify(fieldsOfEntry(after))
   if (isSame && sent.uploads.length === 0) throw invalid([{field: '', message: {key: 'official.form.nothingChanged'}}])
   if (!isSame) await replace(tx, before, after)
@@ -103,9 +103,9 @@ export async function endEntry(tx: Tx, place: Place, entryId: string, body: Body
   const {validTo, version, reason} = readForm(ending, body)
   const before = await holding(tx, place, entryId, version)
   if (validTo < (before.validFrom ?? row.birthDate)) throw invalidField('validTo', 'entry.problem.backward')
-  const given = {validFrom: before.validFrom, validTo, details: before.details}
-  await requireNoOverlap(tx, place, given, entryId)
-  const after = said(tx, place, given, {deed: 'ended', reason, version: before.version + 1, entryId})
+  const input = {validFrom: before.validFrom, validTo, details: before.details}
+  await requireNoOverlap(tx, place, input, entryId)
+  const after = said(tx, place, input, {deed: 'ended', reason, version: before.version + 1, entryId})
   await replace(tx, before, after)
   tx.record({
     ...entryEvent('ended', after, row.unitId),
@@ -145,11 +145,11 @@ async function replace(tx: Tx, before: Entry, after: Entry): Promise<void> {
 
 type Saying = Pick<Entry, 'deed' | 'reason' | 'version' | 'entryId'>
 
-const said = (tx: Tx, {officialId, kind}: Place, given: EntryGiven, saying: Saying): Entry => ({
+const said = (tx: Tx, {officialId, kind}: Place, input: EntryInput, saying: Saying): Entry => ({
   id: newId(),
   officialId,
   kind: kind.name,
-  ...given,
+  ...input,
   ...saying,
   recordedAt: tx.now,
   recordedByName: tx.actor.name,
@@ -159,15 +159,15 @@ const said = (tx: Tx, {officialId, kind}: Place, given: EntryGiven, saying: Sayi
 })
 
 /** Contracts must not overlap. @throws Refusal invalid at `validFrom` */
-async function requireNoOverlap(tx: Tx, {officialId, kind}: Place, given: EntryGiven, but: string | null) {
+async function requireNoOverlap(tx: Tx, {officialId, kind}: Place, input: EntryInput, but: string | null) {
   if (!kind.exclusive) return
   const others = await entriesOf(tx.db, officialId, [kind.name])
   const other = others.find(
     ({entryId, supersededAt, validFrom, validTo}) =>
       supersededAt === null &&
       entryId !== but &&
-      (validFrom ?? '') <= (given.validTo ?? '9') &&
-      (validTo ?? '9') >= (given.validFrom ?? ''),
+      (validFrom ?? '') <= (input.validTo ?? '9') &&
+      (validTo ?? '9') >= (input.validFrom ?? ''),
   )
   if (other)
     throw invalidField('validFrom', 'entry.problem.overlaps', {from: other.validFrom ?? '', to: other.validTo ?? ''})

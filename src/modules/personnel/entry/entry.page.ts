@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import type {ShownFile} from '#services/files'
 import {type Day, formatBaht, formatDay, fullName, titles} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {type Asks, asFor} from '../asks.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -149,10 +149,10 @@ export const entryFields = (kind: EntryKind, t: Translate): FieldDefinition[] =>
 const fieldsOf = (kind: EntryKind, t: Translate): FieldDefinition[] => [...entryFields(kind, t), paper]
 
 /** `asks`: the official's own request, if this form answers it. */
-type FormRead = {row: OfficialRow; kind: EntryKind; given: Given; t: Translate; asks?: Asks | null}
+type FormRead = {row: OfficialRow; kind: EntryKind; formState: FormState; t: Translate; asks?: Asks | null}
 
 /** `values`: first values that are known, such as the present name. */
-export const newEntryForm = ({row, kind, given, t, asks = null}: FormRead, values: Record<string, string>) =>
+export const newEntryForm = ({row, kind, formState, t, asks = null}: FormRead, values: Record<string, string>) =>
   formPage(
     asFor(asks, {
       title: t(`entry.kind.${kind.name}.add`),
@@ -163,14 +163,14 @@ export const newEntryForm = ({row, kind, given, t, asks = null}: FormRead, value
       back: officialPath(row.id),
     }),
     fieldsOf(kind, t),
-    given,
+    formState,
     t,
     {...values, ...asks?.values},
   )
 
 /** The form to correct an entry, end it, or remove it as never true. Each asks for a reason. */
 export function entryVerbForm(
-  {row, kind, given, t, asks = null}: FormRead,
+  {row, kind, formState, t, asks = null}: FormRead,
   entry: Entry,
   verb: EntryVerb,
   words: Words,
@@ -195,9 +195,9 @@ export function entryVerbForm(
       ...(verb === 'removal' ? {grave: true as const} : {}),
     }),
     fields[verb],
-    given,
+    formState,
     t,
-    given.values === null ? {...stored, ...asks?.values} : stored,
+    formState.values === null ? {...stored, ...asks?.values} : stored,
   )
 }
 

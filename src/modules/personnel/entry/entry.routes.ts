@@ -1,7 +1,7 @@
 import {type Deps, recordSeen, type Tx, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {noteFileViewed} from '../official/file/index.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -33,7 +33,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/new`,
     action: base,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'recorded', (tx, place, sent) => recordEntry(tx, place, sent)).then((done) => ({
         ...done,
@@ -48,7 +48,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   for (const [verb, act] of Object.entries(verbs) as [EntryVerb, Act][])
     formRoute(router, {
       path: `${base}/:entry/${verb}`,
-      show: (ctx, given) => showVerb(ctx, deps, verb, given),
+      show: (ctx, formState) => showVerb(ctx, deps, verb, formState),
       submit: (ctx) => change(ctx, deps, verb, act),
     })
 }
@@ -80,13 +80,13 @@ async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'personnel/entry/index', entriesPage(read, wordsOf(ctx)))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {row, kind} = await placeOf(ctx, deps)
   requireKeep(ctx.state.caller, kind, row)
-  if (given.values === null && kind.of && kind.of !== row.personnelType) throw notFound()
+  if (formState.values === null && kind.of && kind.of !== row.personnelType) throw notFound()
   const known = kind.name === 'name' ? nameKnown(row) : {}
   const asks = await asksOf(ctx, deps, row.id)
-  show(ctx, deps, 'form', newEntryForm({row, kind, given, t: wordsFor(ctx), asks}, known), given.status)
+  show(ctx, deps, 'form', newEntryForm({row, kind, formState, t: wordsFor(ctx), asks}, known), formState.status)
 }
 
 /** The form begins with the present name, because most people change only their surname. */
@@ -98,7 +98,7 @@ const nameKnown = ({title, firstName, surname}: OfficialRow): Record<string, str
   newFirstName: firstName,
 })
 
-async function showVerb(ctx: Ctx, deps: Deps, verb: EntryVerb, given: Given): Promise<void> {
+async function showVerb(ctx: Ctx, deps: Deps, verb: EntryVerb, formState: FormState): Promise<void> {
   const {row, kind} = await placeOf(ctx, deps)
   requireKeep(ctx.state.caller, kind, row)
   const entry = await entryHolding(deps.db, row.id, kind.name, String(ctx.params.entry))
@@ -106,8 +106,8 @@ async function showVerb(ctx: Ctx, deps: Deps, verb: EntryVerb, given: Given): Pr
   await requireByHand(deps.db, ctx.state.caller.ability, {kind, row, entryId: entry.entryId, verb})
   const words = wordsOf(ctx)
   const asks = await asksOf(ctx, deps, row.id)
-  const page = entryVerbForm({row, kind, given, t: words.t, asks}, entry, verb, words)
-  show(ctx, deps, 'form', page, given.status)
+  const page = entryVerbForm({row, kind, formState, t: words.t, asks}, entry, verb, words)
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 type Place = {officialId: string; kind: EntryKind}

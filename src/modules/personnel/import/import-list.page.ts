@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {tableField} from '#services/imports'
-import {formModel, type Given} from '#web'
+import {type FormState, formModel} from '#web'
 import {columns, headingOf} from '../workbook/columns.ts'
 import {stateBadge} from './import.page.ts'
 import {importPath, importsPath} from './import.ts'
@@ -17,11 +17,11 @@ export type ImportsSeen = {
   more: boolean
   mayUpload: boolean
   keptDays: number
-  given: Given
+  formState: FormState
   t: Translate
 }
 
-export function importsPage({imports, before, more, mayUpload, keptDays, given, t}: ImportsSeen) {
+export function importsPage({imports, before, more, mayUpload, keptDays, formState, t}: ImportsSeen) {
   const title = t('import.title')
   const next = more ? `${importsPath}?before=${imports.at(-1)?.row.id}` : null
   return {
@@ -31,7 +31,7 @@ export function importsPage({imports, before, more, mayUpload, keptDays, given, 
       {label: title, href: null},
     ],
     can: {upload: mayUpload},
-    form: uploadForm(given, t),
+    form: uploadForm(formState, t),
     kept: t('import.upload.kept', {days: keptDays}),
     guide: guideOf(t),
     example: `${importsPath}/example.xlsx`,
@@ -43,14 +43,14 @@ export function importsPage({imports, before, more, mayUpload, keptDays, given, 
   }
 }
 
-const uploadForm = (given: Given, t: Translate) =>
+const uploadForm = (formState: FormState, t: Translate) =>
   formModel(
     {
       fields: [tableField('import.upload.file')],
       submission: newId(),
     },
     {},
-    given.refused ? [{field: '', message: given.refused}, ...given.problems] : given.problems,
+    formState.refused ? [{field: '', message: formState.refused}, ...formState.problems] : formState.problems,
     t,
   )
 

@@ -61,7 +61,7 @@ function firstView({created, changed, refused}: ImportTable): View {
 
 function readFilter(row: ImportTable, query: Query): RowFilter {
   const text = (name: string) => (typeof query[name] === 'string' ? query[name] : '')
-  const number = (given: string) => (/^\d{1,9}$/.test(given) ? Number(given) : 0)
+  const number = (input: string) => (/^\d{1,9}$/.test(input) ? Number(input) : 0)
   const sought = number(plainNumber(text('q')))
   return {
     // a row that is looked for by its number may have any outcome

@@ -4,7 +4,17 @@ import {timelineFor} from '#services/history'
 import {keptTable, readingPanel, receiveTable, refusedWorkbook, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
 import {readSetting} from '#services/settings'
-import {actionRoute, type Ctx, callerOf, formRoute, type Given, type Routes, sendWorkbook, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type FormState,
+  formRoute,
+  type Routes,
+  sendWorkbook,
+  show,
+  wordsFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {cellsOfRows} from '../workbook/cells-of-rows.ts'
 import {openFileName, planImport, removeImport} from './import.actions.ts'
@@ -26,7 +36,7 @@ const pageSize = 20
 export function importRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: importsPath,
-    show: (ctx, given) => listImports(ctx, deps, given),
+    show: (ctx, formState) => listImports(ctx, deps, formState),
     submit: (ctx) => receiveTable(ctx, deps, 'officials'),
   })
   router.get(`${importsPath}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
@@ -49,7 +59,7 @@ export function importRoutes(router: Routes, deps: Deps): void {
 
 const seenIn = (ctx: Ctx) => ({id: String(ctx.params.id), ...readForm(seenVersion, ctx.state.body)})
 
-async function listImports(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function listImports(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const mayUpload = canSome(ability, 'create', 'Official')
   if (!mayUpload && !canSome(ability, 'read', 'Import')) throw forbidden()
@@ -58,8 +68,8 @@ async function listImports(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const imports = rows.slice(0, pageSize).map((row) => ({row, fileName: openFileName(deps.keys, row)}))
   const keptDays = await readSetting(deps.db, 'imports.keptDays', deps.clock.today())
   const t = wordsFor(ctx)
-  const model = importsPage({imports, before, more: rows.length > pageSize, mayUpload, keptDays, given, t})
-  show(ctx, deps, 'personnel/import/index', model, given.status)
+  const model = importsPage({imports, before, more: rows.length > pageSize, mayUpload, keptDays, formState, t})
+  show(ctx, deps, 'personnel/import/index', model, formState.status)
 }
 
 async function load(ctx: Ctx, deps: Deps): Promise<ImportTable> {

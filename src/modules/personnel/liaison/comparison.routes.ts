@@ -9,9 +9,9 @@ import {
   callerOf,
   confirmButton,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   listPage,
   queryOf,
   type Routes,
@@ -46,7 +46,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   router.get(comparisonsPath, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: `${comparisonsPath}/new`,
-    show: async (ctx, given) => showSend(ctx, deps, given),
+    show: async (ctx, formState) => showSend(ctx, deps, formState),
     submit: (ctx) => {
       const noFile = ctx.state.uploads.length > 0 ? [] : [{field: 'file', message: {key: 'table.problem.noFile'}}]
       return receiveTable(allowed(ctx), deps, 'comparison', readForm(sending, ctx.state.body, noFile))
@@ -54,12 +54,12 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${comparisonsPath}/:id`,
-    show: (ctx, given) => showOne(ctx, deps, given),
+    show: (ctx, formState) => showOne(ctx, deps, formState),
     submit: async (ctx) => {
       const {id} = await comparisonOf(ctx, deps)
-      const [given, {about}] = [readTicks(decision, ctx.state.body), askedOf(ctx)]
-      const count = await transact(deps, callerOf(ctx), (tx) => decide(tx, deps.keys, id, about, given))
-      return {location: viewPath(id, 'open', about), said: {key: `comparison.said.${given.right}`, values: {count}}}
+      const [input, {about}] = [readTicks(decision, ctx.state.body), askedOf(ctx)]
+      const count = await transact(deps, callerOf(ctx), (tx) => decide(tx, deps.keys, id, about, input))
+      return {location: viewPath(id, 'open', about), said: {key: `comparison.said.${input.right}`, values: {count}}}
     },
   })
   actionRoute(router, `${comparisonsPath}/:id/removal`, async (ctx) => {
@@ -115,7 +115,7 @@ const radios = (name: string, values: readonly string[], label: (value: string) 
   options: values.map((value) => ({value, label: label(value)})),
 })
 
-function showSend(ctx: Ctx, deps: Deps, given: Given): void {
+function showSend(ctx: Ctx, deps: Deps, formState: FormState): void {
   const t = wordsFor(allowed(ctx))
   const place = {
     title: t('comparison.add'),
@@ -130,7 +130,7 @@ function showSend(ctx: Ctx, deps: Deps, given: Given): void {
     radios('covers', coverings, (each) => t(`comparison.covers.${each}`)),
     tableField('listed.file', mostCompared),
   ]
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {covers: 'named'}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, {covers: 'named'}), formState.status)
 }
 
 const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
@@ -144,7 +144,7 @@ function askedOf(ctx: Ctx) {
 const viewPath = (id: string, state: string, about: string | null = null) =>
   `${comparisonPath(id)}?view=${state}${about ? `&about=${about}` : ''}`
 
-const decisionFields = (system: string, form: Given, t: Translate): FieldDefinition[] => [
+const decisionFields = (system: string, form: FormState, t: Translate): FieldDefinition[] => [
   radios('right', ['ours', 'theirs'], (each) => t(`comparison.right.${each}`, {system})),
   {name: 'since', kind: 'date', label: 'comparison.field.since', help: 'comparison.sinceHelp', optional: true},
   ...confirmationFields(form),
@@ -157,7 +157,7 @@ const unreadCallout = (id: string, t: Translate) => ({
   items: [{text: t('comparison.seeUnread'), href: viewPath(id, 'unread')}],
 })
 
-async function showOne(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showOne(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {id, system, fileName, people, alike, compared, covers} = await comparisonOf(ctx, deps)
   const [{ability, actor}, t, before] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx)]
   const {state, about} = askedOf(ctx)
@@ -207,7 +207,7 @@ async function showOne(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       ...(isSettled ? ['by'] : []),
     ].map((each) => `comparison.field.${each}`),
     none: t('comparison.noRows'),
-    act: state === 'open' ? {verb: t('comparison.decide'), total, fields: decisionFields(system, given, t)} : null,
+    act: state === 'open' ? {verb: t('comparison.decide'), total, fields: decisionFields(system, formState, t)} : null,
     unread: state === 'open' && among('unread', null).length > 0 ? unreadCallout(id, t) : null,
     reading: readingPanel(ctx, await sentOf(deps, id), isUntouched),
     removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,
@@ -219,5 +219,5 @@ async function showOne(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     const by = isSettled ? [byWhom(row.settledByName, row.settledOn, t)] : []
     return {...who, ...(isOwn && {id: null, under: t('liaison.own')}), cells: [...cells, ...by]}
   })
-  show(ctx, deps, 'personnel/liaison/comparison', tickPage(place, items, before, given, t), given.status)
+  show(ctx, deps, 'personnel/liaison/comparison', tickPage(place, items, before, formState, t), formState.status)
 }

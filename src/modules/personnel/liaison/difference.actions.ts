@@ -35,14 +35,14 @@ export const mostCorrected = 200
  * All or nothing, and nobody decides of himself. `since`: the day on which post, pay or status changed; without it the
  * file was mistaken. @returns how many @throws Refusal not-found, conflict, invalid
  */
-export async function decide(tx: Tx, keys: Keys, id: string, about: string | null, given: Decision) {
+export async function decide(tx: Tx, keys: Keys, id: string, about: string | null, input: Decision) {
   const comparison = await comparisons.held(tx, id, 'keep', null)
   const which: Which = {comparisonId: id, state: 'open', ...(about && {about})}
   const open = await differencesFor(tx.db, tx.ability, which).execute()
   const others = open.filter(({officialId}) => officialId === null || officialId !== tx.actor.officialId)
-  const rows = tickedAmong(others, given.ticks)
-  if (given.right === 'theirs') await takeTheirs(tx, keys, rows, given, comparison)
-  await move(tx, rows, given.right === 'theirs' ? 'corrected' : 'toKey')
+  const rows = tickedAmong(others, input.ticks)
+  if (input.right === 'theirs') await takeTheirs(tx, keys, rows, input, comparison)
+  await move(tx, rows, input.right === 'theirs' ? 'corrected' : 'toKey')
   return rows.length
 }
 

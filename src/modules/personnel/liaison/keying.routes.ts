@@ -5,8 +5,8 @@ import {formatDay, fullName} from '#thai'
 import {
   type Ctx,
   callerOf,
+  type FormState,
   formRoute,
-  type Given,
   nothingElse,
   queryOf,
   type Routes,
@@ -38,7 +38,7 @@ const views = ['toKey', 'keyed'] as const
 const viewOf = (ctx: Ctx): (typeof views)[number] => (queryOf(ctx).view === 'keyed' ? 'keyed' : 'toKey')
 
 export function keyingRoutes(router: Routes, deps: Deps): void {
-  type Show = (ctx: Ctx, deps: Deps, given: Given) => Promise<void>
+  type Show = (ctx: Ctx, deps: Deps, formState: FormState) => Promise<void>
   type Act = (tx: Tx, ticks: Ticks, ctx: Ctx) => Promise<number>
   function list<S extends Subject>(path: string, [action, subject]: [Action<S>, S], page: Show, act: Act) {
     function allowed(ctx: Ctx): Ctx {
@@ -47,7 +47,7 @@ export function keyingRoutes(router: Routes, deps: Deps): void {
     }
     formRoute(router, {
       path,
-      show: (ctx, given) => page(allowed(ctx), deps, given),
+      show: (ctx, formState) => page(allowed(ctx), deps, formState),
       async submit(ctx) {
         const {ticks} = readTicks(nothingElse, allowed(ctx).state.body)
         const count = await transact(deps, callerOf(ctx), (tx) => act(tx, ticks, ctx))
@@ -86,7 +86,7 @@ function inSection(ctx: Ctx, address: string, total: number, t: Translate) {
   return {...section, ...place, tabs: [{label: tabsLabel, tabs}, ...place.tabs]}
 }
 
-async function showOrders(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showOrders(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{ability}, t, before, view] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
   const open = view === 'toKey' ? await ordersToKey(deps.db, ability) : null
   const rows =
@@ -110,7 +110,7 @@ async function showOrders(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       formatDay(order.effectiveOn, ctx.state.lang, 'short'),
     ],
   }))
-  show(ctx, deps, 'ticks', tickPage(place, items, before, given, t), given.status)
+  show(ctx, deps, 'ticks', tickPage(place, items, before, formState, t), formState.status)
 }
 
 const lineWords = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: Words) =>
@@ -127,7 +127,7 @@ const lineWords = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: 
     .filter(Boolean)
     .join(' · ')
 
-async function showLines(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{ability}, t, before, view] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
   const order = await orders.one(deps.db, ability, String(ctx.params.id))
   if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
@@ -171,10 +171,10 @@ async function showLines(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
       ],
     }
   })
-  show(ctx, deps, 'ticks', tickPage(place, items, before, given, t), given.status)
+  show(ctx, deps, 'ticks', tickPage(place, items, before, formState, t), formState.status)
 }
 
-async function showDifferences(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showDifferences(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{ability}, t, before, state] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
   const rows = await differencesFor(deps.db, ability, {state})
     .limit(ticksShown + 1)
@@ -205,5 +205,5 @@ async function showDifferences(ctx: Ctx, deps: Deps, given: Given): Promise<void
     )
     return {...who, cells: [...cells, systems.get(row.comparisonId) ?? '', byWhom(row.settledByName, row.settledOn, t)]}
   })
-  show(ctx, deps, 'ticks', tickPage(place, items, before, given, t), given.status)
+  show(ctx, deps, 'ticks', tickPage(place, items, before, formState, t), formState.status)
 }

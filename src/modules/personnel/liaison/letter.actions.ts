@@ -59,9 +59,9 @@ export async function keepLetter(
     .where('unitId', '=', unitId)
     .where('id', '!=', id ?? '')
     .execute()
-  const given = readForm(letterInput(row, others, tx.today), body)
-  if (row) await letters.change(tx, row, given)
-  const subjectId = row?.id ?? (await letters.add(tx, 'keep', {...given, unitId}))
+  const input = readForm(letterInput(row, others, tx.today), body)
+  if (row) await letters.change(tx, row, input)
+  const subjectId = row?.id ?? (await letters.add(tx, 'keep', {...input, unitId}))
   await attachAll(tx, uploads, {subject: 'CommissionLetter', subjectId, unitId})
   return subjectId
 }

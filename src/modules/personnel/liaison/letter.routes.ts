@@ -7,10 +7,10 @@ import {type Day, formatDay} from '#thai'
 import {
   type Ctx,
   callerOf,
+  type FormState,
   fieldsIn,
   formPage,
   formRoute,
-  type Given,
   listPage,
   type Routes,
   show,
@@ -47,7 +47,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   const form = (step: Step, act: (tx: Tx, ctx: Ctx) => Promise<string>) =>
     formRoute(router, {
       path: `${step === 'new' ? lettersPath : letterPath(':id')}/${step}`,
-      show: (ctx, given) => showForm(ctx, deps, step, given),
+      show: (ctx, formState) => showForm(ctx, deps, step, formState),
       submit: async (ctx) => ({
         location: await transact(deps, callerOf(ctx), async (tx) => letterPath(await act(tx, ctx))),
         said: {key: 'commissionLetter.said'},
@@ -130,7 +130,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, step: Step, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, step: Step, formState: FormState): Promise<void> {
   const [{ability, actor}, t] = [ctx.state.caller, wordsFor(ctx)]
   if (!canSome(ability, 'keep', 'CommissionLetter')) throw notFound()
   const row = step === 'new' ? null : await letterOf(ctx, deps)
@@ -149,5 +149,5 @@ async function showForm(ctx: Ctx, deps: Deps, step: Step, given: Given): Promise
     ...{number: row.number, title: row.title, datedOn: day(row.datedOn), dueOn: day(row.dueOn), answer: row.answer},
     ...{answeredOn: day(row.answeredOn ?? deps.clock.today()), answerer: row.answerer ?? actor.name},
   }
-  show(ctx, deps, 'form', formPage(place, fields[step], given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields[step], formState, t, values), formState.status)
 }

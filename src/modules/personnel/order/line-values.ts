@@ -9,7 +9,7 @@ export function valuesGiven(line: OrderLineTable, on: Day): Partial<OfficialValu
   const isPosting = kindsOfAction[action].includes('posting')
   // somebody who is seconded keeps his post, but works at another unit
   const keepsPost = !isPosting || action === 'second'
-  const given = {
+  const input = {
     status: statusAfter[action] ?? null,
     salary: action === 'second' ? null : toSalary,
     unitId: isPosting ? toUnitId : null,
@@ -19,5 +19,5 @@ export function valuesGiven(line: OrderLineTable, on: Day): Partial<OfficialValu
     positionLevel: keepsPost ? null : line.toPositionLevel,
     positionSince: keepsPost ? null : on,
   }
-  return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null))
+  return Object.fromEntries(Object.entries(input).filter(([, value]) => value !== null))
 }

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {orderPath, ordersPath} from './order.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -24,7 +24,7 @@ export const field = (
 export function proposeForm(
   order: OrderTable,
   routes: readonly {id: string; label: string}[],
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = orderPath(order.id)
@@ -37,7 +37,7 @@ export function proposeForm(
     field('note', 'textarea', {label: 'order.propose.note', optional: true, max: 2000}),
   ]
   const place = {...words, above: above(t, order), action: `${back}/proposal`, back}
-  return formPage(place, fields, given, t, {route: routes[0]?.id ?? ''})
+  return formPage(place, fields, formState, t, {route: routes[0]?.id ?? ''})
 }
 
 /** The usual answers: the order is dated `today` (as a person types it), and signed by whoever approved it. */
@@ -46,7 +46,7 @@ export type UsualIssue = {today: string; next: string; signature: readonly strin
 export function issueForm(
   order: OrderTable,
   {today, next, signature: [name = '', ...post]}: UsualIssue,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = orderPath(order.id)
@@ -63,7 +63,7 @@ export function issueForm(
     field('signedByPost', 'text', {max: 200}),
   ]
   const place = {...words, above: above(t, order), action: `${back}/issue`, back, version: order.version}
-  return formPage(place, fields, given, t, {
+  return formPage(place, fields, formState, t, {
     manner: 'next',
     orderedOn: today,
     signedByName: name.replace(/^\((.*)\)$/, '$1'),
@@ -71,11 +71,11 @@ export function issueForm(
   })
 }
 
-export function scanForm(order: OrderTable, given: Given, t: Translate) {
+export function scanForm(order: OrderTable, formState: FormState, t: Translate) {
   const back = orderPath(order.id)
   const words = {title: t('order.scanForm.title'), lead: t('order.scanForm.lead'), verb: t('order.scanForm.submit')}
   const fields: FieldDefinition[] = [
     field('file', 'file', {label: 'order.scan', accept: acceptedFiles(['pdf', 'jpg', 'png'])}),
   ]
-  return formPage({...words, above: above(t, order), action: `${back}/scans`, back}, fields, given, t)
+  return formPage({...words, above: above(t, order), action: `${back}/scans`, back}, fields, formState, t)
 }

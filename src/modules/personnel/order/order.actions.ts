@@ -38,13 +38,13 @@ export async function proposeOrder(
   tx: Tx,
   deps: Deps,
   id: string,
-  given: {route: string | null; note: string | null},
+  input: {route: string | null; note: string | null},
 ): Promise<string> {
   const order = await draftOf(tx, id)
   if (order.origin !== 'own') throw conflict('order.problem.notOwn')
   await assertSound(tx, order)
   await orders.update(tx, order, {state: 'proposed'})
-  const decisionId = await propose(tx, deps, {matter: orderMatter, subjectId: id, ...given})
+  const decisionId = await propose(tx, deps, {matter: orderMatter, subjectId: id, ...input})
   orders.tell(tx, order, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -60,14 +60,14 @@ export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void
 }
 
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
-export async function issueOrder(tx: Tx, deps: Deps, id: string, given: Issue): Promise<void> {
+export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Issue): Promise<void> {
   const order = await orders.held(tx, id, 'draft', null)
-  if (order.state !== 'approved' || order.version !== given.version) throw conflict('order.problem.notApproved')
-  if (given.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
+  if (order.state !== 'approved' || order.version !== input.version) throw conflict('order.problem.notApproved')
+  if (input.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   await assertSound(tx, order)
-  const {manner, reason, orderedOn, signedByName, signedByPost} = given
-  const number = Number(given.number)
-  if (manner !== 'next' && (given.number === null || !Number.isInteger(number) || number < 1))
+  const {manner, reason, orderedOn, signedByName, signedByPost} = input
+  const number = Number(input.number)
+  if (manner !== 'next' && (input.number === null || !Number.isInteger(number) || number < 1))
     throw invalidField('number', 'form.numberUnreadable')
   if (manner === 'back-filled' && reason === null) throw invalidField('reason', 'form.required')
   const approvedOn = await approvalDay(tx.db, order.decisionId)

@@ -9,8 +9,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -34,26 +34,26 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: one,
     action: `${one}/enforcement`,
-    show: (ctx, given) => showOrder(ctx, deps, given),
+    show: (ctx, formState) => showOrder(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'issued', (tx, id) => enforceRecorded(tx, id, readForm(orderStep, ctx.state.body))),
   })
   router.get(`${one}/print`, (ctx) => printOrder(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) =>
-      showOwn(ctx, deps, given, (order) => proposeForm(order, orderPaper.routes, given, wordsFor(ctx))),
+    show: (ctx, formState) =>
+      showOwn(ctx, deps, formState, (order) => proposeForm(order, orderPaper.routes, formState, wordsFor(ctx))),
     submit: (ctx) => submitProposal(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/issue`,
-    show: (ctx, given) => showIssue(ctx, deps, given),
+    show: (ctx, formState) => showIssue(ctx, deps, formState),
     submit: (ctx) => change(ctx, deps, 'issued', (tx, id) => issueOrder(tx, deps, id, readForm(issue, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/scans/new`,
     action: `${one}/scans`,
-    show: (ctx, given) => showOwn(ctx, deps, given, (order) => scanForm(order, given, wordsFor(ctx))),
+    show: (ctx, formState) => showOwn(ctx, deps, formState, (order) => scanForm(order, formState, wordsFor(ctx))),
     submit: (ctx) => attachScan(ctx, deps),
   })
 }
@@ -74,7 +74,7 @@ export async function orderOf(ctx: Ctx, deps: Deps): Promise<OrderTable> {
 }
 
 /** `refused`: why a recorded order was not put in force. The problems of its lines are on the page anyway. */
-async function showOrder(ctx: Ctx, deps: Deps, {refused, status}: Given): Promise<void> {
+async function showOrder(ctx: Ctx, deps: Deps, {refused, status}: FormState): Promise<void> {
   const order = await orderOf(ctx, deps)
   const {caller, lang} = ctx.state
   const page = await orderShown(deps, caller, order, queryOf(ctx), lang)
@@ -114,17 +114,17 @@ export async function draftSeen(ctx: Ctx, deps: Deps): Promise<OrderTable> {
 
 type OwnForm = (order: OrderTable) => ReturnType<typeof proposeForm>
 
-async function showOwn(ctx: Ctx, deps: Deps, given: Given, form: OwnForm): Promise<void> {
-  show(ctx, deps, 'form', form(await drafted(ctx, deps)), given.status)
+async function showOwn(ctx: Ctx, deps: Deps, formState: FormState, form: OwnForm): Promise<void> {
+  show(ctx, deps, 'form', form(await drafted(ctx, deps)), formState.status)
 }
 
-async function showIssue(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showIssue(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const order = await drafted(ctx, deps)
   const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
   const signature = order.decisionId === null ? [] : await approvingSignature(deps.db, order.decisionId)
   const year = registerYear(deps.clock.today())
   const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
-  show(ctx, deps, 'form', issueForm(order, {today, next, signature}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', issueForm(order, {today, next, signature}, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -17,11 +17,11 @@ type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown
  */
 export function orderBehind({field, before, after}: ValueChange, lines: readonly AppliedLine[]): AppliedLine | null {
   for (const line of lines) {
-    const given = valuesGiven(line, line.effectiveOn)[field]
-    if (given === undefined) continue
-    if (given === before) return line
+    const input = valuesGiven(line, line.effectiveOn)[field]
+    if (input === undefined) continue
+    if (input === before) return line
     if (line.action !== 'second') return null
-    if (given === after) return line
+    if (input === after) return line
   }
   return null
 }

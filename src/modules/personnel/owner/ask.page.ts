@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {entryFields, storedValues as storedEntry} from '../entry/entry.page.ts'
 import {type Entry, entriesOn} from '../entry/entry.ts'
 import {paperKinds} from '../entry/entry-files.ts'
@@ -75,9 +75,9 @@ const fileFields = (t: Translate): FieldDefinition[] =>
     .flatMap(({fields}) => fields)
     .filter(({name}) => (askableFields as readonly string[]).includes(name))
 
-type Asking = {row: OfficialRow; about: string; entry: Entry | null; given: Given}
+type Asking = {row: OfficialRow; about: string; entry: Entry | null; formState: FormState}
 
-export function askForm({row, about, entry, given}: Asking, words: Words) {
+export function askForm({row, about, entry, formState}: Asking, words: Words) {
   const {t} = words
   const kind = entryKind(about)
   const path = `${base(row)}/${about}${entry ? `/${entry.entryId}` : ''}`
@@ -92,7 +92,7 @@ export function askForm({row, about, entry, given}: Asking, words: Words) {
       back: `${base(row)}/new`,
     },
     [...(kind ? entryFields(kind, t) : fileFields(t)), request, evidence],
-    given,
+    formState,
     t,
     stoodOf(row, about, entry, words),
   )

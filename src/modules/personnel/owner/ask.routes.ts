@@ -1,6 +1,6 @@
 import {can, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {withEducation} from '../entry/education.ts'
 import {entriesOf, entryHolding} from '../entry/entry.store.ts'
 import {entryKind, entryKinds} from '../entry/entry-kind.ts'
@@ -19,7 +19,7 @@ export function askRoutes(router: Routes, deps: Deps): void {
   for (const path of [`${base}/:about`, `${base}/:about/:entry`])
     formRoute(router, {
       path,
-      show: (ctx, given) => showForm(ctx, deps, given),
+      show: (ctx, formState) => showForm(ctx, deps, formState),
       submit: async (ctx) => {
         const {row, about, entry} = await askedAbout(ctx, deps)
         const stood = stoodOf(row, about, entry, wordsOf(ctx))
@@ -69,7 +69,7 @@ async function showParts(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'personnel/owner/ask', askPage(row, entries, deps.clock.today(), wordsOf(ctx)))
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const asking = await askedAbout(ctx, deps)
-  show(ctx, deps, 'form', askForm({...asking, given}, wordsOf(ctx)), given.status)
+  show(ctx, deps, 'form', askForm({...asking, formState}, wordsOf(ctx)), formState.status)
 }

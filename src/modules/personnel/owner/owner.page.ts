@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {fullName} from '#thai'
-import {confirmButton, formPage, type Given, type Panel} from '#web'
+import {confirmButton, type FormState, formPage, type Panel} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {aboutWords, labelOf, valueWords} from './ask.page.ts'
@@ -104,7 +104,7 @@ export const requestsPage = (items: Items, t: Translate) => ({
   empty: {why: t('entry.owner.noRequests'), todo: null, action: null},
 })
 
-export const answerForm = (row: RequestRow, given: Given, t: Translate) =>
+export const answerForm = (row: RequestRow, formState: FormState, t: Translate) =>
   formPage(
     {
       title: t('entry.owner.answerTitle', {name: fullName(row)}),
@@ -124,6 +124,6 @@ export const answerForm = (row: RequestRow, given: Given, t: Translate) =>
       },
       {name: 'answer', kind: 'textarea', label: 'entry.owner.answer', help: 'entry.owner.answerHelp', max: 4000},
     ],
-    given,
+    formState,
     t,
   )

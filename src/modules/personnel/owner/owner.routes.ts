@@ -2,7 +2,7 @@ import {can, canSome, type Deps, recordSeen, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
-import {actionRoute, type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {answersRead, countUnread} from '../asked.store.ts'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
 import {entriesHeld} from '../entry/entry.store.ts'
@@ -32,7 +32,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
   router.get(requestsPath, (ctx) => showInbox(ctx as Ctx, deps))
   formRoute(router, {
     path: `${requestsPath}/:id/answer`,
-    show: (ctx, given) => showAnswer(ctx, deps, given),
+    show: (ctx, formState) => showAnswer(ctx, deps, formState),
     submit: async (ctx) => {
       const {id} = await requestOf(ctx, deps)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
@@ -115,9 +115,9 @@ async function requestOf(ctx: Ctx, deps: Deps): Promise<RequestRow> {
   return row
 }
 
-async function showAnswer(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await requestOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'answer', 'CorrectionRequest', {id: row.officialId, unitId: row.unitId}))
     throw forbidden()
-  show(ctx, deps, 'form', answerForm(row, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', answerForm(row, formState, wordsFor(ctx)), formState.status)
 }

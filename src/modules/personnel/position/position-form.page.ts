@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {type Day, formatDay, type Lang} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {personnelTypes} from '../official/official.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {administrations, positionPath, positionsPath} from './position.ts'
@@ -8,7 +8,7 @@ import {positionLevels, positionTypes} from './position-level.ts'
 import type {PositionTable} from './tables.ts'
 
 export type FormContext = {
-  given: Given
+  formState: FormState
   directory: Directory
   mayKeep: (unitId: string) => boolean
   today: Day
@@ -73,7 +73,7 @@ const reason: FieldDefinition = {
 const above = (t: Translate) => ({label: t('position.many'), href: positionsPath})
 
 export function newPositionPage(context: FormContext) {
-  const {given, t} = context
+  const {formState, t} = context
   return formPage(
     {
       title: t('position.verb.new'),
@@ -84,7 +84,7 @@ export function newPositionPage(context: FormContext) {
       back: positionsPath,
     },
     [...fieldsOf(context, null), {...since, optional: true, help: 'position.help.sinceNew'}],
-    given,
+    formState,
     t,
     {kind: personnelTypes[0]},
   )
@@ -101,7 +101,7 @@ const place = (row: PositionTable, verb: string, t: Translate) => ({
 })
 
 export function changePositionPage(context: FormContext, row: PositionTable) {
-  const {given, t} = context
+  const {formState, t} = context
   const manners = (['change', 'correction'] as const).map((value) => ({
     value,
     label: t(`position.manner.${value}`),
@@ -114,15 +114,15 @@ export function changePositionPage(context: FormContext, row: PositionTable) {
     reason,
   ]
   const {id: _id, version: _version, frozen: _frozen, ...values} = row
-  return formPage(place(row, 'change', t), fields, given, t, values as unknown as Given['values'])
+  return formPage(place(row, 'change', t), fields, formState, t, values as unknown as FormState['values'])
 }
 
 /** The form to freeze, release or abolish a post, with a day and a reason. */
 export function dayPage(
-  {given, today, lang, t}: FormContext,
+  {formState, today, lang, t}: FormContext,
   row: PositionTable,
   verb: 'freeze' | 'release' | 'abolition',
 ) {
   const of = {...place(row, verb, t), ...(verb === 'abolition' ? {grave: true as const} : {})}
-  return formPage(of, [since, reason], given, t, {since: formatDay(today, lang, 'numeric')})
+  return formPage(of, [since, reason], formState, t, {since: formatDay(today, lang, 'numeric')})
 }

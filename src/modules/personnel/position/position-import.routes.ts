@@ -7,8 +7,8 @@ import {
   actionRoute,
   type Ctx,
   callerOf,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   sendWorkbook,
@@ -25,7 +25,7 @@ import {positionsExample} from './position-import-example.ts'
 export function positionImportRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: positionImportsPath,
-    show: async (ctx, given) => showSend(ctx, deps, given),
+    show: async (ctx, formState) => showSend(ctx, deps, formState),
     submit: (ctx) => receiveTable(ctx, deps, 'positions'),
   })
   router.get(`${positionImportsPath}/example.xlsx`, async (ctx) => {
@@ -46,9 +46,9 @@ function requireKeep(ctx: Ctx): void {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
 }
 
-function showSend(ctx: Ctx, deps: Deps, given: Given): void {
+function showSend(ctx: Ctx, deps: Deps, formState: FormState): void {
   requireKeep(ctx)
-  show(ctx, deps, 'personnel/listed/send', sendPositionsPage(given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'personnel/listed/send', sendPositionsPage(formState, wordsFor(ctx)), formState.status)
 }
 
 async function showImport(ctx: Ctx, deps: Deps): Promise<void> {

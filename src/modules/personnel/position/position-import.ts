@@ -53,15 +53,15 @@ export const postKey = ({kind, department, number}: {kind: string; department: s
 
 /** A row as the form of a post would send it. Where no type is given, its level may tell. */
 function givenIn({values}: TableRow<PostField>) {
-  const given = {...values, unitId: values.group || values.unitId}
+  const input = {...values, unitId: values.group || values.unitId}
   for (const field of ['levelLow', 'levelHigh'] as const) {
-    const type = positionTypes.find((each) => each === given.positionType) ?? null
+    const type = positionTypes.find((each) => each === input.positionType) ?? null
     const read = readPositionLevel(values[field] ?? '', type)
     if (!read.ok) continue
-    given[field] = read.level
-    given.positionType ||= read.type ?? typeOfLevel(read.level) ?? ''
+    input[field] = read.level
+    input.positionType ||= read.type ?? typeOfLevel(read.level) ?? ''
   }
-  return given
+  return input
 }
 
 /** Separates posts to add from rows with problems. If two rows have the same number, the second is wrong. */

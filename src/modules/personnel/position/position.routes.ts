@@ -7,8 +7,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   isFetched,
   queryOf,
   type Routes,
@@ -46,7 +46,7 @@ export function positionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${positionsPath}/new`,
     action: positionsPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showPosition(ctx as Ctx, deps))
@@ -122,16 +122,16 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'personnel/position/show', model)
 }
 
-async function contextOf(ctx: Ctx, deps: Deps, given: Given): Promise<FormContext> {
+async function contextOf(ctx: Ctx, deps: Deps, formState: FormState): Promise<FormContext> {
   const {caller, lang} = ctx.state
   const directory = await directoryFor(deps.db, caller.ability)
   const mayKeep = (unitId: string) => can(caller.ability, 'keep', 'Position', {unitId})
-  return {given, directory, mayKeep, today: deps.clock.today(), lang, t: wordsFor(ctx)}
+  return {formState, directory, mayKeep, today: deps.clock.today(), lang, t: wordsFor(ctx)}
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
-  show(ctx, deps, 'form', newPositionPage(await contextOf(ctx, deps, given)), given.status)
+  show(ctx, deps, 'form', newPositionPage(await contextOf(ctx, deps, formState)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -151,11 +151,11 @@ type Change<S extends z.ZodType> = {
 function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, {verb, schema, act, page}: Change<S>): void {
   formRoute(router, {
     path: `${one}/${verb}`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const row = await positionOf(ctx, deps)
       if (!can(ctx.state.caller.ability, 'keep', 'Position', row)) throw forbidden()
       if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
-      show(ctx, deps, 'form', page(await contextOf(ctx, deps, given), row), given.status)
+      show(ctx, deps, 'form', page(await contextOf(ctx, deps, formState), row), formState.status)
     },
     submit: async (ctx) => {
       const {id} = await positionOf(ctx, deps)

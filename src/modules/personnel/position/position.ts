@@ -52,14 +52,14 @@ const reason = requiredText(255)
  * Types and levels are those of the Civil Service Act 2551, s.45 and s.46. A range goes from the lower to the higher
  * level.
  */
-function levelProblems(given: Partial<z.output<typeof bare>>): Problem[] {
-  const {kind, positionType: type, levelLow: low, levelHigh: high} = given
+function levelProblems(input: Partial<z.output<typeof bare>>): Problem[] {
+  const {kind, positionType: type, levelLow: low, levelHigh: high} = input
   if (kind === undefined || type === undefined) return []
   if (kind !== civilServant)
     return type || low || high ? [problemAt('positionType', 'position.problem.noLevels', {kind})] : []
   if (type === null) return [problemAt('positionType', 'form.choiceRequired')]
   const problems = (['levelLow', 'levelHigh'] as const).flatMap((field) => {
-    const level = given[field]
+    const level = input[field]
     return level && !levelBelongsTo(level, type) ? [problemAt(field, 'position.problem.otherType', {level, type})] : []
   })
   if (problems.length > 0 || !low || !high) return problems
@@ -76,9 +76,9 @@ export const newPosition = alsoBetween(z.object({kind, ...fields, since: optiona
  */
 export const positionChange = alsoBetween(
   z.object({kind, ...fields, manner: choice(['change', 'correction']), since: optionalThaiDate(), reason, version}),
-  (given) => [
-    ...levelProblems(given),
-    ...(given.manner === 'change' && given.since === null ? [problemAt('since', 'form.required')] : []),
+  (input) => [
+    ...levelProblems(input),
+    ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
   ],
 )
 export const positionFreeze = z.object({since: thaiDate(), reason, version})

@@ -44,7 +44,7 @@ export type RetirementFilter = {
 
 /** A year that is not offered is ignored, so the list shows all years. */
 export function readRetirementFilter(query: Query, years: readonly number[]): RetirementFilter {
-  const yearIn = (given: string | undefined) => years.find((year) => String(year) === given)
+  const yearIn = (input: string | undefined) => years.find((year) => String(year) === input)
   const from = yearIn(query.from) ?? years[0] ?? 0
   const to = Math.max(from, yearIn(query.to) ?? years.at(-1) ?? from)
   const only: RetirementFilter['only'] = {}

@@ -1,13 +1,13 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {type Day, formatDay, type Lang} from '#thai'
-import {type FieldDefinition, type FormValues, formModel, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, type FormValues, formModel, type Option} from '#web'
 import {officialsPath} from '../official/official.ts'
 import {positionsPath} from '../position/position.ts'
 import {kindsToOpen, subtreeOf, type Unit, unitsPath} from './unit.ts'
 import {type Directory, inOfficeOrder} from './unit-directory.ts'
 
-export type UnitFormContext = {given: Given; directory: Directory; today: Day; lang: Lang; t: Translate}
+export type UnitFormContext = {formState: FormState; directory: Directory; today: Day; lang: Lang; t: Translate}
 
 const name: FieldDefinition = {name: 'name', kind: 'text', label: 'personnel.unit.name', max: 255}
 const abbreviation: FieldDefinition = {
@@ -51,14 +51,14 @@ const placing = (options: Option[]): FieldDefinition[] => [
 type Form = {title: string; submit: string; action: string; back: string; fields: FieldDefinition[]; values: FormValues}
 
 function page(context: UnitFormContext, unit: Unit | null, form: Form, follows: string[] = []) {
-  const {given, directory, t} = context
-  const theirs = given.detail.theirs as Unit | undefined
+  const {formState, directory, t} = context
+  const theirs = formState.detail.theirs as Unit | undefined
   const version = theirs?.version ?? unit?.version
-  const values = given.values ?? form.values
+  const values = formState.values ?? form.values
   const model = formModel(
     {fields: form.fields, submission: newId(), ...(version === undefined ? {} : {version})},
     values,
-    given.problems,
+    formState.problems,
     t,
   )
   return {
@@ -83,8 +83,8 @@ function page(context: UnitFormContext, unit: Unit | null, form: Form, follows: 
  * After a conflict, shows the other person's version beside what was typed, so that whoever sends the form again has
  * seen both.
  */
-function refusedNotice({given, directory, t}: UnitFormContext, theirs: Unit | undefined) {
-  if (!given.refused) return null
+function refusedNotice({formState, directory, t}: UnitFormContext, theirs: Unit | undefined) {
+  if (!formState.refused) return null
   const said = (label: string, value: string | null) => ({
     text: `${t(label)}${t('layout.colon')}${value ?? '-'}`,
     href: null,
@@ -98,7 +98,7 @@ function refusedNotice({given, directory, t}: UnitFormContext, theirs: Unit | un
         said('personnel.unit.reportsTo', directory.get(theirs.reportsToId ?? '')?.name ?? null),
       ]
     : []
-  return {tone: 'attention', title: null, text: t(given.refused.key, given.refused.values), items}
+  return {tone: 'attention', title: null, text: t(formState.refused.key, formState.refused.values), items}
 }
 
 export function newUnitPage(context: UnitFormContext, parent: Unit | null, provinceId: string) {

@@ -1,7 +1,7 @@
 import type {z} from 'zod'
 import {type Action, can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {closeUnit, moveUnit, openInside, openUnit, renameUnit} from './unit.actions.ts'
 import {allUnits, visibleUnit} from './unit.store.ts'
@@ -16,7 +16,7 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${unitsPath}/new`,
     action: unitsPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   unitImportRoutes(router, deps)
@@ -50,10 +50,10 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function contextOf(ctx: Ctx, deps: Deps, given: Given) {
+async function contextOf(ctx: Ctx, deps: Deps, formState: FormState) {
   const units = await allUnits(deps.db)
   const context: UnitFormContext = {
-    given,
+    formState,
     directory: directoryOf(units),
     today: deps.clock.today(),
     lang: ctx.state.lang,
@@ -62,16 +62,16 @@ async function contextOf(ctx: Ctx, deps: Deps, given: Given) {
   return {context, units}
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'open', 'Unit')) throw forbidden()
-  const {context, units} = await contextOf(ctx, deps, given)
+  const {context, units} = await contextOf(ctx, deps, formState)
   const mine = units.filter((unit) => unit.closedOn === null && can(ability, 'open', 'Unit', unit))
   const [first] = mine
   if (!first) throw forbidden()
-  const parent = mine.find(({id}) => id === ctx.query.parent || id === given.values?.parentId) ?? null
+  const parent = mine.find(({id}) => id === ctx.query.parent || id === formState.values?.parentId) ?? null
   const provinceId = (parent ?? first).provinceId
-  show(ctx, deps, 'personnel/unit/form', newUnitPage(context, parent, provinceId), given.status)
+  show(ctx, deps, 'personnel/unit/form', newUnitPage(context, parent, provinceId), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -91,11 +91,11 @@ type UnitChange<S extends z.ZodType> = {
 function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, change: UnitChange<S>): void {
   formRoute(router, {
     path: `${unitsPath}/:id/${change.resource}`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const unit = await unitFor(ctx, deps, change.action)
-      const {context, units} = await contextOf(ctx, deps, given)
+      const {context, units} = await contextOf(ctx, deps, formState)
       const model = await change.page(context, unit, units)
-      show(ctx, deps, 'personnel/unit/form', model as Parameters<typeof show>[3], given.status)
+      show(ctx, deps, 'personnel/unit/form', model as Parameters<typeof show>[3], formState.status)
     },
     submit: async (ctx) => {
       const id = idOf(ctx)

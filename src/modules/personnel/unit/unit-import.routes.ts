@@ -2,7 +2,7 @@ import {readFile} from 'node:fs/promises'
 import {canSome, type Deps} from '#core'
 import {forbidden, newId} from '#lib'
 import {receiveTable, tableField} from '#services/imports'
-import {type Ctx, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FormState, formModel, formRoute, type Routes, show, wordsFor} from '#web'
 import {shippedUnits, unitsPath} from './unit.ts'
 import {unitKinds} from './unit-kind.ts'
 import {unitsForm} from './unit-table-form.ts'
@@ -12,9 +12,9 @@ export function unitImportRoutes(router: Routes, deps: Deps): void {
   router.get(`${unitsPath}/import/example.csv`, (ctx) => sendExample(ctx as Ctx))
   formRoute(router, {
     path: `${unitsPath}/import`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
-      show(ctx, deps, 'personnel/unit/import', importPage(ctx, given), given.status)
+      show(ctx, deps, 'personnel/unit/import', importPage(ctx, formState), formState.status)
     },
     submit: (ctx) => receiveTable(ctx, deps, 'units'),
   })
@@ -27,7 +27,7 @@ async function sendExample(ctx: Ctx): Promise<void> {
   ctx.body = `\uFEFF${await readFile(shippedUnits, 'utf8')}`
 }
 
-function importPage(ctx: Ctx, given: Given) {
+function importPage(ctx: Ctx, formState: FormState) {
   const t = wordsFor(ctx)
   const title = t('personnel.unit.import.title')
   const fields = [tableField('personnel.unit.import.file', unitsForm.mostRows)]
@@ -47,6 +47,6 @@ function importPage(ctx: Ctx, given: Given) {
       means: t(`personnel.unit.import.column.${name}`),
     })),
     kinds: unitKinds.map((kind) => ({kind, means: t(`personnel.unit.kinds.${kind}`)})),
-    form: formModel({fields, submission: newId()}, {}, given.problems, t),
+    form: formModel({fields, submission: newId()}, {}, formState.problems, t),
   }
 }

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {tableField} from '#services/imports'
-import {type Crumb, formModel, type Given} from '#web'
+import {type Crumb, type FormState, formModel} from '#web'
 import {type Columns, mostRows, type RowProblem} from './listed.ts'
 
 type SendPlace = {title: string; above: Crumb[]; lead: string; action: string; back: string}
@@ -13,7 +13,7 @@ export function sendListPage<F extends string>(
   {above, ...place}: SendPlace,
   {headings, required}: Columns<F>,
   means: (field: F) => string,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const fields = Object.keys(headings) as F[]
@@ -26,7 +26,7 @@ export function sendListPage<F extends string>(
       need: t(required.includes(field) ? 'listed.needed' : 'listed.optional'),
       means: means(field),
     })),
-    form: formModel({fields: [tableField('listed.file', mostRows)], submission: newId()}, {}, given.problems, t),
+    form: formModel({fields: [tableField('listed.file', mostRows)], submission: newId()}, {}, formState.problems, t),
   }
 }
 

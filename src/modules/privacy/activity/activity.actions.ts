@@ -16,9 +16,9 @@ export async function keepActivity(tx: Tx, key: string | null, body: State['body
   const activity = activitiesOf(await activityRows(tx.db, unitId), translator('th')).find((it) => it.key === key)
   if (!activity) throw notFound()
   const {row, isOwn, name} = activity
-  const given = readForm(isOwn ? ownInput : outsideInput, body)
+  const input = readForm(isOwn ? ownInput : outsideInput, body)
   if (Number(body.version ?? 0) !== (row?.version ?? 0)) throw conflict('refusal.changed')
-  if (row) await activities.change(tx, row, given)
-  else await activities.add(tx, null, {unitId, code: key, name, ended: 0, ...given})
+  if (row) await activities.change(tx, row, input)
+  else await activities.add(tx, null, {unitId, code: key, name, ended: 0, ...input})
   return key
 }

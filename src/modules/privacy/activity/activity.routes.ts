@@ -5,10 +5,10 @@ import {timelineFor} from '#services/history'
 import {
   type Ctx,
   callerOf,
+  type FormState,
   fieldsIn,
   formPage,
   formRoute,
-  type Given,
   optionsOf,
   type Routes,
   show,
@@ -47,7 +47,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
   for (const path of [`${activitiesPath}/new`, `${activityPath(':key')}/edit`])
     formRoute(router, {
       path,
-      show: (ctx, given) => showForm(ctx, deps, given),
+      show: (ctx, formState) => showForm(ctx, deps, formState),
       async submit(ctx) {
         const key = ctx.params.key ?? null
         const location = await transact(deps, callerOf(ctx), async (tx) =>
@@ -101,7 +101,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!keeps(ctx)) throw forbidden()
   const [it, t] = [ctx.params.key === undefined ? null : await opened(ctx, deps), wordsFor(ctx)]
   const long = (name: string, max: number, more = {}) => field(name, 'textarea', {max, rows: 3, help: true, ...more})
@@ -126,7 +126,13 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     version: it?.row?.version ?? 0,
   }
   const {version: _, ended, ...typed} = it?.row ?? {version: 0, ended: 0}
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {...typed, ended: ended ? 'yes' : null}), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, fields, formState, t, {...typed, ended: ended ? 'yes' : null}),
+    formState.status,
+  )
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {

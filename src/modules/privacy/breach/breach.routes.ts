@@ -9,9 +9,9 @@ import {
   type Ctx,
   callerOf,
   changing,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   listPage,
   panelsOf,
   type Routes,
@@ -57,7 +57,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
   router.get(breachesPath, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: `${breachesPath}/new`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       if (!canSome(ctx.state.caller.ability, 'keep', breachSubject)) throw forbidden()
       const t = wordsFor(ctx)
       const values = {knownOn: formatDay(deps.clock.today(), 'th', 'numeric'), risk: 'some'}
@@ -65,8 +65,8 @@ export function breachRoutes(router: Routes, deps: Deps): void {
         ctx,
         deps,
         'form',
-        formPage(placeOf('new', breachesPath, t), factFields(null, t), given, t, values),
-        given.status,
+        formPage(placeOf('new', breachesPath, t), factFields(null, t), formState, t, values),
+        formState.status,
       )
     },
     async submit(ctx) {
@@ -83,7 +83,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     )
   formRoute(router, {
     path: `${one}/:step`,
-    show: (ctx, given) => showStep(ctx, deps, given),
+    show: (ctx, formState) => showStep(ctx, deps, formState),
     submit: (ctx) =>
       changing(opened, breachPath)(ctx, deps, 'privacy.saved', (tx, id) =>
         takeStep(tx, deps, id, stepOf(ctx), {body: ctx.state.body, uploads: uploadsOf(ctx.state.uploads)}),
@@ -91,15 +91,21 @@ export function breachRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [name, t] = [stepOf(ctx), wordsFor(ctx)]
   const {action, offered, fields, values} = steps[name]
   const row = await opened(ctx, deps, action)
-  if (!offered(row) && given.values === null) throw conflict('dataBreach.problem.notNow')
+  if (!offered(row) && formState.values === null) throw conflict('dataBreach.problem.notNow')
   const back = breachPath(row.id)
   const above = [...breachCrumbs(t), {label: row.title, href: back}]
   const place = {...placeOf(name, back, t), above, ...(action === 'keep' && {version: row.version})}
-  show(ctx, deps, 'form', formPage(place, fields(row, t), given, t, values(row, deps.clock.today())), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, fields(row, t), formState, t, values(row, deps.clock.today())),
+    formState.status,
+  )
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {

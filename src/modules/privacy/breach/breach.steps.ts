@@ -108,13 +108,13 @@ export async function readFacts(tx: Tx, deps: Deps, row: BreachTable | null, bod
     ...(risk === 'none' && riskReason === null ? [problemAt('riskReason', 'dataBreach.problem.noRisk')] : []),
     ...(risk === 'none' && row?.notifiedAt ? [problemAt('risk', 'dataBreach.problem.notified')] : []),
   ])
-  const {knownOn, knownTime, kinds, ...given} = readForm(schema, {
+  const {knownOn, knownTime, kinds, ...input} = readForm(schema, {
     ...body,
     ...(row?.notifiedAt && {...knownOf(row), lateReason: row.lateReason ?? ''}),
   })
   const knownAt = instantOf(knownOn, knownTime)
   const dueAt = hoursLater(knownAt, (await lawOf(deps, tx.db))('noticeHours', knownOn))
-  return {...given, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
+  return {...input, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
 }
 
 const facts: Step = {
@@ -157,8 +157,8 @@ const notice: Step = {
       const due = {due: formatInstant(row.dueAt, 'th')}
       return at > row.dueAt && lateReason === null ? [problemAt('lateReason', 'dataBreach.problem.late', due)] : []
     })
-    const {notifiedOn, notifiedTime, ...given} = readForm(schema, body)
-    return send(tx, deps, row, notifiedOn, {...given, notifiedAt: instantOf(notifiedOn, notifiedTime)})
+    const {notifiedOn, notifiedTime, ...input} = readForm(schema, body)
+    return send(tx, deps, row, notifiedOn, {...input, notifiedAt: instantOf(notifiedOn, notifiedTime)})
   },
 }
 
@@ -168,8 +168,8 @@ const supplement: Step = {
   fields: () => [field('lastSentOn', 'date'), letter],
   values: (_row, today) => ({lastSentOn: typed(today)}),
   take(tx, deps, row, {body}) {
-    const given = readForm(z.object({lastSentOn: dayFrom(row.lastSentOn ?? '', tx), letter: optionalText(120)}), body)
-    return send(tx, deps, row, given.lastSentOn, given)
+    const input = readForm(z.object({lastSentOn: dayFrom(row.lastSentOn ?? '', tx), letter: optionalText(120)}), body)
+    return send(tx, deps, row, input.lastSentOn, input)
   },
 }
 
@@ -180,9 +180,9 @@ const telling: Step = {
   values: (_row, today) => ({toldOn: typed(today)}),
   async take(tx, deps, row, {body}) {
     const toldOn = dayFrom(bangkokDay(row.knownAt), tx)
-    const given = readForm(z.object({toldOn, toldHow: requiredText(240), remedy: requiredText(4000)}), body)
-    await breaches.change(tx, row, given, 'told')
-    await keepIssued(tx, deps, tellingPaper, row.id, {on: given.toldOn})
+    const input = readForm(z.object({toldOn, toldHow: requiredText(240), remedy: requiredText(4000)}), body)
+    await breaches.change(tx, row, input, 'told')
+    await keepIssued(tx, deps, tellingPaper, row.id, {on: input.toldOn})
   },
 }
 

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Deps, Given, Tx} from '#core'
+import type {Deps, NewRow, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {officialsCalled} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -26,8 +26,8 @@ type Body = State['body']
 const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) =>
   addDays(receivedOn, (await lawOf(deps, db))('answerDays', receivedOn))
 
-const receive = async (tx: Tx, deps: Deps, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) =>
-  requests.add(tx, null, {...given, dueOn: await dueFrom(tx, deps, given.receivedOn), state: 'waiting'})
+const receive = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
+  requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn), state: 'waiting'})
 
 const notAhead =
   ({today}: Tx) =>
@@ -58,9 +58,9 @@ const letter = sender.extend({
 })
 
 async function officialMeant(tx: Tx, unitId: string, body: Body) {
-  const given = sender.safeParse({...body}).data
-  if (given?.from !== 'official') return {officialId: null, problems: []}
-  const {applicant, postNumber} = given
+  const input = sender.safeParse({...body}).data
+  if (input?.from !== 'official') return {officialId: null, problems: []}
+  const {applicant, postNumber} = input
   const called = (await officialsCalled(tx.db, unitId, [applicant])).get(applicant) ?? []
   const [one, other] = called.filter(
     ({positionNumber}) => postNumber === null || numberKey(positionNumber ?? '') === numberKey(postNumber),
@@ -77,8 +77,8 @@ export async function recordRequest(tx: Tx, deps: Deps, body: Body, uploads: rea
   const unitId = await ownProvince(tx.db)
   tx.require('record', requestSubject, {unitId})
   const {officialId, problems} = await officialMeant(tx, unitId, body)
-  const {from: _, postNumber: __, ...given} = readForm(alsoBetween(letter, notAhead(tx)), body, problems)
-  const id = await receive(tx, deps, {...given, unitId, officialId, channel: 'letter'})
+  const {from: _, postNumber: __, ...input} = readForm(alsoBetween(letter, notAhead(tx)), body, problems)
+  const id = await receive(tx, deps, {...input, unitId, officialId, channel: 'letter'})
   await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: deps.keys})
   return id
 }
@@ -114,10 +114,10 @@ export async function answerRequest(tx: Tx, deps: Deps, id: string, body: Body, 
     ...(answeredOn > tx.today ? [problemAt('answeredOn', 'privacy.ahead')] : []),
     ...(answeredOn < row.receivedOn ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})] : []),
   ])
-  const given = readForm(schema, body)
-  await requests.change(tx, row, given, 'answered')
+  const input = readForm(schema, body)
+  await requests.change(tx, row, input, 'answered')
   await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
-  await keepIssued(tx, deps, answerPaper, id, {on: given.answeredOn})
+  await keepIssued(tx, deps, answerPaper, id, {on: input.answeredOn})
 }
 
 /** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */

@@ -11,10 +11,10 @@ import {
   callerOf,
   changing,
   type FieldDefinition,
+  type FormState,
   fieldsIn,
   formPage,
   formRoute,
-  type Given,
   optionsOf,
   panelsOf,
   queryOf,
@@ -47,7 +47,14 @@ const files = field('files', 'file', {optional: true, multiple: true, accept: ac
 const opened = opening(requests, requestSubject)
 
 export function requestRoutes(router: Routes, deps: Deps): void {
-  const form = (ctx: Ctx, given: Given, name: string, fields: FieldDefinition[], back = requestsPath, lead = '') => {
+  const form = (
+    ctx: Ctx,
+    formState: FormState,
+    name: string,
+    fields: FieldDefinition[],
+    back = requestsPath,
+    lead = '',
+  ) => {
     const [t, today] = [wordsFor(ctx), formatDay(deps.clock.today(), 'th', 'numeric')]
     const say = (part: string) => t(`dataRequest.form.${name}.${part}`)
     const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
@@ -59,7 +66,13 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       action: `${back}/${name}`,
       back,
     }
-    show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: today, answeredOn: today}), given.status)
+    show(
+      ctx,
+      deps,
+      'form',
+      formPage(place, fields, formState, t, {receivedOn: today, answeredOn: today}),
+      formState.status,
+    )
   }
   const received = async (ctx: Ctx, act: (tx: Tx) => Promise<string>) => ({
     location: await transact(deps, callerOf(ctx), async (tx) => requestPath(await act(tx))),
@@ -75,18 +88,18 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${requestsPath}/own`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
-      form(ctx, given, 'own', [field('words', 'textarea', {max: 4000, optional: true})])
+      form(ctx, formState, 'own', [field('words', 'textarea', {max: 4000, optional: true})])
     },
     submit: (ctx) => received(ctx, (tx) => askToSee(tx, deps, ctx.state.body)),
   })
   formRoute(router, {
     path: `${requestsPath}/new`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
       const t = wordsFor(ctx)
-      form(ctx, given, 'new', [
+      form(ctx, formState, 'new', [
         field('kind', 'radios', {options: optionsOf(requestKinds, 'dataRequest.kind', t)}),
         field('from', 'radios', {options: optionsOf(applicants, 'dataRequest.from', t)}),
         field('applicant', 'text', {max: 240}),
@@ -102,9 +115,9 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/answer`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const [row, t] = [await opened(ctx, deps, 'answer'), wordsFor(ctx)]
-      if (row.state !== 'waiting' && given.values === null) throw conflict('dataRequest.problem.answered')
+      if (row.state !== 'waiting' && formState.values === null) throw conflict('dataRequest.problem.answered')
       const what = row.kind === 'correct' ? 'correct' : row.officialId ? 'copy' : 'public'
       const fields = [
         field('state', 'radios', {options: optionsOf(outcomes, 'dataRequest.state', t)}),
@@ -113,7 +126,14 @@ export function requestRoutes(router: Routes, deps: Deps): void {
         field('letter', 'text', {max: 120, optional: true}),
         files,
       ]
-      form(ctx, given, 'answer', fields, requestPath(row.id), t(`dataRequest.answering.${what}`, {name: row.applicant}))
+      form(
+        ctx,
+        formState,
+        'answer',
+        fields,
+        requestPath(row.id),
+        t(`dataRequest.answering.${what}`, {name: row.applicant}),
+      )
     },
     submit: (ctx) =>
       changing(opened, requestPath)(ctx, deps, 'privacy.saved', (tx, id) =>
@@ -122,9 +142,15 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/receipt`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const {id} = await opened(ctx, deps, 'redate')
-      form(ctx, given, 'receipt', [field('receivedOn', 'date'), field('reason', 'text', {max: 500})], requestPath(id))
+      form(
+        ctx,
+        formState,
+        'receipt',
+        [field('receivedOn', 'date'), field('reason', 'text', {max: 500})],
+        requestPath(id),
+      )
     },
     submit: (ctx) =>
       changing(opened, requestPath)(ctx, deps, 'privacy.saved', (tx, id) =>

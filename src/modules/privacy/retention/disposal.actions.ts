@@ -82,29 +82,29 @@ export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<str
 }
 
 /** Makes a list and sends it up. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
-export async function listForDisposal(tx: Tx, deps: Deps, kind: string, given: z.output<typeof listInput>) {
+export async function listForDisposal(tx: Tx, deps: Deps, kind: string, input: z.output<typeof listInput>) {
   const unitId = await lockRetention(tx, deps)
   tx.require('keep', disposalSubject, {unitId, kind})
   const {years, records} = await runOut(deps, tx, kind)
-  const chosen = records.filter(({id}) => given.records.includes(id))
-  if (chosen.length < given.records.length) throw invalidField('records', 'disposal.problem.notFree')
+  const chosen = records.filter(({id}) => input.records.includes(id))
+  if (chosen.length < input.records.length) throw invalidField('records', 'disposal.problem.notFree')
   const year = yearOf(tx.today) + buddhistOffset
   const number = await nextNumber(tx.db, year)
   const disposalId = await disposals.add(tx, null, {unitId, kind, year, number, years, state: 'proposed'}, 'proposed')
   const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
   await lines.addAll(tx, listed, 'listed', {unitId})
   const route = directKinds.includes(kind) ? 'direct' : null
-  await propose(tx, deps, {matter: disposalPaper, subjectId: disposalId, route, note: given.note})
+  await propose(tx, deps, {matter: disposalPaper, subjectId: disposalId, route, note: input.note})
   return disposalId
 }
 
 /** What was not destroyed yet stays, and can be listed again. */
-export async function giveUp(tx: Tx, deps: Deps, id: string, given: z.output<typeof givingUpInput>) {
+export async function giveUp(tx: Tx, deps: Deps, id: string, input: z.output<typeof givingUpInput>) {
   await lockRetention(tx, deps)
-  const list = await disposals.held(tx, id, 'keep', given.version)
+  const list = await disposals.held(tx, id, 'keep', input.version)
   if (!isLive(list)) throw conflict('disposal.problem.over')
   await withdrawPaper(tx, disposalSubject, id)
-  await disposals.change(tx, list, {state: 'given-up'}, 'given-up', {reason: given.reason})
+  await disposals.change(tx, list, {state: 'given-up'}, 'given-up', {reason: input.reason})
 }
 
 /** May be ordered again, should the job have failed. @returns the job's id */

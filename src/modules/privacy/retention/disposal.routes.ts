@@ -4,7 +4,7 @@ import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, callerOf, formPage, formRoute, type Given, listPage, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formPage, formRoute, listPage, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {opening} from '../opening.ts'
 import * as act from './disposal.actions.ts'
@@ -38,24 +38,24 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/destroy`,
-    show: (ctx, given) => showStep(ctx, deps, given, 'destroy', 'archives'),
+    show: (ctx, formState) => showStep(ctx, deps, formState, 'destroy', 'archives'),
     async submit(ctx) {
-      const [{id}, given] = [await openList(ctx, deps, 'keep'), readForm(act.destroyInput, ctx.state.body)]
+      const [{id}, input] = [await openList(ctx, deps, 'keep'), readForm(act.destroyInput, ctx.state.body)]
       return {
         location: await transact(
           deps,
           callerOf(ctx),
-          async (tx) => `/jobs/${await act.orderDestruction(tx, id, given)}`,
+          async (tx) => `/jobs/${await act.orderDestruction(tx, id, input)}`,
         ),
       }
     },
   })
   formRoute(router, {
     path: `${one}/give-up`,
-    show: (ctx, given) => showStep(ctx, deps, given, 'give-up', 'reason'),
+    show: (ctx, formState) => showStep(ctx, deps, formState, 'give-up', 'reason'),
     async submit(ctx) {
-      const [{id}, given] = [await openList(ctx, deps, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
-      await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, given))
+      const [{id}, input] = [await openList(ctx, deps, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
+      await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, input))
       return {location: disposalPath(id), said: {key: 'disposal.give-up.said'}}
     },
   })
@@ -155,9 +155,9 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showStep(ctx: Ctx, deps: Deps, given: Given, step: string, name: 'archives' | 'reason') {
+async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string, name: 'archives' | 'reason') {
   const [list, t] = [await openList(ctx, deps, 'keep'), wordsFor(ctx)]
-  if (given.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
+  if (formState.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
     throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
   const [{going, held}, back] = [await standing(deps, list, t), disposalPath(list.id)]
   const place = {
@@ -178,7 +178,7 @@ async function showStep(ctx: Ctx, deps: Deps, given: Given, step: string, name: 
     max: 1000,
     rows: 3,
   } as const
-  show(ctx, deps, 'form', formPage(place, [field], given, t, {archives: list.archives}), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], formState, t, {archives: list.archives}), formState.status)
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -34,8 +34,8 @@ type Body = Parameters<typeof readForm>[1]
 /** @returns its id @throws Refusal forbidden; invalid */
 export async function placeHold(tx: Tx, deps: Deps, scope: Scope, body: Body): Promise<string> {
   const unitId = await lockRetention(tx, deps)
-  const add = (given: {reason: string}) =>
-    holds.add(tx, 'place', {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...given}, 'placed')
+  const add = (input: {reason: string}) =>
+    holds.add(tx, 'place', {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...input}, 'placed')
   if (scope === 'person') return add(readForm(personInput, body))
   const kinds = await kindsToHold(deps, tx.ability, unitId, scope)
   if (kinds.length === 0) throw forbidden()
@@ -45,8 +45,8 @@ export async function placeHold(tx: Tx, deps: Deps, scope: Scope, body: Body): P
   const recordId =
     kind && typed && (await (await disposableOf(deps, kind)).numbered(tx.db, tx.ability, typed, tx.today))
   const unknown = recordId === undefined && kind ? [problemAt('reference', 'hold.problem.unknown')] : []
-  const given = readForm(z.object({kind: choice(kinds), reference: requiredText(40), reason}), body, unknown)
-  const held = {...given, reference: typed, recordId}
+  const input = readForm(z.object({kind: choice(kinds), reference: requiredText(40), reason}), body, unknown)
+  const held = {...input, reference: typed, recordId}
   return add(held)
 }
 

@@ -8,9 +8,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   listPage,
   type Routes,
   show,
@@ -40,7 +40,7 @@ export function holdRoutes(router: Routes, deps: Deps): void {
   for (const scope of scopes)
     formRoute(router, {
       path: newPath(scope),
-      show: (ctx, given) => showForm(ctx, deps, scope, given),
+      show: (ctx, formState) => showForm(ctx, deps, scope, formState),
       async submit(ctx) {
         if (!(await offeredTo(ctx, deps, scope))) throw notFound()
         const location = await transact(deps, callerOf(ctx), async (tx) =>
@@ -52,10 +52,10 @@ export function holdRoutes(router: Routes, deps: Deps): void {
   router.get(holdPath(':id'), (ctx) => showHold(ctx as Ctx, deps))
   formRoute(router, {
     path: `${holdPath(':id')}/release`,
-    show: (ctx, given) => showRelease(ctx, deps, given),
+    show: (ctx, formState) => showRelease(ctx, deps, formState),
     async submit(ctx) {
-      const [{id}, given] = [await openHold(ctx, deps, 'release'), readForm(releaseInput, ctx.state.body)]
-      await transact(deps, callerOf(ctx), (tx) => releaseHold(tx, id, given))
+      const [{id}, input] = [await openHold(ctx, deps, 'release'), readForm(releaseInput, ctx.state.body)]
+      await transact(deps, callerOf(ctx), (tx) => releaseHold(tx, id, input))
       return {location: holdPath(id), said: {key: 'hold.release.said'}}
     },
   })
@@ -96,7 +96,7 @@ async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'privacy/retention/holds', page)
 }
 
-async function showForm(ctx: Ctx, deps: Deps, scope: Scope, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, scope: Scope, formState: FormState): Promise<void> {
   const [kinds, t] = [await offeredTo(ctx, deps, scope), wordsFor(ctx)]
   if (!kinds) throw notFound()
   const options = kinds.map((value) => ({value, label: t(`retention.kind.${value}`)}))
@@ -115,7 +115,13 @@ async function showForm(ctx: Ctx, deps: Deps, scope: Scope, given: Given): Promi
     action: newPath(scope),
     back: holdsPath,
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, kinds.length === 1 ? {kind: kinds[0]} : {}), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, fields, formState, t, kinds.length === 1 ? {kind: kinds[0]} : {}),
+    formState.status,
+  )
 }
 
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
@@ -142,9 +148,9 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showRelease(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showRelease(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [hold, t] = [await openHold(ctx, deps, 'release'), wordsFor(ctx)]
-  if (hold.releasedOn && given.values === null) throw conflict('hold.problem.released')
+  if (hold.releasedOn && formState.values === null) throw conflict('hold.problem.released')
   const back = holdPath(hold.id)
   const place = {
     title: t('hold.release.title'),
@@ -162,5 +168,5 @@ async function showRelease(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     max: 2000,
     rows: 3,
   } as const
-  show(ctx, deps, 'form', formPage(place, [field], given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], formState, t), formState.status)
 }

@@ -8,9 +8,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   listPage,
   type Routes,
   show,
@@ -31,11 +31,11 @@ import {
 export function listingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: newDisposalPath(':kind'),
-    show: (ctx, given) => showRunOut(ctx, deps, given),
+    show: (ctx, formState) => showRunOut(ctx, deps, formState),
     async submit(ctx) {
-      const [kind, given] = [await kindToList(ctx, deps), readForm(act.listInput, ctx.state.body)]
+      const [kind, input] = [await kindToList(ctx, deps), readForm(act.listInput, ctx.state.body)]
       const location = await transact(deps, callerOf(ctx), async (tx) =>
-        disposalPath(await act.listForDisposal(tx, deps, kind, given)),
+        disposalPath(await act.listForDisposal(tx, deps, kind, input)),
       )
       return {location, said: {key: 'disposal.new.said'}, created: true}
     },
@@ -48,7 +48,7 @@ async function kindToList(ctx: Ctx, deps: Deps): Promise<string> {
   return kind
 }
 
-async function showRunOut(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showRunOut(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [kind, {caller, lang}, t] = [await kindToList(ctx, deps), ctx.state, wordsFor(ctx)]
   const {years, records} = await act.runOut(
     deps,
@@ -59,7 +59,7 @@ async function showRunOut(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (records.length === 0) {
     const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
     const place = {title, crumbs: [...above, {label: title, href: null}], empty}
-    return show(ctx, deps, 'list', listPage(place, 'disposal.one', [], [], t), given.status)
+    return show(ctx, deps, 'list', listPage(place, 'disposal.one', [], [], t), formState.status)
   }
   const options = records.map(({id, reference, endedOn}) => ({
     value: id,
@@ -86,5 +86,5 @@ async function showRunOut(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     action: newDisposalPath(kind),
     back: retentionPath,
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {records: records.map(({id}) => id)}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, {records: records.map(({id}) => id)}), formState.status)
 }

@@ -7,9 +7,9 @@ import {
   type Ctx,
   callerOf,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -54,15 +54,15 @@ export function periodRoutes(router: Routes, deps: Deps): void {
   router.get(retentionPath, (ctx) => showPeriods(ctx as Ctx, deps))
   formRoute(router, {
     path: periodPath(':kind'),
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
-      const [{kind}, {version, ...given}] = [kindToSet(ctx), readForm(periodInput, ctx.state.body)]
+      const [{kind}, {version, ...input}] = [kindToSet(ctx), readForm(periodInput, ctx.state.body)]
       await transact(deps, callerOf(ctx), async (tx) => {
         const unitId = await lockRetention(tx, deps)
         tx.require('keep', periodSubject, {unitId})
         const own = (await ownPeriods(tx.db)).find((each) => each.kind === kind)
         if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
-        await periods.put(tx, own, {unitId, kind, ...given}, 'changed')
+        await periods.put(tx, own, {unitId, kind, ...input}, 'changed')
       })
       return {location: retentionPath, said: {key: 'retention.said'}}
     },
@@ -109,7 +109,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{kind, years}, t] = [kindToSet(ctx), wordsFor(ctx)]
   const own = (await ownPeriods(deps.db)).find((each) => each.kind === kind)
   const values = {least: law.leastYears, most: mostYears}
@@ -126,5 +126,5 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     back: retentionPath,
     version: own?.version ?? 0,
   }
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {years: String(own?.years ?? years)}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, {years: String(own?.years ?? years)}), formState.status)
 }

@@ -7,9 +7,9 @@ import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import {
   type Ctx,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   sendWorkbook,
   show,
@@ -39,18 +39,18 @@ function mustTake({state: {caller}}: Ctx): void {
 export function trafficRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: trafficPath,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => sendLines(ctx, deps),
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   mustTake(ctx)
   const [t, today] = [wordsFor(ctx), deps.clock.today()]
   const lead = t('traffic.lead', {days: await readSetting(deps.db, 'traffic.keptDays', today)})
   const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.verb'), action: trafficPath, back: '/'}
   const typed = formatDay(dayNow(deps.clock), 'th', 'numeric')
-  show(ctx, deps, 'form', formPage(place, fields, given, t, {fromDay: typed, toDay: typed}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, {fromDay: typed, toDay: typed}), formState.status)
 }
 
 async function sendLines(ctx: Ctx, deps: Deps): Promise<null> {

@@ -1,6 +1,6 @@
 import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {edition} from '../standard/standard.ts'
 import {assessmentPath, isOfPast} from './assessment.ts'
 import {assessmentName} from './assessment-words.page.ts'
@@ -29,7 +29,7 @@ const madeOnPaper = (name: 'improvementPlanOn' | 'reportedOn'): FieldDefinition 
 type Concluded = {row: QualityAssessmentTable; scores: readonly PracticeScoreTable[]}
 
 /** Begins with what the scores amount to, or with what still prevents the conclusion. */
-export function conclusionForm({row, scores}: Concluded, given: Given, reader: PageReader) {
+export function conclusionForm({row, scores}: Concluded, formState: FormState, reader: PageReader) {
   const {lang, today, t} = reader
   const by = edition(row.edition)
   const result = concluded(scores, by.scale)
@@ -43,7 +43,7 @@ export function conclusionForm({row, scores}: Concluded, given: Given, reader: P
         ...(row.onPaper ? [madeOnPaper('improvementPlanOn')] : []),
         ...(isOfPast(row, today) ? [madeOnPaper('reportedOn')] : []),
       ],
-      given,
+      formState,
       t,
       {summary: row.summary ?? '', completedOn: formatDay(today, lang, 'numeric')},
     ),
@@ -52,22 +52,22 @@ export function conclusionForm({row, scores}: Concluded, given: Given, reader: P
   }
 }
 
-export const givenUpForm = (row: QualityAssessmentTable, given: Given, reader: PageReader) =>
+export const givenUpForm = (row: QualityAssessmentTable, formState: FormState, reader: PageReader) =>
   formPage(
     {...placeOf(row, 'giveUp', reader), action: `${assessmentPath(row.id)}/removal`, grave: true},
     [{name: 'reason', kind: 'textarea', label: 'audit.discard.reason', max: 2000}],
-    given,
+    formState,
     reader.t,
   )
 
-export const sendingForm = (row: QualityAssessmentTable, given: Given, reader: PageReader) =>
+export const sendingForm = (row: QualityAssessmentTable, formState: FormState, reader: PageReader) =>
   formPage(
     {...placeOf(row, 'sendingForm', reader), action: `${assessmentPath(row.id)}/sending`},
     [
       {name: 'sentLetter', kind: 'text', label: 'assessment.sentLetter', max: 255},
       {name: 'sentOn', kind: 'date', label: 'assessment.fact.sentOn'},
     ],
-    given,
+    formState,
     reader.t,
     {sentLetter: row.sentLetter ?? '', sentOn: row.sentOn ? formatDay(row.sentOn, reader.lang, 'numeric') : ''},
   )

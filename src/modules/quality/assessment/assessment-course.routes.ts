@@ -11,8 +11,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -54,23 +54,23 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, deps, 'reopened', reopenAssessment))
   formRoute(router, {
     path: `${one}/conclusion`,
-    show: (ctx, given) => showConclusion(ctx, deps, given),
+    show: (ctx, formState) => showConclusion(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'concluded', (tx, id) => concludeAssessment(tx, id, readForm(conclusionText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/removal`,
-    show: (ctx, given) => showGivingUp(ctx, deps, given),
+    show: (ctx, formState) => showGivingUp(ctx, deps, formState),
     submit: (ctx) => submitGivingUp(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, deps, given),
+    show: (ctx, formState) => showProposal(ctx, deps, formState),
     submit: (ctx) => submitProposal(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/sending`,
-    show: (ctx, given) => showSending(ctx, deps, given),
+    show: (ctx, formState) => showSending(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'sent', (tx, id) => sendAssessment(tx, deps, id, readForm(sending, ctx.state.body))),
   })
@@ -84,24 +84,24 @@ async function visibleFor(ctx: Ctx, deps: Deps, action: Action<'QualityAssessmen
   return row
 }
 
-async function showConclusion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showConclusion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await visibleFor(ctx, deps, 'conclude')
-  if (given.values === null && !isOpen(row)) throw conflict('assessment.problem.notScoring')
-  if (given.values === null && !isHeard(row)) throw conflict('assessment.problem.notHeard')
+  if (formState.values === null && !isOpen(row)) throw conflict('assessment.problem.notScoring')
+  if (formState.values === null && !isHeard(row)) throw conflict('assessment.problem.notHeard')
   const scores = await scoresOfAssessments(deps.db, [row.id])
   show(
     ctx,
     deps,
     'quality/assessment/conclusion',
-    conclusionForm({row, scores}, given, readerOf(ctx, deps)),
-    given.status,
+    conclusionForm({row, scores}, formState, readerOf(ctx, deps)),
+    formState.status,
   )
 }
 
-async function showGivingUp(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showGivingUp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await visibleFor(ctx, deps, 'keep')
-  if (given.values === null && isCompleted(row)) throw conflict('assessment.problem.reported')
-  show(ctx, deps, 'form', givenUpForm(row, given, readerOf(ctx, deps)), given.status)
+  if (formState.values === null && isCompleted(row)) throw conflict('assessment.problem.reported')
+  show(ctx, deps, 'form', givenUpForm(row, formState, readerOf(ctx, deps)), formState.status)
 }
 
 async function submitGivingUp(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -113,14 +113,14 @@ async function submitGivingUp(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'assessment.said.givenUp'}}
 }
 
-async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await visibleFor(ctx, deps, 'propose')
-  if (given.values === null && row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
+  if (formState.values === null && row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
   const {lang} = ctx.state
   const t = wordsFor(ctx)
   const name = assessmentName(row, lang, t)
   const asked = {name, back: assessmentPath(row.id), above: aboveAssessment(row, lang, t)}
-  show(ctx, deps, 'form', proposalForm({...asked, routes: assessmentPaper.routes}, given, t), given.status)
+  show(ctx, deps, 'form', proposalForm({...asked, routes: assessmentPaper.routes}, formState, t), formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -131,10 +131,10 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'audit.said.proposed'}}
 }
 
-async function showSending(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showSending(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await visibleFor(ctx, deps, 'keep')
-  if (given.values === null && row.reportedOn === null) throw conflict('assessment.problem.notReported')
-  show(ctx, deps, 'form', sendingForm(row, given, readerOf(ctx, deps)), given.status)
+  if (formState.values === null && row.reportedOn === null) throw conflict('assessment.problem.notReported')
+  show(ctx, deps, 'form', sendingForm(row, formState, readerOf(ctx, deps)), formState.status)
 }
 
 /** Shows the memorandum to the governor, or the letter that sends the results to the Department afterwards. */

@@ -26,7 +26,7 @@ export const assessorWords = (row: Pick<QualityAssessmentTable, 'kind'>): string
 export const assessmentTitle = (row: QualityAssessmentTable): string =>
   `รายงานผลการประเมินคุณภาพงานตรวจสอบภายใน${isSelf(row) ? '' : 'จากภายนอกองค์กร'} ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear}`
 
-const day = (given: string | null): string => (given ? formatDay(given, 'th', 'short') : '-')
+const day = (input: string | null): string => (input ? formatDay(input, 'th', 'short') : '-')
 
 export function assessmentDocument(reported: Reported): PaperDocument {
   const {row, by, scores, actions} = reported

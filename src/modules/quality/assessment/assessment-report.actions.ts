@@ -13,13 +13,13 @@ export async function proposeAssessment(
   tx: Tx,
   deps: Deps,
   id: string,
-  given: {route: string | null; note: string | null},
+  input: {route: string | null; note: string | null},
 ): Promise<string> {
   const row = await assessments.held(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
   const document = assessmentDocument(await reportedOf(tx.db, row))
   await assessments.update(tx, row, {state: 'proposed', document: JSON.stringify(document)})
-  const decisionId = await propose(tx, deps, {matter: assessmentMatter, subjectId: id, ...given})
+  const decisionId = await propose(tx, deps, {matter: assessmentMatter, subjectId: id, ...input})
   assessments.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }

@@ -1,4 +1,4 @@
-import {type Action, type Given, type More, type Tx, unlessThere} from '#core'
+import {type Action, type More, type NewRow, type Tx, unlessThere} from '#core'
 import {conflict, invalidField} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {forgetAssessors} from '../assessor/selection.actions.ts'
@@ -16,7 +16,7 @@ import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 const begin = (
   tx: Tx,
   action: Action<'QualityAssessment'>,
-  row: Given<'qualityAssessment'>,
+  row: NewRow<'qualityAssessment'>,
   verb: string,
   more?: More,
 ) =>

@@ -7,8 +7,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   panelsOf,
   queryOf,
   type Routes,
@@ -42,13 +42,13 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${assessmentsPath}/new`,
     action: assessmentsPath,
-    show: (ctx, given) => showNewSelf(ctx, deps, given),
+    show: (ctx, formState) => showNewSelf(ctx, deps, formState),
     submit: (ctx) => submitNewSelf(ctx, deps),
   })
   formRoute(router, {
     path: `${externalPath}/new`,
     action: externalPath,
-    show: (ctx, given) => showNewExternal(ctx, deps, given),
+    show: (ctx, formState) => showNewExternal(ctx, deps, formState),
     submit: (ctx) => submitNewExternal(ctx, deps),
   })
   router.get(`${assessmentsPath}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
@@ -74,13 +74,13 @@ async function showAssessments(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** Offers this year and the two before it, as far as they have no self-assessment. */
-async function showNewSelf(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNewSelf(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'prepare', 'QualityAssessment')) throw refused(ctx)
   const now = fiscalYearOf(deps.clock.today())
   const there = new Set((await visibleAssessments(deps.db, ability)).filter(isSelf).map((row) => row.fiscalYear))
   const years = [now, now - 1, now - 2].filter((year) => !there.has(year))
-  show(ctx, deps, 'form', newSelfForm(years, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newSelfForm(years, formState, wordsFor(ctx)), formState.status)
 }
 
 /** Readers of assessments are told that they may not do this; for everybody else the page does not exist. */
@@ -99,7 +99,7 @@ async function submitNewSelf(ctx: Ctx, deps: Deps): Promise<Done> {
 /** Enough for the previous cycle, whose assessment can still be entered, and for the next one. */
 const yearsAround = 6
 
-async function showNewExternal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNewExternal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'keep', 'QualityAssessment')) throw refused(ctx)
   const unit = await ownAuditUnit(deps.db, ability, 'keep', 'QualityAssessment')
@@ -109,8 +109,8 @@ async function showNewExternal(ctx: Ctx, deps: Deps, given: Given): Promise<void
   const now = fiscalYearOf(today)
   const year = ahead ? fiscalYearOf(ahead) : now
   const years = Array.from({length: 2 * yearsAround + 1}, (_, at) => now + yearsAround - at)
-  const form = newExternalForm({years, dueOn: ahead, year}, given, ctx.state.lang, wordsFor(ctx))
-  show(ctx, deps, 'form', form, given.status)
+  const form = newExternalForm({years, dueOn: ahead, year}, formState, ctx.state.lang, wordsFor(ctx))
+  show(ctx, deps, 'form', form, formState.status)
 }
 
 async function submitNewExternal(ctx: Ctx, deps: Deps): Promise<Done> {

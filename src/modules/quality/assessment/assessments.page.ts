@@ -1,7 +1,7 @@
 import {canSome, type Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import {formatDay, type Lang} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import type {Cycle} from '../cycle/cycle.ts'
 import {qualityTabs} from '../quality-tabs.ts'
@@ -52,7 +52,7 @@ export function assessmentsPage({rows, scores, cycle}: Read, {ability, lang, tod
 const yearOptions = (years: readonly number[], t: Translate) =>
   years.map((year) => ({value: String(year), label: t('audit.year', {year})}))
 
-export const newSelfForm = (years: readonly number[], given: Given, t: Translate) =>
+export const newSelfForm = (years: readonly number[], formState: FormState, t: Translate) =>
   formPage(
     {
       title: t('assessment.newSelf.title'),
@@ -63,13 +63,13 @@ export const newSelfForm = (years: readonly number[], given: Given, t: Translate
       back: assessmentsPath,
     },
     [{name: 'year', kind: 'select', label: 'audit.fiscalYear', blank: null, options: yearOptions(years, t)}],
-    given,
+    formState,
     t,
   )
 
 type External = {years: readonly number[]; dueOn: string | null; year: number}
 
-export const newExternalForm = ({years, dueOn, year}: External, given: Given, lang: Lang, t: Translate) =>
+export const newExternalForm = ({years, dueOn, year}: External, formState: FormState, lang: Lang, t: Translate) =>
   formPage(
     {
       title: t('assessment.newExternal.title'),
@@ -99,7 +99,7 @@ export const newExternalForm = ({years, dueOn, year}: External, given: Given, la
       {name: 'year', kind: 'select', label: 'audit.fiscalYear', blank: null, options: yearOptions(years, t)},
       {name: 'dueOn', kind: 'date', label: 'assessment.dueOn', help: 'assessment.dueOnHelp'},
     ],
-    given,
+    formState,
     t,
     {
       kind: externalKinds[0]?.kind ?? '',

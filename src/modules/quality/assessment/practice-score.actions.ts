@@ -28,9 +28,9 @@ async function found(tx: Tx, id: string, practice: string, version: number): Pro
 
 export async function writePractice(tx: Tx, id: string, practice: string, text: PracticeText): Promise<void> {
   await scoring(tx, id)
-  const {version, ...given} = text
+  const {version, ...input} = text
   const row = await found(tx, id, practice, version)
-  await scores.change(tx, row, {...given, ...by(tx)}, 'scored')
+  await scores.change(tx, row, {...input, ...by(tx)}, 'scored')
 }
 
 /** A line of the score table as it was typed; `seen` identifies what it showed before (see `seenOf`). */
@@ -48,18 +48,18 @@ export async function writeScores(tx: Tx, id: string, lines: readonly ScoreLine[
   const rows = new Map((await scoresOfAssessments(tx.db, [id])).map((row) => [row.practice, row]))
   const problems: Problem[] = []
   const [before, after]: [string[], string[]] = [[], []]
-  for (const {practice, seen, ...given} of lines) {
+  for (const {practice, seen, ...input} of lines) {
     const row = rows.get(practice)
     const version = Number.parseInt(seen, 10)
-    if (!row || !differs(row, given) || seenOf({...given, version}) === seen) continue
+    if (!row || !differs(row, input) || seenOf({...input, version}) === seen) continue
     if (row.version !== version) {
       const values = {score: row.score ?? '-', name: row.recordedByName}
       problems.push({field: `score-${practice}`, message: {key: 'assessment.problem.scoredMeanwhile', values}})
       continue
     }
-    await scores.update(tx, row, {...given, ...by(tx)})
+    await scores.update(tx, row, {...input, ...by(tx)})
     before.push(lineOf(row))
-    after.push(lineOf({practice, ...given}))
+    after.push(lineOf({practice, ...input}))
   }
   if (problems.length > 0) throw invalid(problems)
   if (after.length > 0) assessments.tell(tx, assessment, 'scored', {before: {scores: before}, after: {scores: after}})

@@ -1,7 +1,7 @@
 import {type Action, can, type Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import type {Lang} from '#thai'
-import {type FieldDefinition, formPage, type Given, type Panel} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Panel} from '#web'
 import {actionRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import {type ShownRead, shownEvidence} from '../readiness/shown-evidence.page.ts'
@@ -93,7 +93,7 @@ const area = (row: QualityAssessmentTable, name: (typeof texts)[number]): FieldD
 })
 
 /** After saving, the next practice without a score is shown. */
-export function practiceForm({row, by, of, score, shown}: PracticeRead, given: Given, reader: PageReader) {
+export function practiceForm({row, by, of, score, shown}: PracticeRead, formState: FormState, reader: PageReader) {
   const {lang, t} = reader
   const {standard, practice} = of
   const path = practicePath(row.id, practice.code)
@@ -119,14 +119,14 @@ export function practiceForm({row, by, of, score, shown}: PracticeRead, given: G
       },
       ...texts.map((part) => area(row, part)),
     ],
-    given,
+    formState,
     t,
     {score: score.score ?? '', ...Object.fromEntries(texts.map((part) => [part, score[part] ?? '']))},
   )
   return {...page, evidence: shownEvidence(standard, shown, reader)}
 }
 
-export function answerForm({row, of, score}: PracticeRead, given: Given, {lang, t}: PageReader) {
+export function answerForm({row, of, score}: PracticeRead, formState: FormState, {lang, t}: PageReader) {
   const path = practicePath(row.id, of.practice.code)
   return formPage(
     {
@@ -139,7 +139,7 @@ export function answerForm({row, of, score}: PracticeRead, given: Given, {lang, 
       version: score.version,
     },
     [{name: 'answer', kind: 'textarea', label: 'assessment.part.answer', optional: true, max: 8000, rows: 6}],
-    given,
+    formState,
     t,
     {answer: score.answer ?? ''},
   )

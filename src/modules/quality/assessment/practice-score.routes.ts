@@ -4,7 +4,7 @@ import {conflict, forbidden, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import type {Day} from '#thai'
-import {type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, panelsOf, type Routes, show, wordsFor} from '#web'
 import {optionalChoice, optionalText, readForm} from '#web/fields'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {standingActions} from '../improvement/improvement.store.ts'
@@ -30,18 +30,18 @@ const practiceSubject = 'PracticeScore'
 export function practiceScoreRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/scores`,
-    show: (ctx, given) => showTable(ctx, deps, given),
+    show: (ctx, formState) => showTable(ctx, deps, formState),
     submit: (ctx) => submitTable(ctx, deps),
   })
   router.get(`${one}/practices/:practice`, (ctx) => showPractice(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/practices/:practice/edit`,
-    show: (ctx, given) => showForm(ctx, deps, 'score', given),
+    show: (ctx, formState) => showForm(ctx, deps, 'score', formState),
     submit: (ctx) => submitPractice(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/practices/:practice/answer`,
-    show: (ctx, given) => showForm(ctx, deps, 'answer', given),
+    show: (ctx, formState) => showForm(ctx, deps, 'answer', formState),
     submit: (ctx) => submitAnswer(ctx, deps),
   })
 }
@@ -50,16 +50,16 @@ export function practiceScoreRoutes(router: Routes, deps: Deps): void {
  * Makes sure that this can be done now. A refused form is shown all the same, with what was typed. @throws Refusal
  * forbidden; conflict
  */
-function requireNow(ctx: Ctx, row: QualityAssessmentTable, action: 'score' | 'answer', given: Given): void {
+function requireNow(ctx: Ctx, row: QualityAssessmentTable, action: 'score' | 'answer', formState: FormState): void {
   if (!can(ctx.state.caller.ability, action, 'QualityAssessment', row)) throw forbidden()
-  if (given.values !== null) return
+  if (formState.values !== null) return
   if (action === 'score' && !isOpen(row)) throw conflict('assessment.problem.notScoring')
   if (action === 'answer' && row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
 }
 
-async function showTable(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showTable(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await assessmentOf(ctx, deps)
-  requireNow(ctx, row, 'score', given)
+  requireNow(ctx, row, 'score', formState)
   const scores = await scoresOfAssessments(deps.db, [row.id])
   const today = deps.clock.today()
   const shown = (await readReadiness(deps, {unitId: row.unitId, days: [today], years: 1})).get(today) ?? new Map()
@@ -69,8 +69,8 @@ async function showTable(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     last.map(({id}) => id),
   )
   const read = {row, by: edition(row.edition), scores, shown, before}
-  const page = scoreTablePage(read, given, readerOf(ctx, deps))
-  show(ctx, deps, 'quality/assessment/scores', page, given.status)
+  const page = scoreTablePage(read, formState, readerOf(ctx, deps))
+  show(ctx, deps, 'quality/assessment/scores', page, formState.status)
 }
 
 /** The lines as they were typed; lines that were not sent are left as they are. */
@@ -147,12 +147,12 @@ async function showPractice(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'quality/assessment/practice', practicePage(read, readerOf(ctx, deps)))
 }
 
-async function showForm(ctx: Ctx, deps: Deps, action: 'score' | 'answer', given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, action: 'score' | 'answer', formState: FormState): Promise<void> {
   const read = await readPractice(ctx, deps)
-  requireNow(ctx, read.row, action, given)
+  requireNow(ctx, read.row, action, formState)
   const reader = readerOf(ctx, deps)
-  if (action === 'answer') return show(ctx, deps, 'form', answerForm(read, given, reader), given.status)
-  show(ctx, deps, 'quality/assessment/practice-form', practiceForm(read, given, reader), given.status)
+  if (action === 'answer') return show(ctx, deps, 'form', answerForm(read, formState, reader), formState.status)
+  show(ctx, deps, 'quality/assessment/practice-form', practiceForm(read, formState, reader), formState.status)
 }
 
 /** The next practice without a score or the gap of a low one, in the edition's order; else the assessment's page. */

@@ -2,7 +2,7 @@
 
 import {newId} from '#lib'
 import type {PageReader} from '#modules/audit'
-import {type FieldDefinition, formModel, type Given} from '#web'
+import {type FieldDefinition, type FormState, formModel} from '#web'
 import {percentText} from '../readiness/readiness.page.ts'
 import {percentOf, type Readiness} from '../readiness/readiness.ts'
 import type {Edition} from '../standard/standard.ts'
@@ -26,7 +26,11 @@ type Read = {
 /** The names of a practice's fields. `seen` identifies the score and reason that were shown. */
 export const lineFields = (code: string) => ({score: `score-${code}`, reason: `reason-${code}`, seen: `seen-${code}`})
 
-export function scoreTablePage({row, by, scores, shown: readiness, before}: Read, given: Given, {lang, t}: PageReader) {
+export function scoreTablePage(
+  {row, by, scores, shown: readiness, before}: Read,
+  formState: FormState,
+  {lang, t}: PageReader,
+) {
   const options = scoreOptions(by.scale, lang, t)
   const found = new Map(scores.map((each) => [each.practice, each]))
   const lines = practicesOf(by).filter(({practice}) => found.has(practice.code))
@@ -54,16 +58,16 @@ export function scoreTablePage({row, by, scores, shown: readiness, before}: Read
       ]
     }),
   )
-  const shown = given.values ?? values
-  const form = formModel({fields, submission: newId()}, shown, given.problems, t)
+  const shown = formState.values ?? values
+  const form = formModel({fields, submission: newId()}, shown, formState.problems, t)
   const path = assessmentPath(row.id)
   return {
     title: t('assessment.scoreTable.title'),
     crumbs: [...aboveAssessment(row, lang, t), {label: t('assessment.scoreTable.title'), href: null}],
     lead: t('assessment.scoreTable.lead'),
-    refused: given.refused && {
+    refused: formState.refused && {
       tone: 'attention',
-      title: t(given.refused.key, given.refused.values),
+      title: t(formState.refused.key, formState.refused.values),
       text: null,
       items: [],
     },

@@ -1,7 +1,7 @@
 import type {PageReader} from '#modules/audit'
 import type {Called} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {assessorPath, assessorsPath, qualifications, qualificationsOf} from './assessor.ts'
 import {aboveAssessors} from './assessor-words.page.ts'
 import type {AssessorTable} from './tables.ts'
@@ -13,7 +13,7 @@ export const field = (
 ): FieldDefinition => ({name, kind, label: `assessor.field.${name}`, ...more})
 
 /** The form of a new assessor, or of one who is already in the register. */
-export function assessorForm(row: AssessorTable | null, given: Given, {lang, t}: PageReader) {
+export function assessorForm(row: AssessorTable | null, formState: FormState, {lang, t}: PageReader) {
   const key = row === null ? 'new' : 'edit'
   const back = row === null ? assessorsPath : assessorPath(row.id)
   const day = (value: string | null) => (value ? formatDay(value, lang, 'numeric') : '')
@@ -42,7 +42,7 @@ export function assessorForm(row: AssessorTable | null, given: Given, {lang, t}:
       ...(row === null ? {} : {version: row.version}),
     },
     fields,
-    given,
+    formState,
     t,
     row === null
       ? {}
@@ -61,7 +61,7 @@ export function assessorForm(row: AssessorTable | null, given: Given, {lang, t}:
 }
 
 /** Asks whether an official of the same name is the assessor himself. */
-export function namesakeForm(row: AssessorTable, official: Called, given: Given, {t}: PageReader) {
+export function namesakeForm(row: AssessorTable, official: Called, formState: FormState, {t}: PageReader) {
   const back = assessorPath(row.id)
   const who = [official.name, official.positionTitle].filter((part) => part !== null).join(' ')
   return formPage(
@@ -80,7 +80,7 @@ export function namesakeForm(row: AssessorTable, official: Called, given: Given,
       }),
       field('reason', 'textarea', {help: 'assessor.help.namesakeReason', max: 2000, rows: 3}),
     ],
-    given,
+    formState,
     t,
   )
 }

@@ -7,21 +7,21 @@ import {assessors} from './assessor.store.ts'
 import {type AssessorInput, assessorSubject, namesakesOf} from './assessor.ts'
 
 /** What was typed, as it is stored. @throws Refusal invalid at each field with a day in the future */
-function written(tx: Tx, {version: _, qualifications, ...given}: AssessorInput) {
+function written(tx: Tx, {version: _, qualifications, ...input}: AssessorInput) {
   for (const field of ['declaredOn', 'workedUntil', 'assessedByUsOn'] as const)
-    if ((given[field] ?? '') > tx.today) throw invalidField(field, 'assessor.problem.notYet')
-  return {...given, qualifications: JSON.stringify(qualifications)}
+    if ((input[field] ?? '') > tx.today) throw invalidField(field, 'assessor.problem.notYet')
+  return {...input, qualifications: JSON.stringify(qualifications)}
 }
 
 /** @returns the assessor's id */
-export async function registerAssessor(tx: Tx, given: AssessorInput): Promise<string> {
+export async function registerAssessor(tx: Tx, input: AssessorInput): Promise<string> {
   const {id: unitId} = await ownAuditUnit(tx.db, tx.ability, 'keep', assessorSubject)
-  return assessors.add(tx, 'keep', {...written(tx, given), unitId, namesakes: '[]'}, 'registered')
+  return assessors.add(tx, 'keep', {...written(tx, input), unitId, namesakes: '[]'}, 'registered')
 }
 
-export async function changeAssessor(tx: Tx, id: string, given: AssessorInput): Promise<void> {
-  const row = await assessors.held(tx, id, 'keep', given.version)
-  await assessors.change(tx, row, written(tx, given))
+export async function changeAssessor(tx: Tx, id: string, input: AssessorInput): Promise<void> {
+  const row = await assessors.held(tx, id, 'keep', input.version)
+  await assessors.change(tx, row, written(tx, input))
 }
 
 /**

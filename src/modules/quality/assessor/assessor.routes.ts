@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {timelineFor} from '#services/history'
-import {type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, callerOf, changing, type Done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {changeAssessor, registerAssessor, settleNamesake} from './assessor.actions.ts'
@@ -24,25 +24,25 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${assessorsPath}/new`,
     action: assessorsPath,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       if (!canSome(ctx.state.caller.ability, 'keep', assessorSubject)) throw refused(ctx)
-      show(ctx, deps, 'form', assessorForm(null, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', assessorForm(null, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showAssessor(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const row = await assessorToKeep(ctx, deps)
-      show(ctx, deps, 'form', assessorForm(row, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', assessorForm(row, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'changed', (tx, id) => changeAssessor(tx, id, readForm(assessorInput, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/namesakes/:official`,
-    show: (ctx, given) => showNamesake(ctx, deps, given),
+    show: (ctx, formState) => showNamesake(ctx, deps, formState),
     submit: async (ctx) => {
       const official = await namesakeOf(ctx, deps, await assessorToKeep(ctx, deps))
       return change(ctx, deps, 'settled', (tx, id) =>
@@ -100,10 +100,10 @@ async function namesakeOf(ctx: Ctx, deps: Deps, {unitId, name}: AssessorTable) {
   return official
 }
 
-async function showNamesake(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNamesake(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await assessorToKeep(ctx, deps)
   const official = await namesakeOf(ctx, deps, row)
-  show(ctx, deps, 'form', namesakeForm(row, official, given, readerOf(ctx, deps)), given.status)
+  show(ctx, deps, 'form', namesakeForm(row, official, formState, readerOf(ctx, deps)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

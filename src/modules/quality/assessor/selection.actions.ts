@@ -35,15 +35,15 @@ async function assessmentToStaff(tx: Tx, id: string): Promise<QualityAssessmentT
  * sample between two days. @throws Refusal invalid at the fields concerned: he has ties to the office, lacks a
  * qualification or is chosen already, or there is no such account
  */
-export async function selectAssessor(tx: Tx, id: string, given: Selection): Promise<void> {
+export async function selectAssessor(tx: Tx, id: string, input: Selection): Promise<void> {
   const assessment = await assessmentToStaff(tx, id)
   if (isCompleted(assessment)) throw conflict('assessor.problem.completed')
-  const assessor = await assessors.one(tx.db, tx.ability, given.assessorId)
+  const assessor = await assessors.one(tx.db, tx.ability, input.assessorId)
   if (!assessor || assessor.unitId !== assessment.unitId) throw invalidField('assessorId', 'form.choiceUnknown')
-  const account = await accountFor(tx, assessment, given)
-  const problems = [...(await problemsWith(tx, assessment, assessor, given)), ...account.problems]
+  const account = await accountFor(tx, assessment, input)
+  const problems = [...(await problemsWith(tx, assessment, assessor, input)), ...account.problems]
   if (problems.length > 0) throw invalid(problems)
-  const {accountName: _, fromDay, toDay, role, reason} = given
+  const {accountName: _, fromDay, toDay, role, reason} = input
   if (account.id !== null)
     await grantOverRecord(tx, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
   const {id: assessorId, unitId, name, office} = assessor

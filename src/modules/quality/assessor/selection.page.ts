@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-words.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
@@ -80,7 +80,7 @@ const say = (message: {key: string; values?: Record<string, string | number>}, t
   t(message.key, message.values)
 
 /** Shows what prevents each assessor in the register from assessing, before one is chosen. */
-export function selectionForm({assessment, rows, ties}: Choosing, given: Given, {lang, today, t}: PageReader) {
+export function selectionForm({assessment, rows, ties}: Choosing, formState: FormState, {lang, today, t}: PageReader) {
   const back = teamPath(assessment.id)
   const options = rows.map((row) => {
     const obstacles = obstaclesOf(assessment.kind, row, ties.get(row.id) ?? [])
@@ -110,7 +110,7 @@ export function selectionForm({assessment, rows, ties}: Choosing, given: Given, 
       field('fromDay', 'date'),
       field('toDay', 'date', {help: 'assessor.help.toDay'}),
     ],
-    given,
+    formState,
     t,
     {role: 'member', fromDay: formatDay(today, lang, 'numeric')},
   )
@@ -119,7 +119,7 @@ export function selectionForm({assessment, rows, ties}: Choosing, given: Given, 
 export function endForm(
   assessment: QualityAssessmentTable,
   {part, assessor}: Chosen,
-  given: Given,
+  formState: FormState,
   {lang, t}: PageReader,
 ) {
   const back = teamPath(assessment.id)
@@ -134,7 +134,7 @@ export function endForm(
       version: part.version,
     },
     [field('reason', 'textarea', {max: 4000, rows: 3})],
-    given,
+    formState,
     t,
   )
 }

@@ -1,7 +1,7 @@
 import {type Action, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
-import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {assessmentsPath, isCompleted} from '../assessment/assessment.ts'
 import {visibleAssessors} from './assessor.store.ts'
@@ -21,13 +21,13 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${team}/new`,
     action: team,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'selected', (tx, id) => selectAssessor(tx, id, readForm(selection, ctx.state.body))),
   })
   formRoute(router, {
     path: `${team}/:part/end`,
-    show: (ctx, given) => showEnd(ctx, deps, given),
+    show: (ctx, formState) => showEnd(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'ended', (tx, id) =>
         endSelection(tx, id, String(ctx.params.part), readForm(selectionEnd, ctx.state.body)),
@@ -48,20 +48,20 @@ async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'quality/assessor/team', teamPage({assessment, chosen}, reader))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const assessment = await teamOf(ctx, deps, 'keep')
-  if (given.values === null && isCompleted(assessment)) throw conflict('assessor.problem.completed')
+  if (formState.values === null && isCompleted(assessment)) throw conflict('assessor.problem.completed')
   const reader = readerOf(ctx, deps)
   const rows = (await visibleAssessors(deps.db, reader.ability)).filter(({unitId}) => unitId === assessment.unitId)
   const ties = await tiesOn(deps.db, assessment.unitId, rows, reader.today)
-  show(ctx, deps, 'form', selectionForm({assessment, rows, ties}, given, reader), given.status)
+  show(ctx, deps, 'form', selectionForm({assessment, rows, ties}, formState, reader), formState.status)
 }
 
-async function showEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const assessment = await teamOf(ctx, deps, 'keep')
   const reader = readerOf(ctx, deps)
   const chosen = (await readTeam(deps.db, assessment, reader.today)).find(({part}) => part.id === ctx.params.part)
   if (!chosen) throw notFound()
-  if (given.values === null && stateOf(chosen.part, reader.today) === 'ended') throw conflict('refusal.changed')
-  show(ctx, deps, 'form', endForm(assessment, chosen, given, reader), given.status)
+  if (formState.values === null && stateOf(chosen.part, reader.today) === 'ended') throw conflict('refusal.changed')
+  show(ctx, deps, 'form', endForm(assessment, chosen, formState, reader), formState.status)
 }

@@ -30,9 +30,9 @@ async function written(tx: Tx, unitId: string, {version: _, ...text}: StepText) 
 export async function addStep(tx: Tx, id: string, text: StepText): Promise<void> {
   const row = await prepared(tx, id)
   if (isCompleted(row)) throw conflict('assessment.problem.completed')
-  const given = await written(tx, row.unitId, text)
+  const input = await written(tx, row.unitId, text)
   const place = (await stepsOfAssessment(tx.db, id)).length + 1
-  await steps.add(tx, {assessmentId: id, unitId: row.unitId, place, ...given}, 'step-added')
+  await steps.add(tx, {assessmentId: id, unitId: row.unitId, place, ...input}, 'step-added')
 }
 
 /** Works after the assessment is completed too, because the certificate comes late. */
@@ -41,9 +41,9 @@ export async function changeStep(tx: Tx, id: string, stepId: string, text: StepT
   const step = await stepById(tx.db, id, stepId)
   if (!step) throw notFound()
   assertUnchanged(step, text.version)
-  const given = await written(tx, row.unitId, text)
-  const verb = step.doneOn === null && given.doneOn !== null ? 'step-done' : 'step-changed'
-  await steps.change(tx, step, given, verb)
+  const input = await written(tx, row.unitId, text)
+  const verb = step.doneOn === null && input.doneOn !== null ? 'step-done' : 'step-changed'
+  await steps.change(tx, step, input, verb)
 }
 
 /** @throws Refusal not-found; forbidden; conflict when the step is done */

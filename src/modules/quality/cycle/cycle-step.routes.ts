@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
-import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {assessmentOf} from '../assessment/assessment.routes.ts'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
@@ -22,12 +22,12 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${steps}/new`,
     action: steps,
-    show: (ctx, given) => showStep(ctx, deps, given),
+    show: (ctx, formState) => showStep(ctx, deps, formState),
     submit: (ctx) => change(ctx, deps, 'added', (tx, id) => addStep(tx, id, typed(ctx))),
   })
   formRoute(router, {
     path: `${steps}/:step`,
-    show: (ctx, given) => showStep(ctx, deps, given),
+    show: (ctx, formState) => showStep(ctx, deps, formState),
     submit: (ctx) => change(ctx, deps, 'changed', (tx, id) => changeStep(tx, id, String(ctx.params.step), typed(ctx))),
   })
   actionRoute(router, `${steps}/:step/removal`, (ctx) =>
@@ -35,7 +35,7 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-async function showStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await assessmentOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'prepare', 'QualityAssessment', row)) throw forbidden()
   const asked = ctx.params.step
@@ -45,6 +45,6 @@ async function showStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const colleagues = await colleaguesOf(deps.db, row.unitId)
   const work = step && workOf(step, {kind: row.kind, rows: await assessmentsOf(deps.db, row.unitId)}, lang, t)
   const above = aboveAssessment(row, lang, t)
-  const page = stepForm({assessmentId: row.id, step, work, above, colleagues}, given, {lang, t})
-  show(ctx, deps, 'quality/cycle/step', page, given.status)
+  const page = stepForm({assessmentId: row.id, step, work, above, colleagues}, formState, {lang, t})
+  show(ctx, deps, 'quality/cycle/step', page, formState.status)
 }

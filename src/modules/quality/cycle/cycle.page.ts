@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import {type Day, daysBetween, formatDay} from '#thai'
-import {type Crumb, confirmButton, formPage, type Given} from '#web'
+import {type Crumb, confirmButton, type FormState, formPage} from '#web'
 import {assessmentPath, isSelf} from '../assessment/assessment.ts'
 import {kindWords} from '../assessment/assessment-words.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
@@ -124,7 +124,7 @@ type Asked = {
 
 export function stepForm(
   {assessmentId, step, work, above, colleagues}: Asked,
-  given: Given,
+  formState: FormState,
   {lang, t}: {lang: PageReader['lang']; t: Translate},
 ) {
   const back = assessmentPath(assessmentId)
@@ -159,7 +159,7 @@ export function stepForm(
       {name: 'reference', kind: 'text', label: 'cycle.stepForm.reference', optional: true, max: 240},
       {name: 'note', kind: 'textarea', label: 'cycle.stepForm.note', optional: true, max: 4000},
     ],
-    given,
+    formState,
     t,
     {
       name: step?.name ?? '',

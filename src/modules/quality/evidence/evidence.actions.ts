@@ -11,12 +11,12 @@ type Of = {unitId: string; edition: string; standard: string}
 export async function addEvidence(
   tx: Tx,
   of: Of,
-  {conforms, ...given}: NewEvidence,
+  {conforms, ...input}: NewEvidence,
   uploads: readonly Upload[],
 ): Promise<Attached> {
   tx.require('add', evidenceSubject, of)
-  if (given.fromDay > tx.today) throw invalidField('fromDay', 'audit.problem.notYet')
-  const row = {...of, ...given, conforms: conforms === 'yes' ? 1 : 0}
+  if (input.fromDay > tx.today) throw invalidField('fromDay', 'audit.problem.notYet')
+  const row = {...of, ...input, conforms: conforms === 'yes' ? 1 : 0}
   const id = await evidence.add(tx, 'add', row, 'added', {after: {conforms}})
   return attachAll(tx, uploads, {subject: evidenceSubject, subjectId: id, unitId: of.unitId})
 }

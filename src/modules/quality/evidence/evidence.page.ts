@@ -1,7 +1,7 @@
 import {acceptedFiles} from '#lib/file-kinds'
 import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {qualityPath} from '../quality-tabs.ts'
 import {speakFor} from '../readiness/collectors.ts'
 import {asksOf} from '../readiness/readiness.page.ts'
@@ -38,7 +38,7 @@ const aboveOf = (code: string, t: PageReader['t']) => [
 ]
 
 /** The title says what has to be shown, because the standard's code alone says little. */
-export const newEvidencePage = ({code, ...name}: Standard, given: Given, {lang, t, today}: PageReader) =>
+export const newEvidencePage = ({code, ...name}: Standard, formState: FormState, {lang, t, today}: PageReader) =>
   formPage(
     {
       title: t('readiness.evidence.new', {code, name: name[lang]}),
@@ -49,12 +49,12 @@ export const newEvidencePage = ({code, ...name}: Standard, given: Given, {lang, 
       back: standardPath(code),
     },
     fieldsOf(t),
-    given,
+    formState,
     t,
     {conforms: 'yes', fromDay: formatDay(today, lang, 'numeric')},
   )
 
-export const withdrawalPage = ({id, standard, version}: StandardEvidenceTable, given: Given, {t}: PageReader) =>
+export const withdrawalPage = ({id, standard, version}: StandardEvidenceTable, formState: FormState, {t}: PageReader) =>
   formPage(
     {
       title: t('readiness.evidence.withdrawTitle', {code: standard}),
@@ -66,6 +66,6 @@ export const withdrawalPage = ({id, standard, version}: StandardEvidenceTable, g
       version,
     },
     [{name: 'reason', kind: 'textarea', label: 'readiness.evidence.reason', max: 1000}],
-    given,
+    formState,
     t,
   )

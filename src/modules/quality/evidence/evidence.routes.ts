@@ -2,7 +2,7 @@ import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {ownAuditUnit, readerOf} from '#modules/audit'
 import {saidOf, uploadsOf} from '#services/files'
-import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {collectedEdition} from '../readiness/collectors.ts'
 import {edition, type Standard, standardPath} from '../standard/standard.ts'
@@ -15,15 +15,15 @@ import type {StandardEvidenceTable} from './tables.ts'
 export function evidenceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: newEvidencePath(':code'),
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const {standard} = await placeOf(ctx, deps)
-      show(ctx, deps, 'form', newEvidencePage(standard, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', newEvidencePage(standard, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: withdrawalPath(':id'),
-    show: (ctx, given) => showWithdrawal(ctx, deps, given),
+    show: (ctx, formState) => showWithdrawal(ctx, deps, formState),
     submit: (ctx) => submitWithdrawal(ctx, deps),
   })
 }
@@ -43,9 +43,9 @@ async function placeOf(ctx: Ctx, deps: Deps): Promise<{standard: Standard; unitI
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {standard, unitId} = await placeOf(ctx, deps)
-  const given = readForm(newEvidence, ctx.state.body)
+  const input = readForm(newEvidence, ctx.state.body)
   const of = {unitId, edition: collectedEdition, standard: standard.code}
-  const attached = await transact(deps, callerOf(ctx), (tx) => addEvidence(tx, of, given, uploadsOf(ctx.state.uploads)))
+  const attached = await transact(deps, callerOf(ctx), (tx) => addEvidence(tx, of, input, uploadsOf(ctx.state.uploads)))
   return {location: standardPath(standard.code), said: saidOf('readiness.said.added', attached), created: true}
 }
 
@@ -58,10 +58,10 @@ async function evidenceIn(ctx: Ctx, deps: Deps): Promise<StandardEvidenceTable> 
   return row
 }
 
-async function showWithdrawal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showWithdrawal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await evidenceIn(ctx, deps)
-  if (given.values === null && row.withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
-  show(ctx, deps, 'form', withdrawalPage(row, given, readerOf(ctx, deps)), given.status)
+  if (formState.values === null && row.withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
+  show(ctx, deps, 'form', withdrawalPage(row, formState, readerOf(ctx, deps)), formState.status)
 }
 
 async function submitWithdrawal(ctx: Ctx, deps: Deps): Promise<Done> {

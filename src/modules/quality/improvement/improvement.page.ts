@@ -3,7 +3,7 @@ import type {PageReader} from '#modules/audit'
 import type {filesFor} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-words.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
@@ -122,7 +122,7 @@ const placeOf = (row: ImprovementActionTable, verb: string, reader: PageReader) 
 export const planForm = (
   row: ImprovementActionTable,
   colleagues: readonly Colleague[],
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) =>
   formPage(
@@ -137,7 +137,7 @@ export const planForm = (
       },
       {name: 'dueOn', kind: 'date', label: 'improvement.fact.dueOn'},
     ],
-    given,
+    formState,
     reader.t,
     {
       remedy: row.remedy,
@@ -148,7 +148,7 @@ export const planForm = (
 
 const outcomeForm =
   (verb: 'followUpForm' | 'verificationForm', path: string, outcomes: readonly string[], files: boolean) =>
-  (row: ImprovementActionTable, given: Given, reader: PageReader) => {
+  (row: ImprovementActionTable, formState: FormState, reader: PageReader) => {
     const {lang, today, t} = reader
     return formPage(
       {...placeOf(row, verb, reader), action: `${improvementPath(row.id)}/${path}`},
@@ -165,7 +165,7 @@ const outcomeForm =
           ? [{name: 'files', kind: 'file' as const, label: 'improvement.files', optional: true, multiple: true}]
           : []),
       ],
-      given,
+      formState,
       t,
       {onDay: formatDay(today, lang, 'numeric')},
     )

@@ -3,7 +3,7 @@ import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {filesForMany, uploadsOf} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, changing, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {assessmentById} from '../assessment/assessment.store.ts'
 import {colleaguesOf, isHisOwn} from '../colleagues.ts'
@@ -28,19 +28,19 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showOne(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/plan`,
-    show: async (ctx, given) => {
-      const row = await standing(ctx, deps, 'plan', given)
+    show: async (ctx, formState) => {
+      const row = await standing(ctx, deps, 'plan', formState)
       const colleagues = await colleaguesOf(deps.db, row.unitId)
-      show(ctx, deps, 'form', planForm(row, colleagues, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', planForm(row, colleagues, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) => change(ctx, deps, 'planned', (tx, id) => planAction(tx, id, readForm(planText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/follow-ups/new`,
     action: `${one}/follow-ups`,
-    show: async (ctx, given) => {
-      const row = await standing(ctx, deps, 'improve', given)
-      show(ctx, deps, 'form', followUpForm(row, given, readerOf(ctx, deps)), given.status)
+    show: async (ctx, formState) => {
+      const row = await standing(ctx, deps, 'improve', formState)
+      show(ctx, deps, 'form', followUpForm(row, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'followed', (tx, id) =>
@@ -49,10 +49,10 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/verification`,
-    show: async (ctx, given) => {
-      const row = await standing(ctx, deps, 'verify', given)
-      if (given.values === null && row.state !== 'done') throw conflict('improvement.problem.notDone')
-      show(ctx, deps, 'form', verificationForm(row, given, readerOf(ctx, deps)), given.status)
+    show: async (ctx, formState) => {
+      const row = await standing(ctx, deps, 'verify', formState)
+      if (formState.values === null && row.state !== 'done') throw conflict('improvement.problem.notDone')
+      show(ctx, deps, 'form', verificationForm(row, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'verified', (tx, id) => verifyAction(tx, id, readForm(verificationText, ctx.state.body))),
@@ -71,11 +71,11 @@ async function standing(
   ctx: Ctx,
   deps: Deps,
   action: Action<'ImprovementAction'>,
-  given: Given,
+  formState: FormState,
 ): Promise<ImprovementActionTable> {
   const row = await actionOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'ImprovementAction', row)) throw forbidden()
-  if (given.values === null && !isStanding(row)) throw conflict('improvement.problem.over')
+  if (formState.values === null && !isStanding(row)) throw conflict('improvement.problem.over')
   return row
 }
 

@@ -17,8 +17,8 @@ async function ownNote(tx: Tx, assessmentId: string, id: string, version: number
   return row
 }
 
-export async function changeNote(tx: Tx, assessmentId: string, id: string, given: NoteInput): Promise<void> {
-  const {about, words, version} = given
+export async function changeNote(tx: Tx, assessmentId: string, id: string, input: NoteInput): Promise<void> {
+  const {about, words, version} = input
   const row = await ownNote(tx, assessmentId, id, version)
   await notes.change(tx, row, {about, words, writtenAt: tx.now})
 }

@@ -1,5 +1,5 @@
 import type {PageReader} from '#modules/audit'
-import {confirmButton, formPage, type Given} from '#web'
+import {confirmButton, type FormState, formPage} from '#web'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
@@ -45,7 +45,7 @@ export function notesPage(
 export function noteForm(
   assessment: QualityAssessmentTable,
   row: AssessorNoteTable | null,
-  given: Given,
+  formState: FormState,
   {lang, t}: PageReader,
 ) {
   const back = notesPath(assessment.id)
@@ -71,7 +71,7 @@ export function noteForm(
       },
       {name: 'words', kind: 'textarea', label: 'assessor.note.words', max: 20_000, rows: 10},
     ],
-    given,
+    formState,
     t,
     row === null ? {} : {about: row.about ?? '', words: row.words},
   )

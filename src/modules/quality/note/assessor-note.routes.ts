@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
-import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
@@ -19,15 +19,15 @@ export function noteRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${notes}/new`,
     action: notes,
-    show: async (ctx, given) => {
+    show: async (ctx, formState) => {
       const assessment = await assessmentNoted(ctx, deps)
-      show(ctx, deps, 'form', noteForm(assessment, null, given, readerOf(ctx, deps)), given.status)
+      show(ctx, deps, 'form', noteForm(assessment, null, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) => change(ctx, deps, 'written', (tx, id) => writeNote(tx, id, readForm(noteInput, ctx.state.body))),
   })
   formRoute(router, {
     path: `${notes}/:note/edit`,
-    show: (ctx, given) => showEdit(ctx, deps, given),
+    show: (ctx, formState) => showEdit(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'written', (tx, id) =>
         changeNote(tx, id, String(ctx.params.note), readForm(noteInput, ctx.state.body)),
@@ -53,10 +53,10 @@ async function showNotes(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'quality/note/index', notesPage(assessment, rows, readerOf(ctx, deps)))
 }
 
-async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const assessment = await assessmentNoted(ctx, deps)
   const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
   const row = rows.find(({id}) => id === ctx.params.note)
   if (!row) throw notFound()
-  show(ctx, deps, 'form', noteForm(assessment, row, given, readerOf(ctx, deps)), given.status)
+  show(ctx, deps, 'form', noteForm(assessment, row, formState, readerOf(ctx, deps)), formState.status)
 }

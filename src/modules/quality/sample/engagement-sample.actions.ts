@@ -78,15 +78,15 @@ export async function replaceSampled(tx: Tx, id: string, sampledId: string, {rea
   const assessment = await assessmentToSample(tx, id)
   const sample = await sampleOf(tx.db, id)
   const all = await sampledOf(tx.db, id)
-  const given = all.find((each) => each.id === sampledId)
-  if (!sample || !given) throw notFound()
-  if (given.dropped === 1) throw conflict('refusal.changed')
-  const next = given.stratum === null ? null : await nextInStratum(tx, sample, given.stratum, all)
-  if (given.stratum !== null && next === null) throw conflict('assessor.problem.stratumEmpty')
+  const input = all.find((each) => each.id === sampledId)
+  if (!sample || !input) throw notFound()
+  if (input.dropped === 1) throw conflict('refusal.changed')
+  const next = input.stratum === null ? null : await nextInStratum(tx, sample, input.stratum, all)
+  if (input.stratum !== null && next === null) throw conflict('assessor.problem.stratumEmpty')
   if (next) await sampled.insert(tx, {assessmentId: id, engagementId: next.id, stratum: next.stratum, dropped: 0})
-  await sampled.change(tx, given, {dropped: 1, reason}, 'sample-replaced', {
+  await sampled.change(tx, input, {dropped: 1, reason}, 'sample-replaced', {
     unitId: assessment.unitId,
-    before: {engagementId: given.engagementId},
+    before: {engagementId: input.engagementId},
     after: {engagementId: next?.id ?? null},
     reason,
   })

@@ -1,7 +1,7 @@
 import {type Action, can, type Translate} from '#core'
 import {engagementPath, type PageReader, type ToldEngagement} from '#modules/audit'
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-words.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
@@ -135,7 +135,7 @@ const placeOf = (
 type Drawing = {assessment: QualityAssessmentTable; before: EngagementSampleTable | null}
 
 /** Proposes the last three full fiscal years, or what was asked for when the sample was drawn before. */
-export function drawForm({assessment, before}: Drawing, given: Given, reader: PageReader) {
+export function drawForm({assessment, before}: Drawing, formState: FormState, reader: PageReader) {
   const {lang, today, t} = reader
   const year = fiscalYearOf(today) - 1
   const day = (value: string) => formatDay(value, lang, 'numeric')
@@ -151,7 +151,7 @@ export function drawForm({assessment, before}: Drawing, given: Given, reader: Pa
       field('seed', 'text', {help: 'assessor.sample.seedHelp', optional: true, max: 60, autocomplete: 'off'}),
       ...(before ? [field('reason', 'textarea', {help: 'assessor.sample.againHelp', max: 2000, rows: 3})] : []),
     ],
-    given,
+    formState,
     t,
     {
       fromDay: day(before?.fromDay ?? fiscalYearStart(year - 2)),
@@ -165,27 +165,27 @@ export function drawForm({assessment, before}: Drawing, given: Given, reader: Pa
 export function addForm(
   assessment: QualityAssessmentTable,
   open: readonly ToldEngagement[],
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const options = open.map(({id, title, agencyName}) => ({value: id, label: `${title} · ${agencyName}`}))
   return formPage(
     placeOf(assessment, 'add', '/engagements', reader),
     [field('engagementId', 'select', {options}), field('reason', 'textarea', {max: 2000, rows: 3})],
-    given,
+    formState,
     reader.t,
   )
 }
 
 type Replacing = {assessment: QualityAssessmentTable; row: SampledEngagementTable; engagement: ToldEngagement}
 
-export function replacementForm({assessment, row, engagement}: Replacing, given: Given, reader: PageReader) {
+export function replacementForm({assessment, row, engagement}: Replacing, formState: FormState, reader: PageReader) {
   const key = row.stratum === null ? 'drop' : 'replace'
   const place = placeOf(assessment, key, `/engagements/${row.id}/replacement`, reader)
   return formPage(
     {...place, lead: `${engagement.title} ${place.lead}`},
     [field('reason', 'textarea', {max: 2000, rows: 3})],
-    given,
+    formState,
     reader.t,
   )
 }

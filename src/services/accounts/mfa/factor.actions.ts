@@ -22,9 +22,9 @@ async function heldToChange(tx: Tx, session: Session): Promise<Factor[]> {
   return factors
 }
 
-const newFactor = ({now}: Tx, accountId: string, given: Pick<Factor, 'kind'> & Partial<Factor>): Factor => ({
+const newFactor = ({now}: Tx, accountId: string, input: Pick<Factor, 'kind'> & Partial<Factor>): Factor => ({
   ...{name: null, secretSealed: null, lastStep: null, lookupHash: null, credential: null, usedAt: null},
-  ...{id: newId(), accountId, createdAt: now, ...given},
+  ...{id: newId(), accountId, createdAt: now, ...input},
 })
 
 /** Takes the app that shows this code, in place of any earlier one. @throws Refusal invalid at `code` */

@@ -16,7 +16,7 @@ export const factor: Module = {
     for (const step of ['proof', 'app', 'passkey'] as const)
       formRoute(router, {
         path: paths[step],
-        show: async (ctx, given) => (await steps())[step].show(ctx, deps, given),
+        show: async (ctx, formState) => (await steps())[step].show(ctx, deps, formState),
         submit: async (ctx) => (await steps())[step].submit(ctx, deps),
       })
   },

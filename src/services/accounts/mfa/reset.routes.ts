@@ -7,9 +7,9 @@ import {
   callerOf,
   type Done,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -30,12 +30,12 @@ const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'ident
 export function resetRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: resetPath(':id'),
-    show: (ctx, given) => showDecision(ctx, deps, given),
+    show: (ctx, formState) => showDecision(ctx, deps, formState),
     submit: (ctx) => decide(ctx, deps),
   })
   formRoute(router, {
     path: '/accounts/:id/factor-reset',
-    show: (ctx, given) => showAsking(ctx, deps, given),
+    show: (ctx, formState) => showAsking(ctx, deps, formState),
     submit: (ctx) => ask(ctx, deps),
   })
 }
@@ -45,7 +45,7 @@ function idOf({params: {id = ''}}: Ctx): string {
   return id
 }
 
-async function showAsking(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showAsking(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const t = wordsFor(ctx)
   const account = await visibleAccount(deps.db, ability, idOf(ctx))
@@ -61,21 +61,27 @@ async function showAsking(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     back,
     grave: true as const,
   }
-  show(ctx, deps, 'form', formPage(place, [{...reason, help: 'factor.reset.reasonHelp'}], given, t), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage(place, [{...reason, help: 'factor.reset.reasonHelp'}], formState, t),
+    formState.status,
+  )
 }
 
 async function ask(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = idOf(ctx)
-  const given = readForm(z.object({reason: requiredText(2000)}), ctx.state.body)
+  const input = readForm(z.object({reason: requiredText(2000)}), ctx.state.body)
   let said = 'factor.said.reset'
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    if ((await resetFactor(deps, tx, id, given.reason)).waits) said = 'factor.said.resetWaits'
+    if ((await resetFactor(deps, tx, id, input.reason)).waits) said = 'factor.said.resetWaits'
     return `/accounts/${id}`
   })
   return {location, said: {key: said}}
 }
 
-async function showDecision(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showDecision(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const t = wordsFor(ctx)
   const reset = await visibleReset(deps.db, ability, idOf(ctx))
@@ -96,17 +102,17 @@ async function showDecision(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     {name: 'answer', kind: 'radios', label: 'identity.confirmation.decide', help: 'identity.confirmation.ask', options},
     {...reason, label: 'factor.reset.whyNot', optional: true},
   ]
-  show(ctx, deps, 'form', formPage(place, fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t), formState.status)
 }
 
 async function decide(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = idOf(ctx)
-  const given = readForm(z.object({answer: choice(answers), reason: optionalText(2000)}), ctx.state.body)
+  const input = readForm(z.object({answer: choice(answers), reason: optionalText(2000)}), ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    if (given.answer === 'confirmed') await confirmReset(deps, tx, id)
-    else if (given.reason) await refuseReset(tx, id, given.reason)
+    if (input.answer === 'confirmed') await confirmReset(deps, tx, id)
+    else if (input.reason) await refuseReset(tx, id, input.reason)
     else throw invalidField('reason', 'form.required')
     return confirmations
   })
-  return {location, said: {key: given.answer === 'confirmed' ? 'factor.said.reset' : 'factor.said.resetRefused'}}
+  return {location, said: {key: input.answer === 'confirmed' ? 'factor.said.reset' : 'factor.said.resetRefused'}}
 }

@@ -3,7 +3,7 @@ import encodeQR from 'qr'
 import {z} from 'zod'
 import {type Deps, type Tx, transact} from '#core'
 import {conflict, newId} from '#lib'
-import {type Ctx, type Done, type FieldDefinition, formModel, type Given, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FieldDefinition, type FormState, formModel, show, wordsFor} from '#web'
 import {optionalText, readForm, requiredText} from '#web/fields'
 import {deviceOf} from '../device.ts'
 import {refusedNotice, sent} from '../form-page.ts'
@@ -29,7 +29,7 @@ const password: FieldDefinition = {
 }
 
 /** What the pages of all steps have. A code is never shown again. */
-function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: FieldDefinition[], given: Given) {
+function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: FieldDefinition[], formState: FormState) {
   const t = wordsFor(ctx)
   const {atGate, to} = visit
   const submission = step === 'proof' ? null : newId()
@@ -40,22 +40,28 @@ function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: Fiel
     to,
     action: leadingTo(paths[step], to),
     back: atGate ? proofFor(visit) : paths.own,
-    form: formModel({fields, submission}, {name: sent(ctx, 'name')}, given.problems, t),
-    refused: refusedNotice(given, t),
+    form: formModel({fields, submission}, {name: sent(ctx, 'name')}, formState.problems, t),
+    refused: refusedNotice(formState, t),
   }
 }
 
-async function showProof(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const visit = await visitOf(ctx, deps)
   const {atGate, owner, factors, asking, to} = visit
-  if (!atGate && visit.isFresh && given.status === 200) return ctx.redirect(to)
+  if (!atGate && visit.isFresh && formState.status === 200) return ctx.redirect(to)
   const t = wordsFor(ctx)
   const notices = atGate ? await resetNotices(deps, owner.id, t, t('factor.reset.advice')) : []
   if (atGate && factors.length === 0) {
     const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
     const ways = {app: leadingTo(paths.app, to), passkey: asking && leadingTo(paths.passkey, to)}
-    const page = {...stepPage(ctx, visit, 'proof', [], given), title: t('factor.first.title'), notices, demanded, ways}
-    return show(ctx, deps, 'mfa/first', page, given.status)
+    const page = {
+      ...stepPage(ctx, visit, 'proof', [], formState),
+      title: t('factor.first.title'),
+      notices,
+      demanded,
+      ways,
+    }
+    return show(ctx, deps, 'mfa/first', page, formState.status)
   }
   const has = (kind: string) => factors.some((each) => each.kind === kind)
   const way = has('app') ? 'code' : 'recovery'
@@ -66,13 +72,13 @@ async function showProof(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
         ? [password]
         : []
   const page = {
-    ...stepPage(ctx, visit, 'proof', fields, given),
+    ...stepPage(ctx, visit, 'proof', fields, formState),
     lead: t(`factor.proof.${atGate ? 'lead' : fields.length > 0 ? 'again' : 'signInAgain'}`, {name: owner.name}),
     notices,
     typed: fields.length > 0,
     passkey: asking && has('passkey') ? JSON.stringify(await optionsToProve(asking, factors)) : null,
   }
-  show(ctx, deps, 'mfa/proof', page, given.status)
+  show(ctx, deps, 'mfa/proof', page, formState.status)
 }
 
 function prove(ctx: Ctx, deps: Deps, {session, factors, asking, atGate, caller: by}: Visit): Promise<Proven> {
@@ -94,38 +100,38 @@ async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location: visit.to, ...(said && {said})}
 }
 
-async function showApp(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showApp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit))
   const key = offeredKey(deps.keys, visit.session)
   const path = appUrl(key, visit.owner.accountName)
   const page = {
-    ...stepPage(ctx, visit, 'app', [{...code, kind: 'number', label: 'factor.app.code'}], given),
+    ...stepPage(ctx, visit, 'app', [{...code, kind: 'number', label: 'factor.app.code'}], formState),
     key: inFours(key, ' '),
     address: path,
     qr: `data:image/gif;base64,${Buffer.from(encodeQR(path, 'gif', {border: 4, scale: 4})).toString('base64')}`,
     replaces: visit.factors.some(({kind}) => kind === 'app'),
   }
-  show(ctx, deps, 'mfa/app', page, given.status)
+  show(ctx, deps, 'mfa/app', page, formState.status)
 }
 
 async function submitApp(ctx: Ctx, deps: Deps): Promise<Done | null> {
   const visit = await freshVisitOf(ctx, deps)
-  const given = readForm(codeForm, ctx.state.body)
-  return add(ctx, deps, visit, (tx) => addApp(tx, deps.keys, visit.session, given.code))
+  const input = readForm(codeForm, ctx.state.body)
+  return add(ctx, deps, visit, (tx) => addApp(tx, deps.keys, visit.session, input.code))
 }
 
-async function showPasskey(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showPasskey(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const visit = await visitOf(ctx, deps)
   const {asking, owner, factors} = visit
   if (!visit.isFresh) return ctx.redirect(proofFor(visit))
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const name = {name: 'name', kind: 'text', label: 'factor.passkey.name', help: 'factor.passkey.nameHelp'} as const
   const page = {
-    ...stepPage(ctx, visit, 'passkey', [{...name, optional: true, max: 60}], given),
+    ...stepPage(ctx, visit, 'passkey', [{...name, optional: true, max: 60}], formState),
     passkey: JSON.stringify(await optionsToAdd(asking, owner, factors)),
   }
-  show(ctx, deps, 'mfa/passkey', page, given.status)
+  show(ctx, deps, 'mfa/passkey', page, formState.status)
 }
 
 async function submitPasskey(ctx: Ctx, deps: Deps): Promise<Done | null> {

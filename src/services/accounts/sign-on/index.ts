@@ -14,7 +14,7 @@ export const signOn: Module = {
     router.get('/sign-on/return', async (ctx) => (await routes()).comeBack(ctx as Ctx, deps))
     formRoute(router, {
       path: '/sign-on/proof',
-      show: async (ctx, given) => (await routes()).showProof(ctx, deps, given),
+      show: async (ctx, formState) => (await routes()).showProof(ctx, deps, formState),
       submit: async (ctx) => (await routes()).submitProof(ctx, deps),
     })
   },

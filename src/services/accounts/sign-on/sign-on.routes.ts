@@ -2,7 +2,7 @@
 
 import {type Deps, offered, type Provider, transact} from '#core'
 import {conflict, forbidden, notFound, Refusal, statusOf} from '#lib'
-import {type Ctx, type Done, done, formModel, type Given, show, wantsJson, wordsFor} from '#web'
+import {type Ctx, type Done, done, type FormState, formModel, show, wantsJson, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {refusedNotice} from '../form-page.ts'
 import {browserOf, giveSession} from '../session-cookie.ts'
@@ -95,22 +95,22 @@ async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<v
   }
 }
 
-export async function showProof(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+export async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const provider = offered(deps.config)
   if (!provider || !visitOf(ctx, deps)?.match) {
-    if (!provider || given.values === null) return ctx.redirect('/sign-in')
+    if (!provider || formState.values === null) return ctx.redirect('/sign-in')
     return explaining(ctx, deps, '/', () => Promise.reject(stale()))
   }
   const t = wordsFor(ctx)
-  const typed = {accountName: given.values?.accountName ?? ''}
+  const typed = {accountName: formState.values?.accountName ?? ''}
   const page = {
     title: t('signOn.proof.title'),
     crumbs: [],
     name: provider.name,
-    form: formModel({fields: signInFields, submission: null}, typed, given.problems, t),
-    refused: refusedNotice(given, t),
+    form: formModel({fields: signInFields, submission: null}, typed, formState.problems, t),
+    refused: refusedNotice(formState, t),
   }
-  show(ctx, deps, 'sign-on/proof', page, given.status)
+  show(ctx, deps, 'sign-on/proof', page, formState.status)
 }
 
 export async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {

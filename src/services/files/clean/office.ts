@@ -42,12 +42,12 @@ function cleanPart(name: string, bytes: Buffer): Cleaned {
   return {bytes: Buffer.from(rest), isClean: !tells && !ownPlace.test(rest)}
 }
 
-export async function cleanOffice(given: Buffer): Promise<Cleaned> {
-  const zip = await fromBufferPromise(given, {lazyEntries: true})
-  if (zip.entryCount > mostParts) return {bytes: given, isClean: false}
+export async function cleanOffice(input: Buffer): Promise<Cleaned> {
+  const zip = await fromBufferPromise(input, {lazyEntries: true})
+  if (zip.entryCount > mostParts) return {bytes: input, isClean: false}
   const parts: (Cleaned & {name: string})[] = []
   // a small file must not make much work
-  const room = Math.min(mostInflated, 30 * given.length + 1024 * 1024)
+  const room = Math.min(mostInflated, 30 * input.length + 1024 * 1024)
   let inflated = 0
   for await (const entry of zip.eachEntry()) {
     // the reader stops a part that is larger than it says

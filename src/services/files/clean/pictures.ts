@@ -60,8 +60,8 @@ export function cleanPng(bytes: Buffer): Cleaned {
 /** The flags for transparency and animation; the others announce what was taken out. */
 const drawingFlags = 0x12
 
-export function cleanWebp(given: Buffer): Cleaned {
-  const bytes = riffWith(given, ['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF'])
+export function cleanWebp(input: Buffer): Cleaned {
+  const bytes = riffWith(input, ['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF'])
   if (bytes.toString('latin1', 12, 16) === 'VP8X') bytes.writeUInt8(bytes.readUInt8(20) & drawingFlags, 20)
   return {bytes, isClean: true}
 }

@@ -4,8 +4,8 @@ import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
 export const cleanWav = (bytes: Buffer): Cleaned => ({bytes: riffWith(bytes, ['fmt ', 'fact', 'data']), isClean: true})
 
 /** ID3 tags stand before and after the sound. Rarer kinds of tag are only noticed. */
-export function cleanMp3(given: Buffer): Cleaned {
-  let bytes = given
+export function cleanMp3(input: Buffer): Cleaned {
+  let bytes = input
   for (let count = 0; bytes.toString('latin1', 0, 3) === 'ID3'; count++) {
     const size = bytes.subarray(6, 10).reduce((sum, byte) => sum * 128 + (byte & 0x7f), 0)
     const end = 10 + size + (bytes.readUInt8(5) & 0x10 ? 10 : 0)

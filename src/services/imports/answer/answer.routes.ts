@@ -8,9 +8,9 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   listPage,
   type Routes,
   show,
@@ -27,7 +27,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
   router.get(answersPath, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: answerPath(':id'),
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => submitForm(ctx, deps),
   })
 }
@@ -71,7 +71,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'list', page)
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   const t = wordsFor(ctx)
@@ -86,7 +86,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   }
   const options = optionsOf(choicesOf(row), t)
   const field = {name: 'answer', kind: 'select', label: 'table.field.answer', blank: null, options} as const
-  show(ctx, deps, 'form', formPage(place, [field], given, t, {answer: row.answer}), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], formState, t, {answer: row.answer}), formState.status)
 }
 
 async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -4,7 +4,7 @@ import {can, type Translate} from '#core'
 import {type Message, newId} from '#lib'
 import {acceptedSheets, limitsSaid} from '#lib/sheets'
 import {isOfExtraColumn, openQuestions, type Question, type Reading, said} from '#lib/tables'
-import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formModel, wordsFor} from '#web'
 import {markOf, optionsOf} from '../answer/answer.ts'
 import {type Sent, sentPath} from './sent.ts'
 
@@ -44,7 +44,7 @@ function remarksCallout(remarks: Reading['remarks'], t: Translate) {
 }
 
 /** `open`: nothing was applied yet, so that it can be read again. */
-export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?: Given) {
+export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formState?: FormState) {
   if (!sent?.reading?.questions.length) return null
   const t = wordsFor(ctx)
   const {questions, remarks, problems} = sent.reading
@@ -54,8 +54,8 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?:
   const draft = may && sent.draft !== null ? JSON.parse(sent.draft) : {}
   const fields = questions.map((each) => fieldOf(each, t))
   const definition = {fields, submission: newId(), version: sent.version}
-  const values = {...answers, ...draft, ...(given?.refused ? {} : given?.values)}
-  const {list, fields: _, ...form} = formModel(definition, values, given?.problems ?? [], t)
+  const values = {...answers, ...draft, ...(formState?.refused ? {} : formState?.values)}
+  const {list, fields: _, ...form} = formModel(definition, values, formState?.problems ?? [], t)
   const all = questions.map(({id, column = null, value = null, rows, answer, samples = null, lasting}, at) => {
     const field = list[at]!
     const waits = [

@@ -4,7 +4,7 @@ import {type Deps, transact} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {openQuestions, type Question} from '#lib/tables'
 import {formatInstant} from '#thai'
-import {type Ctx, callerOf, type Done, formRoute, type Given, listPage, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, listPage, type Routes, show, wordsFor} from '#web'
 import {answerTable, intakeOf} from './sent.actions.ts'
 import {fieldName, readingPanel} from './sent.page.ts'
 import {opened, type Sent, sentPath, sentTables, sentTablesPath} from './sent.ts'
@@ -15,7 +15,7 @@ export function sentRoutes(router: Routes, deps: Deps): void {
   router.get(sentTablesPath, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: sentPath(':id'),
-    show: (ctx, given) => showReading(ctx, deps, given),
+    show: (ctx, formState) => showReading(ctx, deps, formState),
     submit: (ctx) => submitAnswers(ctx, deps),
   })
   router.post(`${sentPath(':id')}/draft`, (ctx) => keepDraft(ctx as Ctx, deps))
@@ -55,11 +55,11 @@ async function sentAt(ctx: Ctx, deps: Deps): Promise<Sent> {
   return sent
 }
 
-async function showReading(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReading(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const sent = await sentAt(ctx, deps)
   const {from} = await intakeOf(deps, ctx.state.caller, sent)
   const t = wordsFor(ctx)
-  const {refused} = given
+  const {refused} = formState
   const page = {
     title: sent.name,
     crumbs: [
@@ -69,9 +69,9 @@ async function showReading(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     back: from.href,
     result: sent.location,
     refused: refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []},
-    reading: readingPanel(ctx, sent, true, given),
+    reading: readingPanel(ctx, sent, true, formState),
   }
-  show(ctx, deps, 'table', page, given.status)
+  show(ctx, deps, 'table', page, formState.status)
 }
 
 /** The questions that the form answers otherwise than before. @throws Refusal conflict; invalid */

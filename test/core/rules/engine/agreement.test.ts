@@ -9,8 +9,8 @@ import {calendar, catalogueOf, type Json, matter, plainSentences} from './matter
 
 const shipped = loadCatalogue(new URL('../../../../rules', import.meta.url).pathname, subjects)
 
-const both = async (rule: Rule, given: Json) => {
-  const read = readFacts(rule.subject, given, middle)
+const both = async (rule: Rule, input: Json) => {
+  const read = readFacts(rule.subject, input, middle)
   if (!read.ok) throw new Error(JSON.stringify(read.problems))
   const standing = {asOf: middle, calendar, facts: read.facts}
   const periods = periodsOf(rule, [])

@@ -18,7 +18,7 @@ const withBreached = (changes: Json): string[] => {
 }
 const refused = test.macro({
   exec: (t, found: () => string[], ...expected: string[]) => t.deepEqual(found(), expected),
-  title: (given) => `refused: ${given}`,
+  title: (input) => `refused: ${input}`,
 })
 
 test('a sound rule is taken', (t) => t.deepEqual(problemsOf(textsOf(soundRule())), []))

@@ -12,7 +12,7 @@ const requiring = (...conditions: Json[]): string[] =>
 
 const refused = test.macro({
   exec: (t, found: () => string[], ...expected: string[]) => t.deepEqual(found(), expected),
-  title: (given) => `refused: ${given}`,
+  title: (input) => `refused: ${input}`,
 })
 
 const at = `${file}: versions[0].requires`

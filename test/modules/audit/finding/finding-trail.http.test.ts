@@ -11,8 +11,8 @@ test('every field of a finding that changes is in its history, with what stood t
   const path = await add()
   const {list} = (await auditor.client.getJson(`${path}/edit`)).json().form
   const typed: string[] = list.map(({name}: {name: string}) => name).filter((name: string) => !apart.includes(name))
-  const given: Record<string, string> = {severity: 'ต่ำ', seriousNotedOn: '', dueOn: '30/4/2570', ...amounts}
-  const changed = Object.fromEntries(typed.map((name) => [name, given[name] ?? `${name} ใหม่`]))
+  const input: Record<string, string> = {severity: 'ต่ำ', seriousNotedOn: '', dueOn: '30/4/2570', ...amounts}
+  const changed = Object.fromEntries(typed.map((name) => [name, input[name] ?? `${name} ใหม่`]))
   t.is((await auditor.client.post(path, finding(agency, {...changed, version: '1'}))).status, 303)
   const {body} = await deps.db
     .selectFrom('event')

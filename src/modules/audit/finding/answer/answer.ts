@@ -7,7 +7,7 @@ import type {FindingResponseTable, FindingTable} from '../tables.ts'
 export const answerFiles = 'AgencyAnswer'
 
 /** `answer`: the id of the answer that the auditor read. */
-export const replyGiven = z.object({
+export const replyInput = z.object({
   reply: requiredText(8000),
   answer: optionalText(26),
   version: z.coerce.number().int().catch(0),

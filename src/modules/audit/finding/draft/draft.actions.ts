@@ -25,12 +25,12 @@ async function draftedEngagement(tx: Tx, id: string): Promise<EngagementTable> {
  * Adds a finding as a draft, which may still be incomplete.
  * @throws Refusal invalid; conflict: not in fieldwork, or issued
  */
-export async function addFinding(tx: Tx, engagementId: string, given: FindingInput): Promise<string> {
+export async function addFinding(tx: Tx, engagementId: string, input: FindingInput): Promise<string> {
   const engagement = await draftedEngagement(tx, engagementId)
   const {unitId, provinceId} = engagement
-  const {version: _, papers, ...parts} = given
-  const seriousNotedOn = await notedOn(tx, given, null)
-  await assertKnown(tx, engagement, given, null)
+  const {version: _, papers, ...parts} = input
+  const seriousNotedOn = await notedOn(tx, input, null)
+  await assertKnown(tx, engagement, input, null)
   const row = {
     ...parts,
     seriousNotedOn,
@@ -75,12 +75,12 @@ async function draftFinding(tx: Tx, id: string, version: number) {
   return {engagement, row, engagementId}
 }
 
-export async function changeFinding(tx: Tx, id: string, given: FindingInput): Promise<void> {
-  const {engagement, row, engagementId} = await draftFinding(tx, id, given.version)
+export async function changeFinding(tx: Tx, id: string, input: FindingInput): Promise<void> {
+  const {engagement, row, engagementId} = await draftFinding(tx, id, input.version)
   if (!takesDrafts(engagement)) throw conflict('finding.problem.notNow')
-  await assertKnown(tx, engagement, given, row)
-  const {version: _, papers, ...parts} = given
-  const seriousNotedOn = await notedOn(tx, given, row)
+  await assertKnown(tx, engagement, input, row)
+  const {version: _, papers, ...parts} = input
+  const seriousNotedOn = await notedOn(tx, input, row)
   const before = await paperNames(tx, row, await citedBy(tx.db, engagementId, id))
   const after = await paperNames(tx, row, papers)
   await cite(tx, row, papers)
@@ -121,25 +121,25 @@ export async function issueFindings(
 async function assertKnown(
   tx: Tx,
   engagement: EngagementTable,
-  given: FindingInput,
+  input: FindingInput,
   current: FindingTable | null,
 ): Promise<void> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === given.agencyId)
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
-  else if (agency.closedOn !== null && given.agencyId !== (current?.agencyId ?? engagement.agencyId))
+  else if (agency.closedOn !== null && input.agencyId !== (current?.agencyId ?? engagement.agencyId))
     wrong('agencyId', 'audit.problem.agencyClosed')
   const severities = await severitiesOn(tx.db, tx.today)
-  if (!severities.includes(given.severity) && given.severity !== current?.severity)
+  if (!severities.includes(input.severity) && input.severity !== current?.severity)
     wrong('severity', 'form.choiceUnknown')
-  const noted = given.seriousNotedOn
+  const noted = input.seriousNotedOn
   if (noted !== null && noted > tx.today) wrong('seriousNotedOn', 'audit.problem.notYet')
   if (noted !== null && current?.seriousNotedOn && noted > current.seriousNotedOn)
     wrong('seriousNotedOn', 'finding.problem.notedLater')
-  if (given.papers.length > 0) {
+  if (input.papers.length > 0) {
     const known = new Set((await papersToCite(tx.db, engagement.id)).map(({id}) => id))
-    if (given.papers.some((id) => !known.has(id))) wrong('papers', 'form.choiceUnknown')
+    if (input.papers.some((id) => !known.has(id))) wrong('papers', 'form.choiceUnknown')
   }
   if (problems.length > 0) throw invalid(problems)
 }
@@ -148,11 +148,11 @@ async function assertKnown(
  * The day from which the time to inform the governor runs: as typed, otherwise today. Null if the finding is not
  * serious, unless the governor has been informed already.
  */
-async function notedOn(tx: Tx, given: FindingInput, current: FindingTable | null): Promise<Day | null> {
+async function notedOn(tx: Tx, input: FindingInput, current: FindingTable | null): Promise<Day | null> {
   if (current?.seriousReportedOn) return current.seriousNotedOn
   const severities = await severitiesOn(tx.db, tx.today)
-  if (!isSerious(given.severity, severities)) return null
-  return given.seriousNotedOn ?? current?.seriousNotedOn ?? tx.today
+  if (!isSerious(input.severity, severities)) return null
+  return input.seriousNotedOn ?? current?.seriousNotedOn ?? tx.today
 }
 
 const cite = (

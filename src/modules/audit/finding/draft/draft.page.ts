@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatBaht, formatDay, type Lang} from '#thai'
-import {type Crumb, type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type Crumb, type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {FindingTable} from '../../tables.ts'
 import {longParts, moneyParts} from '../finding.ts'
 import type {PaperReference} from '../finding-reference.store.ts'
@@ -17,7 +17,7 @@ export type FindingForm = {
 
 export const numeric = (day: string | null) => (day === null ? '' : formatDay(day, 'th', 'numeric'))
 
-export function findingForm(asked: FindingForm, given: Given, lang: Lang, t: Translate) {
+export function findingForm(asked: FindingForm, formState: FormState, lang: Lang, t: Translate) {
   const {place, row} = asked
   const key = row ? 'edit' : 'new'
   const words = {
@@ -30,11 +30,11 @@ export function findingForm(asked: FindingForm, given: Given, lang: Lang, t: Tra
     ...formPage(
       {...words, above, action, back, version: row?.version ?? 0},
       fieldsOf(asked),
-      given,
+      formState,
       t,
       row ? valuesOf(row, asked.cited) : {agencyId: asked.usualAgencyId, papers: []},
     ),
-    theirs: theirsOf(given, lang, t),
+    theirs: theirsOf(formState, lang, t),
   }
 }
 
@@ -114,7 +114,7 @@ export const valuesOf = (row: FindingTable, cited: string[]) => ({
 })
 
 /** What another person saved meanwhile, to be shown beside what was typed. */
-export function theirsOf({detail}: Given, lang: Lang, t: Translate) {
+export function theirsOf({detail}: FormState, lang: Lang, t: Translate) {
   const theirs = detail.theirs as FindingTable | undefined
   if (!theirs) return null
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))

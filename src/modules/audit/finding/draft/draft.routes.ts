@@ -6,8 +6,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -42,13 +42,14 @@ export function draftRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${ofEngagement}/new`,
     action: ofEngagement,
-    show: async (ctx, given) => showFindingForm(ctx, deps, await draftedEngagement(ctx, deps, given), given),
+    show: async (ctx, formState) =>
+      showFindingForm(ctx, deps, await draftedEngagement(ctx, deps, formState), formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: async (ctx, given) => showFindingForm(ctx, deps, await editable(ctx, deps, given), given),
+    show: async (ctx, formState) => showFindingForm(ctx, deps, await editable(ctx, deps, formState), formState),
     submit: (ctx) =>
       change(ctx, deps, 'finding.said.changed', (tx, id) =>
         changeFinding(tx, id, readForm(findingInput, ctx.state.body)),
@@ -56,7 +57,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/withdrawal`,
-    show: (ctx, given) => showStep(ctx, deps, 'withdrawal', given),
+    show: (ctx, formState) => showStep(ctx, deps, 'withdrawal', formState),
     submit: (ctx) =>
       change(ctx, deps, 'finding.said.withdrawn', (tx, id) =>
         withdrawFinding(tx, id, readForm(withdrawal, ctx.state.body)),
@@ -65,7 +66,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/files/new`,
     action: `${one}/files`,
-    show: (ctx, given) => showStep(ctx, deps, 'files', given),
+    show: (ctx, formState) => showStep(ctx, deps, 'files', formState),
     submit: (ctx) => change(ctx, deps, 'finding.said.attached', (tx, id) => attachToFinding(tx, id, ctx.state.uploads)),
   })
   actionRoute(router, `${one}/files/:file/removal`, (ctx) =>
@@ -73,7 +74,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-async function draftedEngagement(ctx: Ctx, deps: Deps, {values}: Given): Promise<EngagementTable> {
+async function draftedEngagement(ctx: Ctx, deps: Deps, {values}: FormState): Promise<EngagementTable> {
   const engagement = await inspectedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', {unitId: engagement.unitId})) throw forbidden()
   if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
@@ -85,7 +86,7 @@ async function draftedEngagement(ctx: Ctx, deps: Deps, {values}: Given): Promise
  * The finding, for a form that changes it. Opens only for a draft, but a refused form is always shown again with what
  * was typed.
  */
-async function editable(ctx: Ctx, deps: Deps, {values}: Given): Promise<FindingRow> {
+async function editable(ctx: Ctx, deps: Deps, {values}: FormState): Promise<FindingRow> {
   const row = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
   if (values === null && row.state !== 'draft') throw conflict('finding.problem.notADraft')
@@ -103,7 +104,7 @@ async function showFindings(ctx: Ctx, deps: Deps): Promise<void> {
 const isFinding = (of: EngagementTable | FindingRow): of is FindingRow => 'severity' in of
 
 /** The form of a new or an existing finding. */
-async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | FindingRow, given: Given) {
+async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | FindingRow, formState: FormState) {
   const {db} = deps
   const t = wordsFor(ctx)
   const {ability} = ctx.state.caller
@@ -130,11 +131,11 @@ async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | Findi
       papers: await papersToCite(db, engagement.id),
       cited: row ? await citedBy(db, engagement.id, row.id) : [],
     },
-    given,
+    formState,
     ctx.state.lang,
     t,
   )
-  show(ctx, deps, 'audit/finding/form', model, given.status)
+  show(ctx, deps, 'audit/finding/form', model, formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -150,10 +151,16 @@ const fieldsOf = {
   files: [{name: 'file', kind: 'file', label: 'finding.file.choose'}],
 } as const
 
-async function showStep(ctx: Ctx, deps: Deps, key: keyof typeof fieldsOf, given: Given): Promise<void> {
+async function showStep(ctx: Ctx, deps: Deps, key: keyof typeof fieldsOf, formState: FormState): Promise<void> {
   const row = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
-  if (key === 'withdrawal' && given.values === null && row.state !== 'draft')
+  if (key === 'withdrawal' && formState.values === null && row.state !== 'draft')
     throw conflict('finding.problem.notADraft')
-  show(ctx, deps, 'form', findingStepPage(row, {key, fields: fieldsOf[key]}, given, wordsFor(ctx)), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    findingStepPage(row, {key, fields: fieldsOf[key]}, formState, wordsFor(ctx)),
+    formState.status,
+  )
 }

@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import type {EngagementTable} from '../../tables.ts'
 import {valuesOf} from '../draft/draft.page.ts'
 import {crumbsToFinding} from '../finding.page.ts'
@@ -28,13 +28,13 @@ const reason: FieldDefinition = {
   max: 4000,
 }
 
-export const withdrawalForm = (of: Of, given: Given, t: Translate) =>
-  formPage(placeOf(of, 'withdrawal', t), [reason], given, t)
+export const withdrawalForm = (of: Of, formState: FormState, t: Translate) =>
+  formPage(placeOf(of, 'withdrawal', t), [reason], formState, t)
 
 /** `from`: an amendment that was dropped, whose words the form begins with. */
 type Asked = Of & {severities: readonly string[]; usualDays: number; from: (FindingEditionTable & Content) | null}
 
-export function amendmentForm({severities, usualDays, from, ...of}: Asked, given: Given, t: Translate) {
+export function amendmentForm({severities, usualDays, from, ...of}: Asked, formState: FormState, t: Translate) {
   const {finding} = of
   const part = (name: string) => ({name, label: `finding.field.${name}`})
   const options = [...new Set([...severities, finding.severity])].map((word) => ({value: word, label: word}))
@@ -48,9 +48,9 @@ export function amendmentForm({severities, usualDays, from, ...of}: Asked, given
     ...amounts.map((name): FieldDefinition => ({...part(name), kind: 'money', optional: true, width: 'medium'})),
     {name: 'answerDays', kind: 'number', label: 'edition.answerDays', help: 'edition.form.answerDaysHelp'},
   ]
-  return formPage(placeOf(of, 'amendment', t), fields, given, t, {
+  return formPage(placeOf(of, 'amendment', t), fields, formState, t, {
     ...valuesOf({...finding, ...from?.changes}, []),
     ...(from && {reason: from.reason}),
-    ...(given.values === null && {answerDays: String(from?.answerDays ?? usualDays)}),
+    ...(formState.values === null && {answerDays: String(from?.answerDays ?? usualDays)}),
   })
 }

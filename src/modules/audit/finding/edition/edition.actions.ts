@@ -65,8 +65,8 @@ function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: 
 }
 
 /** @returns the id of the edition. @throws Refusal invalid: nothing changes, or less is due than was repaid */
-export async function proposeAmendment(tx: Tx, id: string, given: Amendment): Promise<string> {
-  const {reason, answerDays, version, ...wording} = given
+export async function proposeAmendment(tx: Tx, id: string, input: Amendment): Promise<string> {
+  const {reason, answerDays, version, ...wording} = input
   const finding = await findingToRevise(tx, id, version)
   const changes = changesTo(finding, wording)
   const known = [...(await severitiesOn(tx.db, tx.today)), finding.severity]
@@ -82,9 +82,9 @@ export async function proposeAmendment(tx: Tx, id: string, given: Amendment): Pr
 }
 
 /** @returns the id of the edition */
-export async function proposeWithdrawal(tx: Tx, id: string, given: {reason: string; version: number}) {
-  const finding = await findingToRevise(tx, id, given.version)
-  return addEdition(tx, finding, {kind: 'withdrawal', reason: given.reason, answerDays: null}, {})
+export async function proposeWithdrawal(tx: Tx, id: string, input: {reason: string; version: number}) {
+  const finding = await findingToRevise(tx, id, input.version)
+  return addEdition(tx, finding, {kind: 'withdrawal', reason: input.reason, answerDays: null}, {})
 }
 
 type Held = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}
@@ -165,11 +165,11 @@ export async function sendEditionUp(
   tx: Tx,
   deps: Deps,
   id: string,
-  given: {route: string | null; note: string | null},
+  input: {route: string | null; note: string | null},
 ): Promise<string> {
   const {engagement, finding, edition} = await proposedEdition(tx, id, 'propose', null)
   if (!needsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
-  const decisionId = await propose(tx, deps, {matter: editionMatter, subjectId: id, ...given})
+  const decisionId = await propose(tx, deps, {matter: editionMatter, subjectId: id, ...input})
   const told = {unitId: finding.unitId, after: {decisionId}}
   await editions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', told)
   return decisionId

@@ -2,7 +2,7 @@ import {can, type Translate} from '#core'
 import {newId} from '#lib'
 import {stateBadge} from '#services/approvals'
 import {addDays} from '#thai'
-import {type Crumb, formModel, type Given} from '#web'
+import {type Crumb, type FormState, formModel} from '#web'
 import {isOver} from '../../engagement/engagement.ts'
 import type {PaperRef} from '../../paper-refs.ts'
 import {type ReviewAsked, reviewWays, wayOf} from '../../programme/review-way.ts'
@@ -78,7 +78,7 @@ export type EditionRead = {
 }
 
 /** One edition for the auditors, with the form by which the second person issues it. */
-export function editionPage(read: EditionRead, given: Given, reader: PageReader) {
+export function editionPage(read: EditionRead, formState: FormState, reader: PageReader) {
   const {edition, finding, engagement, asked} = read
   const {ability, t} = reader
   const path = editionPath(edition.id)
@@ -95,7 +95,7 @@ export function editionPage(read: EditionRead, given: Given, reader: PageReader)
     crumbs: [...read.above, {label: title, href: null}],
     lead: read.above.at(-1)?.label ?? '',
     badge: badgeOf(edition, t),
-    refused: given.refused && {tone: 'attention', title: t(given.refused.key), text: null, items: []},
+    refused: formState.refused && {tone: 'attention', title: t(formState.refused.key), text: null, items: []},
     waits: edition.state === 'proposed' && !issues ? waitsFor(read, t) : null,
     dropped: edition.droppedWords,
     edition: shownEdition(edition, reader),
@@ -104,7 +104,7 @@ export function editionPage(read: EditionRead, given: Given, reader: PageReader)
       ? {
           action: `${path}/issue`,
           follows: t(`edition.follows.${edition.kind}`, {days: edition.answerDays ?? 0}),
-          form: formModel(form, given.values ?? {}, given.problems, t),
+          form: formModel(form, formState.values ?? {}, formState.problems, t),
         }
       : null,
     propose: acts && governor && can(ability, 'propose', 'Engagement', engagement) ? `${path}/proposal` : null,

@@ -7,9 +7,9 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -59,19 +59,25 @@ const one = editionPath(':id')
 export function editionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${ofFinding}/amendment`,
-    show: (ctx, given) => showAmendment(ctx, deps, given),
+    show: (ctx, formState) => showAmendment(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps, (tx, id) => proposeAmendment(tx, id, readForm(amendment, ctx.state.body))),
   })
   formRoute(router, {
     path: `${ofFinding}/withdrawal`,
-    show: async (ctx, given) =>
-      show(ctx, deps, 'form', withdrawalForm(await revisable(ctx, deps, given), given, wordsFor(ctx)), given.status),
+    show: async (ctx, formState) =>
+      show(
+        ctx,
+        deps,
+        'form',
+        withdrawalForm(await revisable(ctx, deps, formState), formState, wordsFor(ctx)),
+        formState.status,
+      ),
     submit: (ctx) => submitNew(ctx, deps, (tx, id) => proposeWithdrawal(tx, id, readForm(withdrawal, ctx.state.body))),
   })
   formRoute(router, {
     path: one,
     action: `${one}/issue`,
-    show: (ctx, given) => showEdition(ctx, deps, given),
+    show: (ctx, formState) => showEdition(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'edition.said.issued', async (tx, id) => {
         await issueEdition(tx, deps, id, readForm(editionIssue, ctx.state.body))
@@ -80,7 +86,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/drop`,
-    show: (ctx, given) => showDrop(ctx, deps, given),
+    show: (ctx, formState) => showDrop(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'edition.said.dropped', async (tx, id) => {
         await dropEdition(tx, id, readForm(editionDrop, ctx.state.body))
@@ -89,7 +95,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, deps, given),
+    show: (ctx, formState) => showProposal(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'edition.said.sentUp', async (tx, id) =>
         decisionPath(await sendEditionUp(tx, deps, id, readForm(proposal, ctx.state.body))),
@@ -97,7 +103,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${one}/letter`,
-    show: (ctx, given) => showNumbering(ctx, deps, given),
+    show: (ctx, formState) => showNumbering(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'edition.said.numbered', async (tx, id) => {
         await numberLetter(tx, deps, id, readForm(letterNumber, ctx.state.body))
@@ -120,7 +126,7 @@ async function editionOf(ctx: Ctx, {db}: Deps) {
 }
 
 /** The finding, for a form that proposes an edition. A refused form is always shown again with what was typed. */
-async function revisable(ctx: Ctx, deps: Deps, {values}: Given) {
+async function revisable(ctx: Ctx, deps: Deps, {values}: FormState) {
   const finding = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', finding)) throw forbidden()
   const engagement = await engagementById(deps.db, finding.engagementId ?? '')
@@ -131,13 +137,19 @@ async function revisable(ctx: Ctx, deps: Deps, {values}: Given) {
   return {finding, engagement, rows}
 }
 
-async function showAmendment(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const {rows, ...asked} = await revisable(ctx, deps, given)
+async function showAmendment(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const {rows, ...asked} = await revisable(ctx, deps, formState)
   const dropped = rows.find(({id}) => id === queryOf(ctx).from)
   const from = dropped ? {...dropped, ...contentOf(dropped)} : null
   const severities = await severitiesOn(deps.db, deps.clock.today())
   const usualDays = await readSetting(deps.db, 'audit.answerAnewDays', deps.clock.today())
-  show(ctx, deps, 'form', amendmentForm({...asked, severities, usualDays, from}, given, wordsFor(ctx)), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    amendmentForm({...asked, severities, usualDays, from}, formState, wordsFor(ctx)),
+    formState.status,
+  )
 }
 
 type Act = (tx: Tx, id: string) => Promise<string>
@@ -153,7 +165,7 @@ async function change(ctx: Ctx, deps: Deps, key: string, act: Act): Promise<Done
   return {location: await transact(deps, callerOf(ctx), (tx) => act(tx, edition.id)), said: {key}}
 }
 
-async function showEdition(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showEdition(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const found = await editionOf(ctx, deps)
   const read = {
     ...found,
@@ -161,7 +173,7 @@ async function showEdition(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     accountId: ctx.state.caller.actor.accountId,
     papers: await paperRefs(deps.db, editionSubject, found.edition.id),
   }
-  show(ctx, deps, 'audit/finding/edition', editionPage(read, given, readerOf(ctx, deps)), given.status)
+  show(ctx, deps, 'audit/finding/edition', editionPage(read, formState, readerOf(ctx, deps)), formState.status)
 }
 
 /** The place of a form below an edition that `fits` it, for those who may do this with its engagement. */
@@ -169,7 +181,7 @@ async function placeBelow(
   ctx: Ctx,
   deps: Deps,
   action: Action<'Engagement'>,
-  {values}: Given,
+  {values}: FormState,
   fits: typeof lacksLetter = isProposed,
 ) {
   const {edition, finding, engagement, above} = await editionOf(ctx, deps)
@@ -179,16 +191,22 @@ async function placeBelow(
   return {name, back, above: [...above, {label: name, href: back}], version: edition.version}
 }
 
-async function showDrop(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const place = await placeBelow(ctx, deps, 'work', given)
+async function showDrop(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const place = await placeBelow(ctx, deps, 'work', formState)
   const t = wordsFor(ctx)
   const words = {title: t('edition.drop.title'), lead: t('edition.drop.lead'), verb: t('edition.drop.title')}
   const fields = [{name: 'words', kind: 'textarea', label: 'edition.drop.words', max: 4000}] as const
-  show(ctx, deps, 'form', formPage({...place, ...words, action: `${place.back}/drop`}, fields, given, t), given.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    formPage({...place, ...words, action: `${place.back}/drop`}, fields, formState, t),
+    formState.status,
+  )
 }
 
-async function showNumbering(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const place = await placeBelow(ctx, deps, 'work', given, lacksLetter)
+async function showNumbering(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const place = await placeBelow(ctx, deps, 'work', formState, lacksLetter)
   const t = wordsFor(ctx)
   const words = {
     title: t('edition.numbering.title'),
@@ -200,12 +218,12 @@ async function showNumbering(ctx: Ctx, deps: Deps, given: Given): Promise<void> 
     ctx,
     deps,
     'form',
-    formPage({...place, ...words, action: `${place.back}/letter`}, fields, given, t),
-    given.status,
+    formPage({...place, ...words, action: `${place.back}/letter`}, fields, formState, t),
+    formState.status,
   )
 }
 
-async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
-  const asked = {...(await placeBelow(ctx, deps, 'propose', given)), routes: editionPaper.routes}
-  show(ctx, deps, 'form', proposalForm(asked, given, wordsFor(ctx)), given.status)
+async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+  const asked = {...(await placeBelow(ctx, deps, 'propose', formState)), routes: editionPaper.routes}
+  show(ctx, deps, 'form', proposalForm(asked, formState, wordsFor(ctx)), formState.status)
 }

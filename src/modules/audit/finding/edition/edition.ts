@@ -28,8 +28,8 @@ export const contentOf = ({content}: Pick<FindingEditionTable, 'content'>): Cont
 export const wordingOf = (finding: Wording): Wording =>
   Object.fromEntries(amendable.map((part) => [part, finding[part]])) as Wording
 
-export const changesTo = (finding: Wording, given: Wording): Partial<Wording> =>
-  Object.fromEntries(amendable.filter((part) => given[part] !== finding[part]).map((part) => [part, given[part]]))
+export const changesTo = (finding: Wording, input: Wording): Partial<Wording> =>
+  Object.fromEntries(amendable.filter((part) => input[part] !== finding[part]).map((part) => [part, input[part]]))
 
 export const isProposed = ({state}: Pick<FindingEditionTable, 'state'>): boolean => state === 'proposed'
 

@@ -61,9 +61,9 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, lang, t, today} = readerOf(ctx, deps)
   const [unitId] = await unitsInspected(deps.db, ability)
   if (unitId === undefined) throw forbidden()
-  const given = queryOf(ctx)
-  const asked = given.from !== undefined || given.to !== undefined
-  const read = period.safeParse({...given})
+  const input = queryOf(ctx)
+  const asked = input.from !== undefined || input.to !== undefined
+  const read = period.safeParse({...input})
   if (asked && read.success) {
     const found = await findingsReported(deps.db, {unitId, ...read.data})
     const gap = await hasGap(deps.db, {unitId, from: read.data.from})
@@ -78,7 +78,7 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
     {name: 'to', kind: 'date', label: 'followUp.report.to'},
   ] as const
   const numeric = (day: string) => formatDay(day, lang, 'numeric')
-  const values = asked ? given : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
+  const values = asked ? input : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
   const problems = asked && !read.success ? zodProblems(read.error) : []
   const title = t('followUp.report.title')
   const model = {

@@ -108,8 +108,8 @@ export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...
  * Grants the extension, to the day asked for or to another one, or refuses it.
  * @throws Refusal conflict: none was asked for
  */
-export async function decideExtension(tx: Tx, id: string, given: ExtensionDecision): Promise<void> {
-  const {outcome, newDueOn, words, version} = given
+export async function decideExtension(tx: Tx, id: string, input: ExtensionDecision): Promise<void> {
+  const {outcome, newDueOn, words, version} = input
   const finding = await findingToFollow(tx, id, 'extend', version)
   assertFollowedUp(finding)
   if (finding.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')

@@ -7,9 +7,9 @@ import {
   callerOf,
   type Done,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
 } from '#web'
@@ -123,7 +123,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
   for (const way of ways)
     formRoute(router, {
       path: `${findingsPath}/:id/${way.end}`,
-      show: (ctx, given) => showWay(ctx, deps, way, given),
+      show: (ctx, formState) => showWay(ctx, deps, way, formState),
       submit: (ctx) => submitWay(ctx, deps, way),
     })
 }
@@ -135,11 +135,11 @@ async function findingOf(ctx: Ctx, deps: Deps): Promise<FindingRow> {
   return row
 }
 
-async function showWay(ctx: Ctx, deps: Deps, way: Way, given: Given): Promise<void> {
+async function showWay(ctx: Ctx, deps: Deps, way: Way, formState: FormState): Promise<void> {
   const finding = await findingOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   if (!can(reader.ability, way.action, 'Finding', finding)) throw forbidden()
-  const blocked = given.values === null ? way.blocked(finding, reader.today) : null
+  const blocked = formState.values === null ? way.blocked(finding, reader.today) : null
   if (blocked) throw new Refusal('conflict', blocked)
   const {lang, t, today} = reader
   const back = findingPath(finding.id)
@@ -159,14 +159,14 @@ async function showWay(ctx: Ctx, deps: Deps, way: Way, given: Given): Promise<vo
       version: finding.version,
     },
     way.fields(finding, reader, await hasEvidence(deps.db, finding.id)),
-    given,
+    formState,
     t,
     {
       onDay: formatDay(today, lang, 'numeric'),
       newDueOn: asked?.newDueOn ? formatDay(asked.newDueOn, lang, 'numeric') : '',
     },
   )
-  show(ctx, deps, 'form', page, given.status)
+  show(ctx, deps, 'form', page, formState.status)
 }
 
 async function submitWay(ctx: Ctx, deps: Deps, way: Way): Promise<Done> {

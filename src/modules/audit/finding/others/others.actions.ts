@@ -28,38 +28,38 @@ import {
 export async function registerFinding(
   tx: Tx,
   unitId: string,
-  given: OtherFinding,
+  input: OtherFinding,
   scans: readonly Upload[] = [],
 ): Promise<string> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
   tx.require('draft', 'Finding', {unitId})
-  const problems = await problemsOf(tx, given, null)
+  const problems = await problemsOf(tx, input, null)
   if (problems.length > 0) throw invalid(problems)
-  await requireUnbarred(tx, {unitId, agencyId: given.agencyId, engagementId: null})
+  await requireUnbarred(tx, {unitId, agencyId: input.agencyId, engagementId: null})
   const {provinceId} = unit
-  const row = {...given, unitId, provinceId, number: 0, state: 'issued', closureVerified: 0} as const
+  const row = {...input, unitId, provinceId, number: 0, state: 'issued', closureVerified: 0} as const
   const id = await findings.add(tx, 'draft', row, 'registered')
   await attachAll(tx, scans, {subject: 'Finding', subjectId: id, unitId})
   return id
 }
 
 /** Checks what the form alone cannot tell. A severity or agency that was there already may stay. */
-async function problemsOf(tx: Tx, given: OtherFinding, current: FindingTable | null): Promise<Problem[]> {
+async function problemsOf(tx: Tx, input: OtherFinding, current: FindingTable | null): Promise<Problem[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   const agencies = await agenciesById(tx.db, tx.ability)
-  const agency = agencies.get(given.agencyId)
-  const sameAgency = given.agencyId === current?.agencyId
+  const agency = agencies.get(input.agencyId)
+  const sameAgency = input.agencyId === current?.agencyId
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
   else if (agency.closedOn !== null && !sameAgency) wrong('agencyId', 'audit.problem.agencyClosed')
-  if (given.issuedOn > tx.today) wrong('issuedOn', 'audit.problem.notYet')
-  if (given.receivedOn !== null && given.receivedOn > tx.today) wrong('receivedOn', 'audit.problem.notYet')
-  const subject = await subjectOf(tx.db, tx.ability, given.auditableId)
-  if (given.auditableId !== null && !subject) wrong('auditableId', 'form.choiceUnknown')
+  if (input.issuedOn > tx.today) wrong('issuedOn', 'audit.problem.notYet')
+  if (input.receivedOn !== null && input.receivedOn > tx.today) wrong('receivedOn', 'audit.problem.notYet')
+  const subject = await subjectOf(tx.db, tx.ability, input.auditableId)
+  if (input.auditableId !== null && !subject) wrong('auditableId', 'form.choiceUnknown')
   if (subject && agency && agencies.get(subject.agencyId)?.officeId !== agency.officeId)
     wrong('auditableId', 'others.problem.otherAgency')
-  const known = given.severity === current?.severity || (await severitiesOn(tx.db, tx.today)).includes(given.severity)
+  const known = input.severity === current?.severity || (await severitiesOn(tx.db, tx.today)).includes(input.severity)
   if (!known) wrong('severity', 'form.choiceUnknown')
   return problems
 }
@@ -74,36 +74,36 @@ async function problemsOf(tx: Tx, given: OtherFinding, current: FindingTable | n
 export async function correctOtherFinding(
   tx: Tx,
   id: string,
-  {version, reason, ...given}: OtherFindingCorrection,
+  {version, reason, ...input}: OtherFindingCorrection,
 ): Promise<void> {
   const row = await findingToFollow(tx, id, 'draft', version)
   if (row.engagementId !== null) throw notFound()
   assertFollowedUp(row)
-  const problems = [...(await problemsOf(tx, given, row)), ...(await tooLate(tx, row, given))]
+  const problems = [...(await problemsOf(tx, input, row)), ...(await tooLate(tx, row, input))]
   if (problems.length > 0) throw invalid(problems)
-  if (!differs(row, given)) throw conflict('followUp.problem.nothingCorrected')
-  await findings.change(tx, row, given, 'corrected', {reason})
+  if (!differs(row, input)) throw conflict('followUp.problem.nothingCorrected')
+  await findings.change(tx, row, input, 'corrected', {reason})
 }
 
 /** Fields that can no longer change because of what has been done since. */
-async function tooLate(tx: Tx, row: FindingTable, given: OtherFinding): Promise<Problem[]> {
+async function tooLate(tx: Tx, row: FindingTable, input: OtherFinding): Promise<Problem[]> {
   const steps = await followUpsOf(tx.db, row.id)
   const responses = await responsesOf(tx.db, row.id)
   const days = [...steps.map(({onDay}) => onDay), ...responses.map(({givenOn}) => givenOn)].sort()
   const problems: Problem[] = []
-  if (given.agencyId !== row.agencyId && days.length > 0)
+  if (input.agencyId !== row.agencyId && days.length > 0)
     problems.push({field: 'agencyId', message: {key: 'followUp.problem.agencyAtWork'}})
-  if (days[0] !== undefined && given.issuedOn > days[0])
+  if (days[0] !== undefined && input.issuedOn > days[0])
     problems.push({field: 'issuedOn', message: {key: 'followUp.problem.issuedAfterWork', values: {day: days[0]}}})
   const [replied] = (await repliesTo(tx.db, [row.id])).filter(({withdrawnReason}) => withdrawnReason === null)
-  if (replied && given.issuedOn > replied.sentOn)
+  if (replied && input.issuedOn > replied.sentOn)
     problems.push({field: 'issuedOn', message: {key: 'others.problem.afterReply', values: {day: replied.sentOn}}})
-  if (given.toReturn !== row.toReturn && (given.toReturn ?? 0) < (row.returned ?? 0))
+  if (input.toReturn !== row.toReturn && (input.toReturn ?? 0) < (row.returned ?? 0))
     problems.push({
       field: 'toReturn',
       message: {key: 'others.problem.belowReturned', values: {amount: row.returned ?? 0}},
     })
-  if (given.dueOn !== row.dueOn && steps.some(({kind}) => kind === 'extension-granted'))
+  if (input.dueOn !== row.dueOn && steps.some(({kind}) => kind === 'extension-granted'))
     problems.push({field: 'dueOn', message: {key: 'followUp.problem.extended'}})
   return problems
 }
@@ -118,16 +118,16 @@ async function toReplyTo(tx: Tx, id: string, version: number): Promise<FindingTa
  * Records a reply, also for the findings of the same letter that it answers. A closed finding can still owe one.
  * @throws Refusal not-found: none, or it belongs to an engagement; forbidden; conflict: changed meanwhile; invalid
  */
-export async function recordReply(tx: Tx, id: string, given: Reply, uploads: readonly Upload[]): Promise<void> {
-  const row = await toReplyTo(tx, id, given.version)
+export async function recordReply(tx: Tx, id: string, input: Reply, uploads: readonly Upload[]): Promise<void> {
+  const row = await toReplyTo(tx, id, input.version)
   const same = new Set((await ofSameLetter(tx.db, row)).map((other) => other.id))
   const problems = [
-    ...replyProblems(given, row, tx.today),
-    ...(given.also.every((other) => same.has(other)) ? [] : [problemAt('also', 'form.choiceUnknown')]),
+    ...replyProblems(input, row, tx.today),
+    ...(input.also.every((other) => same.has(other)) ? [] : [problemAt('also', 'form.choiceUnknown')]),
   ]
   if (problems.length > 0) throw invalid(problems)
-  const {letter, sentOn, words, nextDueOn} = given
-  for (const findingId of [id, ...given.also]) {
+  const {letter, sentOn, words, nextDueOn} = input
+  for (const findingId of [id, ...input.also]) {
     const each = await findings.locked(tx, findingId, null)
     await requireUnbarred(tx, each)
     const reply = await replies.insert(tx, {findingId, letter, sentOn, words, wasDueOn: each.replyDueOn})

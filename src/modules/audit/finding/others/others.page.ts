@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {PageReader} from '../../reader.ts'
 import {numeric, theirsOf, valuesOf} from '../draft/draft.page.ts'
 import {findingPath, findingsPath} from '../finding.ts'
@@ -35,7 +35,7 @@ const board = (t: Translate) => ({label: t('followUp.board.title'), href: findin
 export const newOtherFindingPage = (
   choices: OtherFindingChoices,
   before: FindingTable | undefined,
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) =>
   formPage(
@@ -48,7 +48,7 @@ export const newOtherFindingPage = (
       back: findingsPath,
     },
     fieldsOf(choices, t, [scanField]),
-    given,
+    formState,
     t,
     before ? letterValues(before) : {},
   )
@@ -56,7 +56,12 @@ export const newOtherFindingPage = (
 /**
  * The form for correcting a finding, which requires a reason. What another person saved meanwhile is shown beside it.
  */
-export function correctionPage(row: FindingTable, choices: OtherFindingChoices, given: Given, {lang, t}: PageReader) {
+export function correctionPage(
+  row: FindingTable,
+  choices: OtherFindingChoices,
+  formState: FormState,
+  {lang, t}: PageReader,
+) {
   const back = findingPath(row.id)
   const severities = choices.severities.includes(row.severity)
     ? choices.severities
@@ -74,11 +79,11 @@ export function correctionPage(row: FindingTable, choices: OtherFindingChoices, 
         version: row.version,
       },
       [...fieldsOf({...choices, severities}, t), reason],
-      given,
+      formState,
       t,
       {...valuesOf(row, []), ...letterValues(row)},
     ),
-    theirs: theirsOf(given, lang, t),
+    theirs: theirsOf(formState, lang, t),
   }
 }
 

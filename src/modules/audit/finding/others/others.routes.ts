@@ -2,7 +2,7 @@ import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {uploadsOf} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, changing, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {type Ctx, callerOf, changing, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {agenciesById, agencyOptions} from '../../agencies.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
@@ -30,12 +30,12 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${othersPath}/new`,
     action: othersPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${findingsPath}/:id/correction`,
-    show: (ctx, given) => showCorrection(ctx, deps, given),
+    show: (ctx, formState) => showCorrection(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'corrected', (tx, id) =>
         correctOtherFinding(tx, id, readForm(otherFindingCorrection, ctx.state.body)),
@@ -62,25 +62,25 @@ async function choicesFor(ctx: Ctx, deps: Deps, row: FindingTable | undefined): 
   }
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reader = readerOf(ctx, deps)
   const unit = await ownAuditUnit(deps.db, reader.ability, 'draft', 'Finding')
   if (!can(reader.ability, 'draft', 'Finding', {unitId: unit.id})) throw forbidden()
   const {letterOf} = queryOf(ctx)
   const found = letterOf && idPattern.test(letterOf) ? await findings.one(deps.db, reader.ability, letterOf) : undefined
   const before = found?.engagementId === null ? found : undefined
-  const page = newOtherFindingPage(await choicesFor(ctx, deps, before), before, given, reader.t)
-  show(ctx, deps, 'form', page, given.status)
+  const page = newOtherFindingPage(await choicesFor(ctx, deps, before), before, formState, reader.t)
+  show(ctx, deps, 'form', page, formState.status)
 }
 
-async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await findingOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   if (row.engagementId !== null) throw notFound()
   if (!can(reader.ability, 'draft', 'Finding', row)) throw forbidden()
-  if (given.values === null && !isFollowedUp(row)) throw conflict('followUp.problem.notOpen')
-  const page = correctionPage(row, await choicesFor(ctx, deps, row), given, reader)
-  show(ctx, deps, 'audit/finding/form', page, given.status)
+  if (formState.values === null && !isFollowedUp(row)) throw conflict('followUp.problem.notOpen')
+  const page = correctionPage(row, await choicesFor(ctx, deps, row), formState, reader)
+  show(ctx, deps, 'audit/finding/form', page, formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

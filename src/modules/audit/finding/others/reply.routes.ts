@@ -5,9 +5,9 @@ import {
   type Ctx,
   changing,
   type FieldDefinition,
+  type FormState,
   formPage,
   formRoute,
-  type Given,
   type Routes,
   show,
   wordsFor,
@@ -26,7 +26,7 @@ const change = changing(findingOf, findingPath, 'others.said.')
 export function replyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${findingsPath}/:id/source-reply`,
-    show: (ctx, given) => showReply(ctx, deps, given),
+    show: (ctx, formState) => showReply(ctx, deps, formState),
     submit: async (ctx) => {
       const row = await ofOthers(ctx, deps)
       const schema = alsoBetween(reply, (read) => replyProblems(read, row, deps.clock.today()))
@@ -37,7 +37,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${findingsPath}/:id/source-reply/withdrawal`,
-    show: (ctx, given) => showWithdrawal(ctx, deps, given),
+    show: (ctx, formState) => showWithdrawal(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'withdrawn', (tx, id) => withdrawReply(tx, id, readForm(replyWithdrawal, ctx.state.body))),
   })
@@ -50,9 +50,15 @@ async function ofOthers(ctx: Ctx, deps: Deps): Promise<FindingTable> {
   return row
 }
 
-type Form = {title: string; lead: string; end: string; fields: FieldDefinition[]; values?: Given['values']}
+type Form = {title: string; lead: string; end: string; fields: FieldDefinition[]; values?: FormState['values']}
 
-function showForm(ctx: Ctx, deps: Deps, row: FindingTable, {title, lead, end, fields, values}: Form, given: Given) {
+function showForm(
+  ctx: Ctx,
+  deps: Deps,
+  row: FindingTable,
+  {title, lead, end, fields, values}: Form,
+  formState: FormState,
+) {
   const t = wordsFor(ctx)
   const back = findingPath(row.id)
   const above = [
@@ -60,10 +66,10 @@ function showForm(ctx: Ctx, deps: Deps, row: FindingTable, {title, lead, end, fi
     {label: row.title, href: back},
   ]
   const place = {title, lead, verb: title, above, action: `${back}/${end}`, back, version: row.version}
-  show(ctx, deps, 'form', formPage(place, fields, given, t, given.values ? {} : values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, formState.values ? {} : values), formState.status)
 }
 
-async function showReply(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReply(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await ofOthers(ctx, deps)
   const t = wordsFor(ctx)
   const same = await ofSameLetter(deps.db, row)
@@ -79,10 +85,10 @@ async function showReply(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   ]
   const lead = t('others.reply.lead', {source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''})
   const values = {also: same.filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id)}
-  showForm(ctx, deps, row, {title: t('others.reply.title'), lead, end: 'source-reply', fields, values}, given)
+  showForm(ctx, deps, row, {title: t('others.reply.title'), lead, end: 'source-reply', fields, values}, formState)
 }
 
-async function showWithdrawal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showWithdrawal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await ofOthers(ctx, deps)
   const t = wordsFor(ctx)
   const last = lastReply(await repliesTo(deps.db, [row.id]))
@@ -93,5 +99,5 @@ async function showWithdrawal(ctx: Ctx, deps: Deps, given: Given): Promise<void>
     end: 'source-reply/withdrawal',
     fields: [{name: 'reason', kind: 'textarea', label: 'others.withdrawal.reason', max: 2000, rows: 3}],
   }
-  showForm(ctx, deps, row, form, given)
+  showForm(ctx, deps, row, form, formState)
 }

@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {readerOf} from '../../reader.ts'
 import {unitsInspected} from '../board/board.store.ts'
@@ -32,7 +32,7 @@ export function urgentRoutes(router: Routes, deps: Deps): void {
   router.get(`${report}/print`, (ctx) => showLetter(ctx as Ctx, deps))
   formRoute(router, {
     path: report,
-    show: (ctx, given) => showReport(ctx, deps, given),
+    show: (ctx, formState) => showReport(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'finding.said.told', (tx, id) =>
         reportUrgently(tx, deps, id, readForm(urgentReport, ctx.state.body)),
@@ -65,11 +65,11 @@ const fields = [
   {name: 'letter', kind: 'text', label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp', max: 120},
 ] as const
 
-async function showReport(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showReport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
   if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
   const usual = {reportedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
-  const page = findingStepPage(row, {key: 'urgent-report', fields, usual}, given, wordsFor(ctx))
-  show(ctx, deps, 'form', page, given.status)
+  const page = findingStepPage(row, {key: 'urgent-report', fields, usual}, formState, wordsFor(ctx))
+  show(ctx, deps, 'form', page, formState.status)
 }

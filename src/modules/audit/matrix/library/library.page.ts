@@ -1,5 +1,5 @@
 import {can, canSome, type Translate} from '#core'
-import {confirmButton, formPage, type Given} from '#web'
+import {confirmButton, type FormState, formPage} from '#web'
 import {workTabs} from '../../engagement/work-tabs.ts'
 import type {PageReader} from '../../reader.ts'
 import {pathWith} from '../../universe/auditable.ts'
@@ -56,7 +56,7 @@ function turn({id, risk, withdrawn}: MatrixTemplateTable, t: Translate) {
 /** `own`: the row to change; `like`: a starting row of which the unit writes its own. */
 type Asked = {own?: MatrixTemplateTable; like?: RowWords | undefined; subject?: string; subjects: string[]}
 
-export function templatePage({own, like, subject = '', subjects}: Asked, given: Given, t: Translate) {
+export function templatePage({own, like, subject = '', subjects}: Asked, formState: FormState, t: Translate) {
   const key = own ? 'editTemplate' : like ? 'adaptTemplate' : 'newTemplate'
   const from = own ?? like
   const place = {
@@ -68,5 +68,5 @@ export function templatePage({own, like, subject = '', subjects}: Asked, given: 
     back: subjectPath(from?.subject ?? subject),
     ...(own && {version: own.version}),
   }
-  return formPage(place, wordFields({subjects, objectives: []}, t), given, t, from ? valuesOf(from) : {subject})
+  return formPage(place, wordFields({subjects, objectives: []}, t), formState, t, from ? valuesOf(from) : {subject})
 }

@@ -6,8 +6,8 @@ import {
   callerOf,
   changing,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -30,14 +30,14 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${libraryPath}/new`,
     action: libraryPath,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, (ctx) => showLibrary(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: (ctx, given) => showForm(ctx, deps, given),
+    show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'templateChanged', (tx, id) => changeTemplate(tx, id, readForm(templateForm, ctx.state.body))),
   })
@@ -68,7 +68,7 @@ async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/matrix/library', page)
 }
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const own = ctx.params.id === undefined ? undefined : await templateOf(ctx, deps)
   if (!(own ? can(ability, 'keep', 'MatrixTemplate', own) : canSome(ability, 'keep', 'MatrixTemplate')))
@@ -76,7 +76,7 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {like, subject = ''} = queryOf(ctx)
   const subjects = (await libraryOf(deps.db, ability, null)).inUse.map((row) => row.subject)
   const asked = own ? {own, subjects} : {like: startingRows().find(({id}) => id === like), subject, subjects}
-  show(ctx, deps, 'form', templatePage(asked, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', templatePage(asked, formState, wordsFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

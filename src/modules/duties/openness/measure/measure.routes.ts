@@ -9,10 +9,10 @@ import {
   type Ctx,
   callerOf,
   confirmButton,
+  type FormState,
   fieldsIn,
   formPage,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   show,
@@ -40,22 +40,22 @@ export function measureRoutes(router: Routes, deps: Deps): void {
   router.get(measuresPath, (ctx) => showYear(ctx as Ctx, deps))
   formRoute(router, {
     path: `${measuresPath}/result`,
-    show: (ctx, given) => showResult(ctx, deps, given),
+    show: (ctx, formState) => showResult(ctx, deps, formState),
     async submit(ctx) {
       const {unitId, year} = await askedIn(ctx, deps, 'keep', 0)
-      const {version, ...given} = readForm(resultInput, ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => recordResult(tx, {...given, unitId, fiscalYear: year}, version))
+      const {version, ...input} = readForm(resultInput, ctx.state.body)
+      await transact(deps, callerOf(ctx), (tx) => recordResult(tx, {...input, unitId, fiscalYear: year}, version))
       return {location: measuresOfYear(year + 1), said: {key: 'measure.said.result'}}
     },
   })
   formRoute(router, {
     path: `${measuresPath}/new`,
-    show: (ctx, given) => showForm(ctx, deps, given, null),
+    show: (ctx, formState) => showForm(ctx, deps, formState, null),
     async submit(ctx) {
       const {unitId, year} = await askedIn(ctx, deps, 'keep')
-      const {version: _, ...given} = readMeasure(ctx, year, deps.clock.today())
+      const {version: _, ...input} = readMeasure(ctx, year, deps.clock.today())
       const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await measures.add(tx, 'keep', {...given, unitId, fiscalYear: year})
+        await measures.add(tx, 'keep', {...input, unitId, fiscalYear: year})
         return measuresOfYear(year)
       })
       return {location, said: {key: 'measure.said.saved'}, created: true}
@@ -63,17 +63,17 @@ export function measureRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: `${measuresPath}/:id`,
-    async show(ctx, given) {
+    async show(ctx, formState) {
       const row = await measureIn(ctx, deps)
-      if (can(ctx.state.caller.ability, 'keep', measureSubject, row)) return showForm(ctx, deps, given, row)
+      if (can(ctx.state.caller.ability, 'keep', measureSubject, row)) return showForm(ctx, deps, formState, row)
       ctx.status = 303
       ctx.redirect(measuresOfYear(row.fiscalYear))
     },
     async submit(ctx) {
       const {id, fiscalYear} = await measureIn(ctx, deps)
-      const {version, ...given} = readMeasure(ctx, fiscalYear, deps.clock.today())
+      const {version, ...input} = readMeasure(ctx, fiscalYear, deps.clock.today())
       await transact(deps, callerOf(ctx), async (tx) =>
-        measures.change(tx, await measures.held(tx, id, 'keep', version), given),
+        measures.change(tx, await measures.held(tx, id, 'keep', version), input),
       )
       return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.saved'}}
     },
@@ -145,7 +145,7 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
 
 const field = fieldsIn('measure')
 
-async function showForm(ctx: Ctx, deps: Deps, given: Given, row: Measure | null): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, formState: FormState, row: Measure | null): Promise<void> {
   const [t, year] = [wordsFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, deps, 'keep')).year]
   const directory = await directoryFor(deps.db, ctx.state.caller.ability)
   const suggestions = [...directory.values()]
@@ -178,8 +178,8 @@ async function showForm(ctx: Ctx, deps: Deps, given: Given, row: Measure | null)
     version: row.version,
     danger: true as const,
   }
-  const form = formPage(place, fields, given, t, row ? typedOf(row) : {plan: queryOf(ctx).plan})
-  show(ctx, deps, 'duties/openness/measure', {...form, removal: removal && confirmButton(removal, t)}, given.status)
+  const form = formPage(place, fields, formState, t, row ? typedOf(row) : {plan: queryOf(ctx).plan})
+  show(ctx, deps, 'duties/openness/measure', {...form, removal: removal && confirmButton(removal, t)}, formState.status)
 }
 
 const typedOf = ({plan, title, goal, owner, dueOn, budget, result, spent, doneOn}: Measure) => ({
@@ -197,7 +197,7 @@ const score = requiredText(20)
 
 const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
 
-async function showResult(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showResult(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{unitId, year}, t] = [await askedIn(ctx, deps, 'keep', 0), wordsFor(ctx)]
   const row = await resultOf(deps.db, unitId, year)
   const fields = [
@@ -214,5 +214,5 @@ async function showResult(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     version: row?.version ?? 0,
   }
   const values = row && {...Object.fromEntries(resultParts.map((it) => [it, points(row[it])])), analysis: row.analysis}
-  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }

@@ -22,14 +22,14 @@ export const barring = peopleForm({
     why: ask.one(ask.worded('docket.why', ['named', 'kin', 'recused']), {label: 'docket.field.why'}),
     reason: reason(),
   }),
-  problems: (at, given) =>
+  problems: (at, input) =>
     whomProblems(
       at,
-      given,
+      input,
       (person, field) => isBarred(at, person) && problem(field, 'barredAlready', {name: person.name}),
     ),
-  async act(tx, at, {why, reason, ...given}) {
-    await addBar(tx, at.docket, (await whoIs(at, given)) as Somebody, why, reason)
+  async act(tx, at, {why, reason, ...input}) {
+    await addBar(tx, at.docket, (await whoIs(at, input)) as Somebody, why, reason)
     await guardKept(tx, at)
   },
 })

@@ -16,8 +16,8 @@ import {askWhom, guardKept, type Whom, whoIs, whomProblems} from './whom.ts'
 
 export const isLapsed = ({untilOn}: DutyTable, today: string): boolean => untilOn !== null && untilOn < today
 
-const unfit = (at: At, given: Whom, duty: DutyTable['duty']) =>
-  whomProblems(at, given, async (person, field) => {
+const unfit = (at: At, input: Whom, duty: DutyTable['duty']) =>
+  whomProblems(at, input, async (person, field) => {
     const [why] = await concernsOf(at, at, [person])
     if (why) return problem(field, 'concerned', {name: person.name, why})
     const hasIt = at.duties.some((held) => held.duty === duty && isSame(held, person) && !isLapsed(held, at.today))
@@ -29,8 +29,8 @@ export const assignment = peopleForm({
   path: 'duties/new',
   by: 'assign',
   asks: (at) => askWhom(at, ['hr-officer']),
-  problems: (at, given) => unfit(at, given, 'officer'),
-  act: async (tx, at, given) => giveDuty(tx, at, (await whoIs(at, given)) as Somebody, 'officer'),
+  problems: (at, input) => unfit(at, input, 'officer'),
+  act: async (tx, at, input) => giveDuty(tx, at, (await whoIs(at, input)) as Somebody, 'officer'),
 })
 
 export const reader = peopleForm({
@@ -42,14 +42,14 @@ export const reader = peopleForm({
     letter: ask.text(120, {width: 'medium'}),
     untilOn: ask.day(),
   }),
-  async problems(at, given) {
-    const [{untilOn = at.today}, last] = [given, addYears(at.today, 1)]
+  async problems(at, input) {
+    const [{untilOn = at.today}, last] = [input, addYears(at.today, 1)]
     const isWithin = untilOn >= at.today && untilOn <= last
-    return [...(await unfit(at, given, 'reader')), ...(isWithin ? [] : [problem('untilOn', 'within', {last})])]
+    return [...(await unfit(at, input, 'reader')), ...(isWithin ? [] : [problem('untilOn', 'within', {last})])]
   },
-  async act(tx, at, {letter, untilOn, ...given}) {
+  async act(tx, at, {letter, untilOn, ...input}) {
     for (const duty of at.duties) if (isLapsed(duty, at.today)) await endDuty(tx, at, duty)
-    const person = (await whoIs(at, given)) as Somebody
+    const person = (await whoIs(at, input)) as Somebody
     await giveDuty(tx, await lockDocket(tx, at.docket.id), {...person, letter, untilOn}, 'reader')
   },
 })

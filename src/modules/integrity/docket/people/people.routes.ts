@@ -1,5 +1,5 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
-import {type Ctx, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {memberAdmission} from '../../resolution/admission.ts'
 import {fieldOf, readAsks} from '../../step/step-form.ts'
 import {atWork} from '../../step/step-write.ts'
@@ -18,7 +18,7 @@ export function peopleRoutes(router: Routes, deps: Deps): void {
   for (const form of [...ofAccused, assignment, reader, ending, admission, barring, recusal, lifting, memberAdmission])
     formRoute(router, {
       path: formPath(form, ':id'),
-      show: (ctx, given) => showForm(ctx, deps, form, given),
+      show: (ctx, formState) => showForm(ctx, deps, form, formState),
       submit: (ctx) =>
         changeDocket(ctx, deps, `dockets.${form.name}.said`, (tx, id) => submit(ctx, deps, form, tx, id)),
     })
@@ -34,7 +34,7 @@ async function submit(ctx: Ctx, deps: Deps, form: PeopleForm, tx: Tx, id: string
   await form.act(tx, at, answers)
 }
 
-async function showForm(ctx: Ctx, deps: Deps, form: PeopleForm, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, form: PeopleForm, formState: FormState): Promise<void> {
   const [opened, t, row] = [await openDocket(ctx, deps, form.by), wordsFor(ctx), ctx.params.row ?? '']
   const {docket} = opened
   const {ability} = ctx.state.caller
@@ -51,5 +51,5 @@ async function showForm(ctx: Ctx, deps: Deps, form: PeopleForm, given: Given): P
   }
   const fields = asks.map(([name, each]) => fieldOf(name, each.field.label ?? `${words}.${name}`, each, t))
   const first = Object.fromEntries(asks.flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
-  show(ctx, deps, 'form', formPage(place, fields, given, t, first), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, first), formState.status)
 }

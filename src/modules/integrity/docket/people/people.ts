@@ -22,8 +22,8 @@ export type PeopleForm<A extends Asks = Asks> = {
   versioned?: true
   asks(at: AtRow): A | Promise<A>
   /** What does not fit together, among the answers that could be read. */
-  problems?(at: AtRow, given: Partial<Answers<A>>): Problem[] | Promise<Problem[]>
-  act(tx: Tx, at: AtRow, given: Answers<A>): Promise<unknown>
+  problems?(at: AtRow, input: Partial<Answers<A>>): Problem[] | Promise<Problem[]>
+  act(tx: Tx, at: AtRow, input: Answers<A>): Promise<unknown>
 }
 
 export const peopleForm = <A extends Asks>(form: PeopleForm<A>) => form as unknown as PeopleForm

@@ -45,13 +45,13 @@ export async function whoIs({db}: At, {account, official}: Whom): Promise<Somebo
 /** `against`: what speaks against this person, at the field that named him. */
 export async function whomProblems(
   at: At,
-  given: Whom,
+  input: Whom,
   against: (person: Somebody, field: string) => Promise<Problem | false> | Problem | false,
 ): Promise<Problem[]> {
-  if (given.account === undefined || given.official === undefined) return []
-  const person = await whoIs(at, given)
-  if (!person || (given.account && given.official)) return [problem('account', 'onePerson')]
-  return [(await against(person, given.account ? 'account' : 'official')) || []].flat()
+  if (input.account === undefined || input.official === undefined) return []
+  const person = await whoIs(at, input)
+  if (!person || (input.account && input.official)) return [problem('account', 'onePerson')]
+  return [(await against(person, input.account ? 'account' : 'official')) || []].flat()
 }
 
 export const reaching = async (at: At): Promise<Somebody[]> => [...(await watchersOn(at.db, at.today)), ...at.duties]

@@ -27,7 +27,7 @@ export async function publishHonours(
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (published.number && published.number !== before?.number)
     await requireOwnNumber(tx, round, 'number', {text: published.number, on: published.publishedOn})
-  const given = {roundId, ...published, percents: JSON.stringify(percents)}
-  await honours.put(tx, before, given, 'names-published', {unitId: round.unitId})
+  const input = {roundId, ...published, percents: JSON.stringify(percents)}
+  await honours.put(tx, before, input, 'names-published', {unitId: round.unitId})
   await keepIssued(tx, deps, honoursList, roundId, {on: published.publishedOn})
 }

@@ -1,7 +1,7 @@
 import {can, translator} from '#core'
 import {postName} from '#modules/personnel'
 import {formatDay, fullName} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import type {PageReader} from '../../reader.ts'
 import type {RoundRow} from '../../round/round.store.ts'
@@ -98,7 +98,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
 export function publicationPage(
   round: FollowedRound,
   honours: AppraisalHonoursTable | null,
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const {lang, t} = reader
@@ -129,7 +129,7 @@ export function publicationPage(
         max: 8,
       })),
     ],
-    given,
+    formState,
     t,
     {
       publishedOn: honours ? formatDay(honours.publishedOn, lang, 'numeric') : '',

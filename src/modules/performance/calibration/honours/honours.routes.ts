@@ -2,7 +2,7 @@ import {can, canSome, type Deps, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showIssued} from '#services/documents'
-import {type Ctx, callerOf, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, callerOf, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {readerOf} from '../../reader.ts'
 import {roundSubject} from '../../round/round.ts'
@@ -20,7 +20,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
   router.get(honoursPaper(':id'), (ctx) => printHonours(ctx as Ctx, deps))
   formRoute(router, {
     path: publicationPath(':id'),
-    show: (ctx, given) => showPublication(ctx, deps, given),
+    show: (ctx, formState) => showPublication(ctx, deps, formState),
     submit: async (ctx) => {
       const {id} = await followedRound(ctx, deps)
       await transact(deps, callerOf(ctx), (tx) =>
@@ -53,12 +53,12 @@ async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'performance/calibration/honours', honoursPage(read, reading))
 }
 
-async function showPublication(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showPublication(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const round = await followedRound(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   const honours = (await honoursOf(deps.db, round.id)) ?? null
-  show(ctx, deps, 'form', publicationPage(round, honours, given, readerOf(ctx, deps)), given.status)
+  show(ctx, deps, 'form', publicationPage(round, honours, formState, readerOf(ctx, deps)), formState.status)
 }
 
 async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {

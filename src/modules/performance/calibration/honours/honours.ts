@@ -26,10 +26,10 @@ export const honoursForm = (bands: readonly Band[]) =>
       version: z.coerce.number().int().catch(0),
       ...Object.fromEntries(bands.map((_band, at) => [percentField(at), percent()])),
     }),
-    (given) =>
+    (input) =>
       publishedGrades.flatMap((grade) => {
         const field = percentField(bands.findIndex((band) => band.grade === grade))
-        return (given as Record<string, unknown>)[field] === null ? [problemAt(field, 'form.required')] : []
+        return (input as Record<string, unknown>)[field] === null ? [problemAt(field, 'form.required')] : []
       }),
   ).transform((typed) => {
     const {publishedOn, number, version, ...percents} = typed as Record<string, unknown>

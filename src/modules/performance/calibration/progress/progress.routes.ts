@@ -15,8 +15,8 @@ import {lastReminders} from './reminder.store.ts'
 export function progressRoutes(router: Routes, deps: Deps): void {
   router.get(progressPath, (ctx) => showProgress(ctx as Ctx, deps))
   actionRoute(router, `${roundPath(':id')}/reminders/:step`, async (ctx) => {
-    const {id = '', step: given = ''} = ctx.params
-    const step = remindable.find((each) => each === given)
+    const {id = '', step: input = ''} = ctx.params
+    const step = remindable.find((each) => each === input)
     if (!idPattern.test(id) || !step) throw notFound()
     const count = await transact(deps, callerOf(ctx), (tx) => remind(tx, id, step))
     return {

@@ -35,8 +35,8 @@ export async function nameCommittee(tx: Tx, roundId: string, {committeeId, versi
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (before && (await opinionsOf(tx.db, roundId)).length > 0) throw conflict('calibration.problem.spoken')
   const {unitId} = round
-  const given = {roundId, unitId, committeeId, committeeUnitId: committee.unitId}
-  await screenings.put(tx, before, given, 'committee-named', {unitId})
+  const input = {roundId, unitId, committeeId, committeeUnitId: committee.unitId}
+  await screenings.put(tx, before, input, 'committee-named', {unitId})
 }
 
 /** The screening of a round, for somebody who may record opinions. @throws Refusal not-found, forbidden */
@@ -51,21 +51,21 @@ async function screeningFor(tx: Tx, roundId: string): Promise<AppraisalScreening
  * Records an opinion that the committee gave in one of its meetings. @throws Refusal not-found, forbidden, invalid,
  * conflict
  */
-export async function recordOpinion(tx: Tx, roundId: string, given: OpinionInput): Promise<void> {
+export async function recordOpinion(tx: Tx, roundId: string, input: OpinionInput): Promise<void> {
   const screening = await screeningFor(tx, roundId)
   const round = await rounds.locked(tx, roundId, null)
   if (round.destroyedOn) throw notFound()
-  const meeting = (await meetingsHeld(tx.db, screening.committeeId)).find(({id}) => id === given.meetingId)
+  const meeting = (await meetingsHeld(tx.db, screening.committeeId)).find(({id}) => id === input.meetingId)
   if (!meeting) throw invalidField('meetingId', 'form.choiceUnknown')
-  if (given.form !== null && !(await nameOnForm(tx.db, roundId, given.form)))
+  if (input.form !== null && !(await nameOnForm(tx.db, roundId, input.form)))
     throw invalidField('form', 'form.choiceUnknown')
-  const form = given.form === null ? null : await forms.locked(tx, given.form, null)
+  const form = input.form === null ? null : await forms.locked(tx, input.form, null)
   if (form && form.officialId === tx.actor.officialId) throw forbidden()
   if (form && !underScreening.includes(form.state)) throw conflict('calibration.problem.notScored')
   const scoredAt = form ? form.scoredAt : await firstScoredAt(tx.db, roundId)
   const day = scoredAt && bangkokDay(scoredAt)
   if (day && meeting.heldOn < day) throw invalidField('meetingId', 'calibration.problem.beforeScores', {day})
-  const about = {appraisalId: form?.id ?? null, unitId: form ? null : given.unit}
+  const about = {appraisalId: form?.id ?? null, unitId: form ? null : input.unit}
   const said = await opinionsOf(tx.db, roundId)
   const isSaid = said.some(
     (each) => each.appraisalId === about.appraisalId && each.unitId === about.unitId && each.meetingId === meeting.id,
@@ -77,8 +77,8 @@ export async function recordOpinion(tx: Tx, roundId: string, given: OpinionInput
     meetingId: meeting.id,
     meetingNumber: `${meeting.number}/${meeting.year}`,
     heldOn: meeting.heldOn,
-    agrees: given.agrees ? 1 : 0,
-    opinion: given.opinion,
+    agrees: input.agrees ? 1 : 0,
+    opinion: input.opinion,
   }
   const {unitId} = form ?? round
   await opinionsAbout(form).add(tx, row, 'screened', {unitId, ...(about.unitId && {after: {unitId: about.unitId}})})
@@ -88,11 +88,11 @@ export async function recordOpinion(tx: Tx, roundId: string, given: OpinionInput
 const opinionsAbout = (form: AppraisalTable | null) => (form ? opinionsOnForms : opinionsOnLists)
 
 /** Records what was decided on an objection. A form that is to be reconsidered goes back to its assessor. */
-export async function answerOpinion(tx: Tx, roundId: string, id: string, given: AnswerInput): Promise<void> {
+export async function answerOpinion(tx: Tx, roundId: string, id: string, input: AnswerInput): Promise<void> {
   const round = await roundKept(tx, roundId, 'open', 'told')
   const row = await opinionHeld(tx.db, roundId, id)
   if (!row || row.agrees === 1) throw notFound()
-  const {version, ...answer} = given
+  const {version, ...answer} = input
   if (row.version !== version || row.answer !== null) throw conflict('refusal.changed')
   if (answer.answeredOn > tx.today) throw invalidField('answeredOn', 'appraisal.problem.notYet')
   if (answer.answeredOn < row.heldOn)

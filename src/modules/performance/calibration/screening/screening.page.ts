@@ -1,6 +1,6 @@
 import {can} from '#core'
 import {formatDay, fullName} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import type {PageReader} from '../../reader.ts'
 import {appraisalsPath, roundName, roundSubject} from '../../round/round.ts'
 import {type Directory, officeNamed, pathWith, screeningSubject, spreadPath} from '../calibration.ts'
@@ -72,7 +72,7 @@ export function committeePage(
     committees,
     screening,
   }: {committees: readonly {id: string; name: string}[]; screening: AppraisalScreeningTable | null},
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const {t} = reader
@@ -87,7 +87,7 @@ export function committeePage(
       version: screening?.version ?? 0,
     },
     [{name: 'committeeId', kind: 'select', label: 'calibration.field.committeeId', options}],
-    given,
+    formState,
     t,
     {committeeId: screening?.committeeId ?? ''},
   )
@@ -104,7 +104,7 @@ type OpinionOf = {
 export function opinionPage(
   round: FollowedRound,
   {about, form, unit, meetings}: OpinionOf,
-  given: Given,
+  formState: FormState,
   reader: PageReader,
 ) {
   const {lang, t} = reader
@@ -143,13 +143,13 @@ export function opinionPage(
       },
       {name: 'opinion', kind: 'textarea', label: 'calibration.field.opinion', optional: true, max: 8000, rows: 4},
     ],
-    given,
+    formState,
     t,
     {meetingId: meetings[0]?.id ?? ''},
   )
 }
 
-export function answerPage(round: FollowedRound, row: AppraisalOpinionTable, given: Given, reader: PageReader) {
+export function answerPage(round: FollowedRound, row: AppraisalOpinionTable, formState: FormState, reader: PageReader) {
   const {t} = reader
   return formPage(
     {
@@ -173,7 +173,7 @@ export function answerPage(round: FollowedRound, row: AppraisalOpinionTable, giv
       {name: 'answeredOn', kind: 'date', label: 'calibration.field.answeredOn'},
       {name: 'answerReason', kind: 'textarea', label: 'calibration.field.answerReason', max: 8000, rows: 4},
     ],
-    given,
+    formState,
     t,
   )
 }

@@ -2,7 +2,7 @@ import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {readerOf} from '../../reader.ts'
 import {roundSubject} from '../../round/round.ts'
@@ -24,19 +24,19 @@ import {
 export function screeningRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: screeningPath(':id'),
-    show: (ctx, given) => showCommittee(ctx, deps, given),
+    show: (ctx, formState) => showCommittee(ctx, deps, formState),
     submit: (ctx) =>
       changing(ctx, deps, 'committee', (tx, id) => nameCommittee(tx, id, readForm(screeningForm, ctx.state.body))),
   })
   formRoute(router, {
     path: opinionsPath(':id'),
-    show: (ctx, given) => showOpinion(ctx, deps, given),
+    show: (ctx, formState) => showOpinion(ctx, deps, formState),
     submit: (ctx) =>
       changing(ctx, deps, 'opinion', (tx, id) => recordOpinion(tx, id, readForm(opinionForm, ctx.state.body))),
   })
   formRoute(router, {
     path: answerPath(':id', ':opinion'),
-    show: (ctx, given) => showAnswer(ctx, deps, given),
+    show: (ctx, formState) => showAnswer(ctx, deps, formState),
     submit: (ctx) =>
       changing(ctx, deps, 'answer', (tx, id) =>
         answerOpinion(tx, id, ctx.params.opinion ?? '', readForm(answerForm, ctx.state.body)),
@@ -52,7 +52,7 @@ async function changing(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<D
   return {location: pathWith(spreadPath, {round: id}), said: {key: `calibration.said.${said}`}}
 }
 
-async function showCommittee(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCommittee(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const round = await followedRound(ctx, deps)
   const {ability} = ctx.state.caller
   if (!can(ability, 'keep', roundSubject, round)) throw forbidden()
@@ -60,17 +60,17 @@ async function showCommittee(ctx: Ctx, deps: Deps, given: Given): Promise<void> 
     committees: await committeesOfKind(deps.db, ability, screeningKind),
     screening: (await visibleScreening(deps.db, ability, round.id)) ?? null,
   }
-  show(ctx, deps, 'form', committeePage(round, read, given, readerOf(ctx, deps)), given.status)
+  show(ctx, deps, 'form', committeePage(round, read, formState, readerOf(ctx, deps)), formState.status)
 }
 
-async function showOpinion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showOpinion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   const round = await followedRound(ctx, deps)
   const screening = await visibleScreening(db, ability, round.id)
   if (!screening) throw notFound()
   if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
-  const asked = given.values ?? queryOf(ctx)
+  const asked = formState.values ?? queryOf(ctx)
   const idIn = (name: string) => (typeof asked[name] === 'string' && idPattern.test(asked[name]) ? asked[name] : null)
   const [form, unit] = [idIn('form'), idIn('unit')]
   const name = form === null ? null : await nameOnForm(db, round.id, form)
@@ -81,13 +81,13 @@ async function showOpinion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     unit,
     meetings: await meetingsHeld(db, screening.committeeId),
   }
-  show(ctx, deps, 'form', opinionPage(round, read, given, readerOf(ctx, deps)), given.status)
+  show(ctx, deps, 'form', opinionPage(round, read, formState, readerOf(ctx, deps)), formState.status)
 }
 
-async function showAnswer(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const round = await followedRound(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
   const row = (await opinionsOf(deps.db, round.id)).find(({id}) => id === ctx.params.opinion)
   if (!row || row.agrees === 1) throw notFound()
-  show(ctx, deps, 'form', answerPage(round, row, given, readerOf(ctx, deps)), given.status)
+  show(ctx, deps, 'form', answerPage(round, row, formState, readerOf(ctx, deps)), formState.status)
 }

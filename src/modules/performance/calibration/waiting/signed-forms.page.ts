@@ -1,5 +1,5 @@
 import {formatDay, fullName} from '#thai'
-import {formPage, type Given} from '#web'
+import {type FormState, formPage} from '#web'
 import {appraisalsPath} from '../../round/round.ts'
 import {pathWith, signedPath, waitingPath} from '../calibration.ts'
 import type {Reading} from '../round-read.ts'
@@ -15,7 +15,7 @@ export function signedFormsPage(
   round: FollowedRound,
   step: SignedStep,
   rows: readonly FormToSign[],
-  given: Given,
+  formState: FormState,
   {asked, reader}: Reading,
 ) {
   const {lang, today, t} = reader
@@ -47,7 +47,7 @@ export function signedFormsPage(
         })),
       },
     ],
-    given,
+    formState,
     t,
     {on: formatDay(today, lang, 'numeric'), forms: rows.map(seenAs)},
   )

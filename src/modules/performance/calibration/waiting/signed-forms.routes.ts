@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {canSome, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, callerOf, formRoute, type Given, type Routes, show} from '#web'
+import {type Ctx, callerOf, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm, thaiDate, ticked} from '#web/fields'
 import {recordReviewOnPaper, recordToldOnPaper} from '../../appraisal/appraisal.actions.ts'
 import {appraisalSubject, seenForms} from '../../appraisal/appraisal.ts'
@@ -19,7 +19,7 @@ const signedForms = z.object({on: thaiDate(), forms: ticked()})
 export function signedFormsRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: signedPath,
-    show: (ctx, given) => showSigned(ctx, deps, given),
+    show: (ctx, formState) => showSigned(ctx, deps, formState),
     submit: async (ctx) => {
       const {round, step} = await readingToSign(ctx, deps)
       if (!round) throw notFound()
@@ -46,7 +46,7 @@ async function readingToSign(ctx: Ctx, deps: Deps): Promise<Reading & {step: Sig
   return {...reading, step}
 }
 
-async function showSigned(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showSigned(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reading = await readingToSign(ctx, deps)
   const {round, step} = reading
   if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
@@ -54,5 +54,5 @@ async function showSigned(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {unit, after} = reading.asked
   const units = unit === null ? null : unitsOfOffice(await directoryFor(deps.db, ability), unit)
   const rows = await formsToSign(deps.db, ability, {roundId: round.id, step, units, after, limit: pageSize})
-  show(ctx, deps, 'form', signedFormsPage(round, step, rows, given, reading), given.status)
+  show(ctx, deps, 'form', signedFormsPage(round, step, rows, formState, reading), formState.status)
 }

@@ -4,7 +4,7 @@
 import {type Ability, can, type Translate, translator} from '#core'
 import {newId} from '#lib'
 import {formatBaht, formatDay, fullName, isDay, type Lang} from '#thai'
-import {type FieldDefinition, type FormValues, formModel, type Given} from '#web'
+import {type FieldDefinition, type FormState, type FormValues, formModel} from '#web'
 import {type Asks, answering} from '../../asks.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {civilServant, officialPath, officialsPath} from '../official.ts'
@@ -26,12 +26,12 @@ function unitChoices({ability, directory}: FormContext, stored: string | null) {
     .map(({id, label}) => ({value: id, label}))
 }
 
-export function newOfficialPage(context: FormContext, given: Given) {
+export function newOfficialPage(context: FormContext, formState: FormState) {
   const t = translator(context.lang)
   const title = t('official.new.title')
   const units = unitChoices(context, null)
   const only = units.length === 1 ? units[0]?.value : ''
-  const values = given.values ?? {personnelType: civilServant, status: atWork, unitId: only ?? ''}
+  const values = formState.values ?? {personnelType: civilServant, status: atWork, unitId: only ?? ''}
   return {
     title,
     crumbs: [
@@ -42,9 +42,9 @@ export function newOfficialPage(context: FormContext, given: Given) {
     action: officialsPath,
     back: officialsPath,
     submit: t('official.new.submit'),
-    refused: noticeOf(given, t),
+    refused: noticeOf(formState, t),
     difference: null,
-    ...formParts(newSections(units), values, given, {}, t),
+    ...formParts(newSections(units), values, formState, {}, t),
   }
 }
 
@@ -53,14 +53,14 @@ export type Meanwhile = {who: string; at: string} | null
 export function correctionPage(
   row: OfficialRow,
   context: FormContext & {maskedId: string | null; meanwhile: Meanwhile; asks: Asks | null},
-  given: Given,
+  formState: FormState,
 ) {
   const {lang, maskedId, asks} = context
   const t = translator(lang)
   const title = t('official.correction.title')
   const name = fullName(row)
   const path = officialPath(row.id)
-  const isConflict = given.refused !== null && given.values !== null
+  const isConflict = formState.refused !== null && formState.values !== null
   return {
     title,
     crumbs: [
@@ -72,13 +72,13 @@ export function correctionPage(
     action: asks ? answering(`${path}/correction`, asks.requestId) : `${path}/correction`,
     back: path,
     submit: t('official.correction.submit'),
-    refused: isConflict ? null : noticeOf(given, t),
-    difference: isConflict ? differenceOf(row, given, context, t) : null,
+    refused: isConflict ? null : noticeOf(formState, t),
+    difference: isConflict ? differenceOf(row, formState, context, t) : null,
     ...formParts(
       correctionSections(unitChoices(context, row.unitId), t),
-      given.values ?? {...storedValues(row, lang), ...asks?.values},
-      given,
-      {version: isConflict ? row.version : versionOf(given, row)},
+      formState.values ?? {...storedValues(row, lang), ...asks?.values},
+      formState,
+      {version: isConflict ? row.version : versionOf(formState, row)},
       t,
     ),
   }
@@ -88,14 +88,20 @@ export function correctionPage(
  * The version that the person saw. It is kept when the form is shown again for another reason, because otherwise a
  * conflict would go unnoticed.
  */
-const versionOf = ({values}: Given, row: OfficialRow): number => {
+const versionOf = ({values}: FormState, row: OfficialRow): number => {
   const seen = Number(values?.version ?? Number.NaN)
   return Number.isInteger(seen) ? seen : row.version
 }
 
-function formParts(usual: Section[], values: FormValues, given: Given, version: {version?: number}, t: Translate) {
-  const {problems} = given
-  const confirming = confirmationFields(given)
+function formParts(
+  usual: Section[],
+  values: FormValues,
+  formState: FormState,
+  version: {version?: number},
+  t: Translate,
+) {
+  const {problems} = formState
+  const confirming = confirmationFields(formState)
   const sections = confirming.length > 0 ? [...usual, {name: 'unusual', fields: confirming}] : usual
   const fields = sections.flatMap((section) => [...section.fields, ...(section.manner ?? [])])
   const form = formModel({fields, submission: newId(), ...version}, values, problems, t)
@@ -118,7 +124,7 @@ function formParts(usual: Section[], values: FormValues, given: Given, version: 
 const isFilled = (value: FormValues[string]): boolean =>
   value !== undefined && value !== null && value !== '' && value !== '0'
 
-const noticeOf = ({refused}: Given, t: Translate) =>
+const noticeOf = ({refused}: FormState, t: Translate) =>
   refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: []} : null
 
 /** The row as values of the form. The national id is not shown. */
@@ -136,8 +142,13 @@ function shown(field: (typeof toldFields)[number], row: OfficialRow, lang: Lang)
 }
 
 /** The fields in which the typed values now differ from the register. */
-function differenceOf(row: OfficialRow, given: Given, context: FormContext & {meanwhile: Meanwhile}, t: Translate) {
-  const body = given.values ?? {}
+function differenceOf(
+  row: OfficialRow,
+  formState: FormState,
+  context: FormContext & {meanwhile: Meanwhile},
+  t: Translate,
+) {
+  const body = formState.values ?? {}
   const {lang, meanwhile} = context
   const {values} = readOfficialForm(body, context.today, false)
   const rows = toldFields

@@ -39,7 +39,7 @@ export type FormReading = {values: FormRead; problems: Problem[]}
 const yesOrNo = ['yes', 'no'] as const
 /** Programs send true and false. */
 const answer = z.preprocess(
-  (given) => (given === 'true' ? 'yes' : given === 'false' ? 'no' : given),
+  (input) => (input === 'true' ? 'yes' : input === 'false' ? 'no' : input),
   optionalChoice(yesOrNo),
 )
 

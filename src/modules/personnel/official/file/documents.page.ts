@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {confirmButton, type FieldDefinition, formModel, type Given} from '#web'
+import {confirmButton, type FieldDefinition, type FormState, formModel} from '#web'
 import {officialPath} from '../official.ts'
 import type {OfficialFile} from './read-file.ts'
 
@@ -15,7 +15,12 @@ const paper: FieldDefinition = {
   accept: acceptedFiles(['pdf', 'jpg', 'png']),
 }
 
-export function documentsOf({row, documents}: OfficialFile, keeps: boolean, given: Given | undefined, t: Translate) {
+export function documentsOf(
+  {row, documents}: OfficialFile,
+  keeps: boolean,
+  formState: FormState | undefined,
+  t: Translate,
+) {
   if (!documents) return null
   const action = `${officialPath(row.id)}/documents`
   return {
@@ -24,8 +29,8 @@ export function documentsOf({row, documents}: OfficialFile, keeps: boolean, give
       removal: keeps ? removalOf(`${action}/${file.id}/removal`, file.name, t) : null,
     })),
     action,
-    form: keeps ? formModel({fields: [paper], submission: newId()}, {}, given?.problems ?? [], t) : null,
-    open: given !== undefined,
+    form: keeps ? formModel({fields: [paper], submission: newId()}, {}, formState?.problems ?? [], t) : null,
+    open: formState !== undefined,
   }
 }
 

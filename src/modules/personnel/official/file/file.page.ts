@@ -1,6 +1,6 @@
 import {type Caller, can, type Translate, translator} from '#core'
 import {type Day, formatBaht, fullName, type Lang} from '#thai'
-import {confirmButton, type Given} from '#web'
+import {confirmButton, type FormState} from '#web'
 import {mayKeep, mayRead} from '../../entry/entry.actions.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
 import {entryCards, entryMenu} from '../../entry/entry-cards.page.ts'
@@ -26,7 +26,7 @@ export type FileReader = {caller: Caller; lang: Lang; today: Day}
 type May = (field: string) => boolean
 
 /** What the page shows besides the file: the national id once it is revealed, or an upload that was refused. */
-export type Shown = {revealed?: string; upload?: Given}
+export type Shown = {revealed?: string; upload?: FormState}
 
 /** `GET /personnel/officials/:id`. It never holds a value that this reader may not see. */
 export function officialPage(file: OfficialFile, reader: FileReader, asked: MomentAsked, shown: Shown = {}) {

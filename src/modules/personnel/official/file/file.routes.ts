@@ -1,7 +1,7 @@
 import {canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
 import {withEducation} from '../../entry/education.ts'
 import {answerOf, asksOf} from '../../owner/asks-answered.ts'
 import {answerByCorrection} from '../../owner/owner.actions.ts'
@@ -25,13 +25,13 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${officialsPath}/new`,
     action: officialsPath,
-    show: (ctx, given) => showNew(ctx, deps, given),
+    show: (ctx, formState) => showNew(ctx, deps, formState),
     submit: (ctx) => submitNew(ctx, deps),
   })
   router.get(one, async (ctx) => showFile(ctx as Ctx, deps, await officialOf(ctx as Ctx, deps)))
   formRoute(router, {
     path: `${one}/correction`,
-    show: (ctx, given) => showCorrection(ctx, deps, given),
+    show: (ctx, formState) => showCorrection(ctx, deps, formState),
     submit: (ctx) => submitCorrection(ctx, deps),
   })
   actionRoute(router, `${one}/revelation`, (ctx) => reveal(ctx, deps))
@@ -76,9 +76,9 @@ async function contextOf(ctx: Ctx, deps: Deps) {
   return {ability, directory, lang: ctx.state.lang, today: deps.clock.today()}
 }
 
-async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'create', 'Official')) throw forbidden()
-  show(ctx, deps, 'personnel/official/form', newOfficialPage(await contextOf(ctx, deps), given), given.status)
+  show(ctx, deps, 'personnel/official/form', newOfficialPage(await contextOf(ctx, deps), formState), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -88,17 +88,17 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'official.said.created'}, created: true}
 }
 
-async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await officialOf(ctx, deps)
   requireCorrect(caller, row)
   await noteFileViewed(deps, caller, row)
-  const history = given.refused ? await timelineFor(deps, caller, 'Official', row.id, lang) : null
+  const history = formState.refused ? await timelineFor(deps, caller, 'Official', row.id, lang) : null
   const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
   const asks = await asksOf(ctx, deps, row.id)
   const context = {...(await contextOf(ctx, deps)), maskedId: maskedIdOf(deps, row), meanwhile, asks}
   const [shown = row] = await withEducation(deps.db, [row])
-  show(ctx, deps, 'personnel/official/form', correctionPage(shown, context, given), given.status)
+  show(ctx, deps, 'personnel/official/form', correctionPage(shown, context, formState), formState.status)
 }
 
 async function submitCorrection(ctx: Ctx, deps: Deps): Promise<Done> {

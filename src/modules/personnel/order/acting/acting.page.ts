@@ -1,5 +1,5 @@
 import {offices, type Translate} from '#core'
-import type {FieldDefinition, Given, Option} from '#web'
+import type {FieldDefinition, FormState, Option} from '#web'
 import {type LineAsked, lineFormPage} from '../line/line.page.ts'
 import type {OrderTable} from '../tables.ts'
 
@@ -7,7 +7,7 @@ import type {OrderTable} from '../tables.ts'
 export function actingForm(
   order: OrderTable,
   {matters, ...asked}: LineAsked & {matters: readonly Option[]},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const {units} = asked
@@ -32,5 +32,5 @@ export function actingForm(
     mandate('limit', 'money', {optional: true}),
     mandate('agencies', 'checkboxes', {optional: true, options: units}),
   ]
-  return lineFormPage(order, asked, {title: t('order.line.title'), lead: t('order.line.lead'), fields}, given, t)
+  return lineFormPage(order, asked, {title: t('order.line.title'), lead: t('order.line.lead'), fields}, formState, t)
 }

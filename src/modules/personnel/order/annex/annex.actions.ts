@@ -10,8 +10,8 @@ import type {RowProblem} from '../../workbook/listed.ts'
 import {officeOfSender} from '../../workbook/office.ts'
 import {unitsFor} from '../../workbook/unit-words.ts'
 import {problemsOfLines} from '../effect/effect.ts'
-import {actionOfLines, lastPlace, problemsOfGiven, rowsOfLines, type Sight} from '../line/line.actions.ts'
-import type {GivenLine} from '../line/line.ts'
+import {actionOfLines, lastPlace, problemsOfInput, rowsOfLines, type Sight} from '../line/line.actions.ts'
+import type {LineInput} from '../line/line.ts'
 import {type LineWarning, lineWarnings} from '../line/line.warnings.ts'
 import {draftOf} from '../order.actions.ts'
 import {actionSaid, insertLines, linesOf, officialsByIds, orders} from '../order.store.ts'
@@ -54,16 +54,16 @@ export async function checkAnnex(
   const checked: CheckedAnnex = {accepted: [], present: [], refused: []}
   const refuse = (row: AnnexRow, problems: RowProblem[]) =>
     checked.refused.push({row: row.place, name: nameIn(row), problems})
-  const read: {row: AnnexRow; given: GivenLine}[] = []
+  const read: {row: AnnexRow; given: LineInput}[] = []
   const seen = new Map<string, number>()
   for (const row of rows) {
-    const {given, problems = []} = readAnnexRow(action, row, personNamed)
-    const before = given && seen.get(given.officialId)
-    if (!given) refuse(row, problems)
+    const {given: input, problems = []} = readAnnexRow(action, row, personNamed)
+    const before = input && seen.get(input.officialId)
+    if (!input) refuse(row, problems)
     else if (before !== undefined) refuse(row, [twice(rowsNamed([before], sheets))])
     else {
-      seen.set(given.officialId, row.place)
-      read.push({row, given})
+      seen.set(input.officialId, row.place)
+      read.push({row, given: input})
     }
   }
   const lines = await linesOf(db, order.id)
@@ -71,7 +71,7 @@ export async function checkAnnex(
   const given = read.map((each) => each.given)
   const ids = [...lines, ...given].map(({officialId}) => officialId)
   const officials = await officialsByIds(db, [...new Set(ids)])
-  const problems = await problemsOfGiven(sight, lines, given, officials)
+  const problems = await problemsOfInput(sight, lines, given, officials)
   const wanted = (await rowsOfLines(db, order, lastPlace(lines), given, officials)).map((line, at) => ({
     line,
     row: read[at]?.row as AnnexRow,

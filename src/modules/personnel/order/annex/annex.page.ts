@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {rowAt} from '#lib/tables'
 import type {ShownFile} from '#services/files'
 import type {readingPanel} from '#services/imports'
-import {confirmButton, type Given} from '#web'
+import {confirmButton, type FormState} from '#web'
 import {postName} from '../../official/official.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../../workbook/listed.page.ts'
@@ -19,7 +19,7 @@ import {type AnnexField, annexesPath} from './annex.ts'
 export function sendAnnexPage(
   order: OrderTable,
   {columns, files}: {columns: Columns<AnnexField>; files: readonly ShownFile[]},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const action = annexesPath(order.id)
@@ -31,7 +31,7 @@ export function sendAnnexPage(
     back: orderPath(order.id),
   }
   const sent = files.map((file) => ({...file, href: `${action}/${file.id}`})).reverse()
-  return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), given, t), sent}
+  return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), formState, t), sent}
 }
 
 type Seen = {

@@ -10,8 +10,8 @@ import {
   type Ctx,
   callerOf,
   type Done,
+  type FormState,
   formRoute,
-  type Given,
   queryOf,
   type Routes,
   sendWorkbook,
@@ -31,7 +31,7 @@ const annexes = `${ordersPath}/:id/annexes`
 export function annexRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: annexes,
-    show: (ctx, given) => showSend(ctx, deps, given),
+    show: (ctx, formState) => showSend(ctx, deps, formState),
     submit: (ctx) => receiveTable(ctx, deps, 'annex', {orderId: String(ctx.params.id)}),
   })
   router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx as Ctx, deps))
@@ -40,11 +40,11 @@ export function annexRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${annexes}/:annex/application`, (ctx) => submitAnnex(ctx, deps))
 }
 
-async function showSend(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showSend(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const order = await draftSeen(ctx, deps)
   const t = wordsFor(ctx)
   const read = {columns: await columnsOf(deps.db, order), files: await filesFor(deps, annexSubject, order.id, t)}
-  show(ctx, deps, 'personnel/order/annexes', sendAnnexPage(order, read, given, t), given.status)
+  show(ctx, deps, 'personnel/order/annexes', sendAnnexPage(order, read, formState, t), formState.status)
 }
 
 async function annexOf(ctx: Ctx, deps: Deps) {

@@ -5,7 +5,7 @@ import {cleanCell, type TableRow} from '#lib/tables'
 import {zodProblems} from '#web/fields'
 import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
 import {type Columns, type RowProblem, rowProblems} from '../../workbook/listed.ts'
-import {type GivenLine, newLine} from '../line/line.ts'
+import {type LineInput, newLine} from '../line/line.ts'
 import {type OrderAction, orderPath} from '../order.ts'
 import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
 
@@ -79,18 +79,18 @@ export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: Pe
   const found: RowProblem[] = []
   const person = personNamed(values.nationalId ?? '', nameIn(row))
   if ('problem' in person && !row.problems.some(({column}) => column === annexHeadings.nationalId)) found.push(person)
-  const given = {...values, officialId: 'id' in person ? person.id : 'x'}
+  const input = {...values, officialId: 'id' in person ? person.id : 'x'}
   // here a dash says that there is none, which is more than an empty cell does
-  if (cleanCell(written.consent) === '-') given.consent = 'no'
+  if (cleanCell(written.consent) === '-') input.consent = 'no'
   if (values.toPositionLevel) {
     const read = readPositionLevel(values.toPositionLevel, (values.toPositionType || null) as PositionType | null)
-    if (read.ok) given.toPositionLevel = read.level
+    if (read.ok) input.toPositionLevel = read.level
     else found.push({column: annexHeadings.toPositionLevel, problem: read.problem, todo: read.hint})
-    if (read.ok && !typeOfLevel(read.level)) given.toPositionType ||= read.type ?? ''
+    if (read.ok && !typeOfLevel(read.level)) input.toPositionType ||= read.type ?? ''
   }
-  const read = action === 'renew' ? renewalLine.transform(lineOfRenewal).safeParse(given) : newLine.safeParse(given)
+  const read = action === 'renew' ? renewalLine.transform(lineOfRenewal).safeParse(input) : newLine.safeParse(input)
   const problems = rowProblems(row, [...found, ...(read.success ? [] : zodProblems(read.error).map(atCell))])
-  return problems.length === 0 && read.success ? {given: read.data as GivenLine} : {problems}
+  return problems.length === 0 && read.success ? {given: read.data as LineInput} : {problems}
 }
 
 /** Turns a problem with a field of the form into one with the cell of that field. */

@@ -7,8 +7,8 @@ import {citeAnew} from '#services/mandates'
 import {citedAs} from '../acting/acting.actions.ts'
 import {renumber, storedHead} from '../draft/draft.actions.ts'
 import type {OrderHeading} from '../draft/draft.ts'
-import {assertFits, lastPlace, problemsOfGiven, rowsOfLines} from '../line/line.actions.ts'
-import type {GivenLine} from '../line/line.ts'
+import {assertFits, lastPlace, problemsOfInput, rowsOfLines} from '../line/line.actions.ts'
+import type {LineInput} from '../line/line.ts'
 import {assertPlausible} from '../line/line.warnings.ts'
 import {isAboutOneself} from '../order.actions.ts'
 import {linesOf, markLines, officialsByIds, orderById, orderLines, orders} from '../order.store.ts'
@@ -33,8 +33,8 @@ const unchanged = () => invalidField('', 'official.form.nothingChanged')
  * Another day of effect moves what the order did in every file; if that day has not come, the order waits for it again.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function correctHeading(tx: Tx, deps: Deps, id: string, given: OrderHeading & Reasoned) {
-  const {version, reason, ...heading} = given
+export async function correctHeading(tx: Tx, deps: Deps, id: string, input: OrderHeading & Reasoned) {
+  const {version, reason, ...heading} = input
   const order = await correctable(tx, id, version)
   if (heading.orderedOn && heading.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const said = {...heading, ...storedHead(order.kind, heading), correctsOrderId: order.correctsOrderId}
@@ -82,7 +82,7 @@ export async function correctLine(
   tx: Tx,
   id: string,
   lineId: string | null,
-  given: GivenLine | null,
+  input: LineInput | null,
   {version, reason}: Reasoned,
 ): Promise<void> {
   const order = await correctable(tx, id, version)
@@ -90,7 +90,7 @@ export async function correctLine(
   const line = lines.find((each) => each.id === lineId)
   if (lineId !== null && !line) throw notFound()
   if (line && line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
-  const row = given && (await rowOf(tx, order, lines, line, given))
+  const row = input && (await rowOf(tx, order, lines, line, input))
   const more = {unitId: order.unitId, reason}
   if (line && row) {
     if (!differs(line, row)) throw unchanged()
@@ -107,19 +107,19 @@ async function rowOf(
   order: OrderTable,
   lines: OrderLineTable[],
   line: OrderLineTable | undefined,
-  given: GivenLine,
+  input: LineInput,
 ) {
-  const officials = await officialsByIds(tx.db, [given.officialId])
+  const officials = await officialsByIds(tx.db, [input.officialId])
   assertFits(
-    await problemsOfGiven(
+    await problemsOfInput(
       tx,
       lines.filter((each) => each !== line),
-      [given],
+      [input],
       officials,
     ),
   )
-  const [row] = await rowsOfLines(tx.db, order, lastPlace(lines), [given], officials)
-  if (row) await assertPlausible(tx.db, order, row, given.confirmed)
+  const [row] = await rowsOfLines(tx.db, order, lastPlace(lines), [input], officials)
+  if (row) await assertPlausible(tx.db, order, row, input.confirmed)
   if (!row || !line) return row && {...row, appliedAt: order.appliedAt}
   // the last two are answered on the form for what the law needs to know
   const {id, backId, place, heldBefore, appliedAt, administration, lowerLevel} = line
@@ -141,11 +141,11 @@ const fieldOfLine = (key: string): string => fields.find(([pattern]) => pattern.
 const mostSaid = 20
 
 /** Lets the files follow. An order that was held up is tried again. */
-async function follow(tx: Tx, given: Redo, fieldOf: (key: string) => string): Promise<void> {
-  const {order, wrong} = given
+async function follow(tx: Tx, input: Redo, fieldOf: (key: string) => string): Promise<void> {
+  const {order, wrong} = input
   if (wrong.some(({officialId}) => officialId === tx.actor.officialId))
     throw invalidField(fieldOf(''), 'order.problem.oneself')
-  const found = (await redo(tx, given)).flatMap(({place, problems}) =>
+  const found = (await redo(tx, input)).flatMap(({place, problems}) =>
     problems.map(({key, values}) => ({
       field: fieldOf(key),
       message: {key: 'order.correction.atLine', values: {...values, place, problem: key}},

@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm, zodProblems} from '#web/fields'
 import {headingForm} from '../draft/draft.page.ts'
 import {headingOf} from '../draft/draft.ts'
@@ -21,24 +21,24 @@ const one = correctionPath(':id')
 export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: one,
-    show: async (ctx, given) =>
-      show(ctx, deps, 'form', headingForm(await seen(ctx, deps), [], given, wordsFor(ctx)), given.status),
+    show: async (ctx, formState) =>
+      show(ctx, deps, 'form', headingForm(await seen(ctx, deps), [], formState, wordsFor(ctx)), formState.status),
     submit: (ctx) => submitHeading(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/lines/new`,
     action: `${one}/lines`,
-    show: (ctx, given) => showLine(ctx, deps, given, null, seen),
+    show: (ctx, formState) => showLine(ctx, deps, formState, null, seen),
     submit: (ctx) => submitLine(ctx, deps, null),
   })
   formRoute(router, {
     path: `${one}/lines/:line/change`,
-    show: async (ctx, given) => showLine(ctx, deps, given, await lineSeen(ctx, deps), seen),
+    show: async (ctx, formState) => showLine(ctx, deps, formState, await lineSeen(ctx, deps), seen),
     submit: async (ctx) => submitLine(ctx, deps, await lineSeen(ctx, deps)),
   })
   formRoute(router, {
     path: `${one}/lines/:line/removal`,
-    show: (ctx, given) => showRemoval(ctx, deps, given),
+    show: (ctx, formState) => showRemoval(ctx, deps, formState),
     async submit(ctx) {
       const {id} = await seen(ctx, deps)
       const line = await lineSeen(ctx, deps)
@@ -64,19 +64,19 @@ function reasonProblems({state}: Ctx): Problem[] {
 async function submitHeading(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id, kind, origin, correctsOrderId} = await seen(ctx, deps)
   const body = {...ctx.state.body, correctsOrderId: correctsOrderId ?? ''}
-  const given = {...readForm(headingOf(kind, origin), body, reasonProblems(ctx)), ...readForm(reasoned, body)}
-  return written(ctx, deps, 'headingChanged', null, (tx) => correctHeading(tx, deps, id, given))
+  const input = {...readForm(headingOf(kind, origin), body, reasonProblems(ctx)), ...readForm(reasoned, body)}
+  return written(ctx, deps, 'headingChanged', null, (tx) => correctHeading(tx, deps, id, input))
 }
 
 async function submitLine(ctx: Ctx, deps: Deps, line: OrderLineTable | null): Promise<Done> {
   const order = await seen(ctx, deps)
   return written(ctx, deps, line ? 'lineChanged' : 'lineAdded', line, async (tx) => {
-    const given = await readLine(tx, deps, {order, line}, ctx.state.body, reasonProblems(ctx))
-    await correctLine(tx, order.id, line?.id ?? null, given, readForm(reasoned, ctx.state.body))
+    const input = await readLine(tx, deps, {order, line}, ctx.state.body, reasonProblems(ctx))
+    await correctLine(tx, order.id, line?.id ?? null, input, readForm(reasoned, ctx.state.body))
   })
 }
 
-async function showRemoval(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showRemoval(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const order = await seen(ctx, deps)
   const {id, officialId} = await lineSeen(ctx, deps)
   const official = (await officialsByIds(deps.db, [officialId])).get(officialId)
@@ -90,5 +90,5 @@ async function showRemoval(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
     back: orderPath(order.id),
     version: order.version,
   }
-  show(ctx, deps, 'form', formPage({...place, grave: true}, [reasonField], given, t), given.status)
+  show(ctx, deps, 'form', formPage({...place, grave: true}, [reasonField], formState, t), formState.status)
 }

@@ -29,8 +29,8 @@ export type Redo = {order: OrderTable; wasApplied: boolean; wrong: Lines; right:
 const peopleOf = (lines: Lines): string[] => [...new Set(lines.map(({officialId}) => officialId))]
 
 /** @returns what stands in the way; if anything does, the caller must refuse, so that nothing is written */
-export async function redo(tx: Tx, given: Redo): Promise<LineProblem[]> {
-  const {order, wasApplied, wrong, right, reason} = given
+export async function redo(tx: Tx, input: Redo): Promise<LineProblem[]> {
+  const {order, wasApplied, wrong, right, reason} = input
   const ids = peopleOf([...wrong, ...right])
   const before = await officialsHeld(tx.db, ids)
   if (wasApplied) {
@@ -45,9 +45,9 @@ export async function redo(tx: Tx, given: Redo): Promise<LineProblem[]> {
   }
   const problems = await problemsOfRight(tx, order, right)
   if (problems.length > 0) return problems
-  await redoPower(tx, given)
+  await redoPower(tx, input)
   if (order.state === 'applied') await writeAnew(tx, order, right)
-  await tell(tx, given, before)
+  await tell(tx, input, before)
   for (const line of right) if (backOn(line) !== null) await takeEffect(tx, line.officialId)
   return []
 }

@@ -34,16 +34,16 @@ type Signed = Discipline & {
  * Enters a signed order of discipline as issued, secret and applied, under the next number of the province. Whether the
  * caller may is asked before. @throws Refusal conflict: something prevents it
  */
-export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, given: Signed) {
-  const {provinceId, subject, cites, orderedOn, cancels = null, note} = given
-  const people = await officialsHeld(tx.db, [given.officialId])
-  const {row, line, plan} = await planned(tx.db, given)
+export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input: Signed) {
+  const {provinceId, subject, cites, orderedOn, cancels = null, note} = input
+  const people = await officialsHeld(tx.db, [input.officialId])
+  const {row, line, plan} = await planned(tx.db, input)
   if (plan.problems[0]) throw new Refusal('conflict', plan.problems[0].message)
-  const [id, {effectiveOn}, [signer = '', ...post]] = [line.orderId, plan, given.signature]
+  const [id, {effectiveOn}, [signer = '', ...post]] = [line.orderId, plan, input.signature]
   const holder = {subject: 'Order', subjectId: id, label: subject, on: orderedOn}
   const taken = await takeNumber(tx, deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
   const issuer = (await unitLetterheads(tx.db, [provinceId])).get(provinceId) ?? ''
-  const head = {kind: given.kind, origin: 'own', orderedBy: 'governor', state: 'applied', secret: 1, issued: 1} as const
+  const head = {kind: input.kind, origin: 'own', orderedBy: 'governor', state: 'applied', secret: 1, issued: 1} as const
   const paper = {issuer, subject, cites, orderedOn, effectiveOn, number: String(taken.number), numberYear: taken.year}
   const signed = {signedByName: signer.replace(/^\(|\)$/g, ''), signedByPost: post.join(' ').slice(0, 200)}
   const more = {unitId: provinceId, correctsOrderId: cancels, appliedAt: tx.now, recordedBy: tx.actor.accountId}
@@ -57,7 +57,7 @@ export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, given
   const cited = `คำสั่ง${issuer} ที่ ${written}`
   if (cancels !== null) await cancel(tx, cancels, row, `ยกเลิกโดย${cited}`)
   if (note) {
-    const entry = {kind, validFrom: given.notedOn ?? orderedOn, validTo: null, details: {...note, penaltyOrder: cited}}
+    const entry = {kind, validFrom: input.notedOn ?? orderedOn, validTo: null, details: {...note, penaltyOrder: cited}}
     await insertOrdered(tx.db, [addedRow(tx, line.id, {officialId: row.id, ...entry})])
     tx.record({...entryEvent('recorded', {entryId: line.id, kind}, row.unitId), after: fieldsOfEntry(entry)})
   }

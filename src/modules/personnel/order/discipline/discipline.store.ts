@@ -38,18 +38,18 @@ function actionOf({kind, becomes, positionNumber}: Discipline, row: OfficialRow,
 }
 
 /** The line of the order with its plan. Whether the caller may is asked before. */
-export async function planned(db: Reader, given: Discipline) {
-  const {officialId, orderedOn, salaryBy = 0, cut} = given
+export async function planned(db: Reader, input: Discipline) {
+  const {officialId, orderedOn, salaryBy = 0, cut} = input
   const people = await officialsByIds(db, [officialId])
   const row = people.get(officialId) as OfficialRow
-  const standing = await standingOf(db, row, given)
-  const action = actionOf(given, row, standing)
+  const standing = await standingOf(db, row, input)
+  const action = actionOf(input, row, standing)
   const paid = (await holdingOn(db, 'officialSalary', [officialId], orderedOn)).get(officialId)
   const salary = paid ? (paid.salary as number | null) : row.salary
   const said = {
     ...openLine(officialId),
     toSalary: salaryBy !== 0 && salary !== null ? salary + salaryBy : null,
-    toPositionNumber: action === 'reinstate' ? (given.positionNumber ?? null) : null,
+    toPositionNumber: action === 'reinstate' ? (input.positionNumber ?? null) : null,
   }
   const ids = {id: newId(), backId: newId(), orderId: newId(), place: 1, toPositionId: null}
   const details = cut ? JSON.stringify({cut}) : null
@@ -57,7 +57,7 @@ export async function planned(db: Reader, given: Discipline) {
   const [line = bare] = await filledFromPosts(db, await withPosts(db, [bare], people))
   // a change of pay alone begins no earlier than the salary that it changes
   const since = line.toSalary !== null && !statusAfter[action] ? String(paid?.validFrom ?? row.enteredOn) : ''
-  const effectiveOn = since > given.effectiveOn ? since : given.effectiveOn
+  const effectiveOn = since > input.effectiveOn ? since : input.effectiveOn
   const plan: DisciplinePlan = {
     action,
     effectiveOn,
@@ -70,8 +70,8 @@ export async function planned(db: Reader, given: Discipline) {
   return {row, line, plan: {...plan, problems: await problemsOf(db, row, line, plan, standing)}}
 }
 
-export const planDiscipline = async (db: Reader, given: Discipline): Promise<DisciplinePlan> =>
-  (await planned(db, given)).plan
+export const planDiscipline = async (db: Reader, input: Discipline): Promise<DisciplinePlan> =>
+  (await planned(db, input)).plan
 
 /** Unlike other orders it may begin on the day of the row before it: a dismissal on the first day of a suspension. */
 async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, plan: DisciplinePlan, now: Standing) {

@@ -15,34 +15,34 @@ import type {NewOrder, OrderDiscard, OrderHeading, RecordedOrder} from './draft.
 type Head = NewOrder & Partial<RecordedOrder>
 
 /** Creates a draft of the province's own order. @throws Refusal forbidden; invalid at `correctsOrderId` */
-export const draftOrder = (tx: Tx, provinceId: string, issuer: string, given: NewOrder): Promise<string> =>
-  begin(tx, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, given)
+export const draftOrder = (tx: Tx, provinceId: string, issuer: string, input: NewOrder): Promise<string> =>
+  begin(tx, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, input)
 
 /**
  * Records an order of a ministry or department from its paper. Its people are added next, then it is put in force.
  * @throws Refusal forbidden; invalid when the number is recorded already or the order is dated in the future
  */
-export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, given: RecordedOrder): Promise<string> {
-  if (given.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
-  const {issuer, number, numberYear: year, subject: label, orderedOn: on} = given
-  const from: From = {origin: 'recorded', issuer, orderedBy: given.orderedBy ?? null}
-  const id = await begin(tx, provinceId, from, given)
+export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, input: RecordedOrder): Promise<string> {
+  if (input.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
+  const {issuer, number, numberYear: year, subject: label, orderedOn: on} = input
+  const from: From = {origin: 'recorded', issuer, orderedBy: input.orderedBy ?? null}
+  const id = await begin(tx, provinceId, from, input)
   await keepOutsideNumber(tx, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
   return id
 }
 
 type From = Pick<OrderTable, 'origin' | 'issuer' | 'orderedBy'>
 
-async function begin(tx: Tx, unitId: string, from: From, given: Head): Promise<string> {
-  await assertCorrectable(tx, given)
+async function begin(tx: Tx, unitId: string, from: From, input: Head): Promise<string> {
+  await assertCorrectable(tx, input)
   return orders.add(
     tx,
     'draft',
     {
-      ...given,
+      ...input,
       ...from,
       unitId,
-      ...storedHead(given.kind, given),
+      ...storedHead(input.kind, input),
       issued: 0,
       state: 'draft',
       recordedBy: tx.actor.accountId,
@@ -91,8 +91,8 @@ const holderOf = ({id, subject, orderedOn}: OrderTable, today: string) => ({
  * Changes the heading of a draft.
  * @throws Refusal as `seenDraft`; invalid when the order to correct does not exist or the number is taken
  */
-export async function changeHeading(tx: Tx, deps: Deps, id: string, given: OrderHeading): Promise<void> {
-  const {version, ...heading} = given
+export async function changeHeading(tx: Tx, deps: Deps, id: string, input: OrderHeading): Promise<void> {
+  const {version, ...heading} = input
   const {correctsOrderId} = heading
   const order = await seenDraft(tx, id, version)
   await assertCorrectable(tx, {kind: order.kind, correctsOrderId})

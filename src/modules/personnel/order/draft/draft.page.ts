@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given} from '#web'
+import {type FieldDefinition, type FormState, formPage} from '#web'
 import {reasonField} from '../correction/correction.ts'
 import {answered, delegationField, notKnownYet, powerField} from '../facts/facts.page.ts'
 import {orderKinds, orderPath, ordersPath, undoes, writtenOrder} from '../order.ts'
@@ -39,13 +39,13 @@ const paperFields = (t: Translate): FieldDefinition[] => [
   field('signedByPost', 'text', {max: 200}),
 ]
 
-export function draftForm(correctable: readonly OrderTable[], start: Start, given: Given, t: Translate) {
+export function draftForm(correctable: readonly OrderTable[], start: Start, formState: FormState, t: Translate) {
   const words = {title: t('order.draft.title'), lead: t('order.draft.lead'), verb: t('order.draft.submit')}
   const place = {...words, above: above(t), action: ordersPath, back: ordersPath, hidden: start.hidden}
-  return formPage(place, headFields(correctable, t), given, t, {...notKnownYet, ...start.values})
+  return formPage(place, headFields(correctable, t), formState, t, {...notKnownYet, ...start.values})
 }
 
-export function recordForm(correctable: readonly OrderTable[], start: Start, given: Given, t: Translate) {
+export function recordForm(correctable: readonly OrderTable[], start: Start, formState: FormState, t: Translate) {
   const words = {title: t('order.record.title'), lead: t('order.record.lead'), verb: t('order.record.submit')}
   const place = {
     ...words,
@@ -55,7 +55,7 @@ export function recordForm(correctable: readonly OrderTable[], start: Start, giv
     hidden: start.hidden,
   }
   const values = {...notKnownYet, ...start.values}
-  return formPage(place, [...paperFields(t), ...headFields(correctable, t)], given, t, values)
+  return formPage(place, [...paperFields(t), ...headFields(correctable, t)], formState, t, values)
 }
 
 const placeOf = (order: OrderTable, noun: 'heading' | 'correction' | 'discard', t: Translate) => ({
@@ -69,7 +69,7 @@ const placeOf = (order: OrderTable, noun: 'heading' | 'correction' | 'discard', 
 })
 
 /** The kind of an order cannot be changed here, because its lines depend on it. After the draft, this is a correction. */
-export function headingForm(order: OrderTable, correctable: readonly OrderTable[], given: Given, t: Translate) {
+export function headingForm(order: OrderTable, correctable: readonly OrderTable[], formState: FormState, t: Translate) {
   const isDraft = order.state === 'draft'
   const fields = [
     ...(order.origin === 'recorded' ? paperFields(t) : []),
@@ -95,10 +95,10 @@ export function headingForm(order: OrderTable, correctable: readonly OrderTable[
     signedByName: order.signedByName ?? '',
     signedByPost: order.signedByPost ?? '',
   }
-  return formPage(placeOf(order, isDraft ? 'heading' : 'correction', t), fields, given, t, values)
+  return formPage(placeOf(order, isDraft ? 'heading' : 'correction', t), fields, formState, t, values)
 }
 
-export function discardForm(order: OrderTable, given: Given, t: Translate) {
+export function discardForm(order: OrderTable, formState: FormState, t: Translate) {
   const fields = [{name: 'reason', kind: 'textarea', label: 'order.discard.reason', max: 2000}] as const
-  return formPage({...placeOf(order, 'discard', t), grave: true}, fields, given, t)
+  return formPage({...placeOf(order, 'discard', t), grave: true}, fields, formState, t)
 }

@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Deps, type Reader, type Translate, transact} from '#core'
 import {forbidden} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, changing, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {beginWith} from '../line/line.actions.ts'
 import {officialToOrder} from '../line/line.store.ts'
@@ -26,39 +26,39 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${ordersPath}${part}/new`,
       action: `${ordersPath}${part}`,
-      show: (ctx, given) => showNew(ctx, deps, form, given),
+      show: (ctx, formState) => showNew(ctx, deps, form, formState),
       submit: (ctx) => submitNew(ctx, deps, part !== ''),
     })
   formRoute(router, {
     path: `${one}/heading`,
-    show: (ctx, given) => showHeading(ctx, deps, given),
+    show: (ctx, formState) => showHeading(ctx, deps, formState),
     async submit(ctx) {
       const {kind, origin} = await orderOf(ctx, deps)
-      const given = readForm(headingOf(kind, origin), ctx.state.body)
-      return change(ctx, deps, 'headingChanged', (tx, id) => changeHeading(tx, deps, id, given))
+      const input = readForm(headingOf(kind, origin), ctx.state.body)
+      return change(ctx, deps, 'headingChanged', (tx, id) => changeHeading(tx, deps, id, input))
     },
   })
   formRoute(router, {
     path: `${one}/discard`,
-    show: async (ctx, given) =>
-      show(ctx, deps, 'form', discardForm(await draftSeen(ctx, deps), given, wordsFor(ctx)), given.status),
+    show: async (ctx, formState) =>
+      show(ctx, deps, 'form', discardForm(await draftSeen(ctx, deps), formState, wordsFor(ctx)), formState.status),
     submit: (ctx) =>
       change(ctx, deps, 'discarded', (tx, id) => discardOrder(tx, id, readForm(orderDiscard, ctx.state.body))),
   })
 }
 
-async function showHeading(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showHeading(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const order = await draftSeen(ctx, deps)
   const correctable = await ordersToCorrect(deps.db, ctx.state.caller.ability, offered)
-  show(ctx, deps, 'form', headingForm(order, correctable, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', headingForm(order, correctable, formState, wordsFor(ctx)), formState.status)
 }
 
-async function showNew(ctx: Ctx, deps: Deps, form: typeof draftForm, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, form: typeof draftForm, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'Order')) throw forbidden()
   const t = wordsFor(ctx)
-  const start = await startOf(deps.db, ability, given.values ?? ctx.query, t)
-  show(ctx, deps, 'form', form(await ordersToCorrect(deps.db, ability, offered), start, given, t), given.status)
+  const start = await startOf(deps.db, ability, formState.values ?? ctx.query, t)
+  show(ctx, deps, 'form', form(await ordersToCorrect(deps.db, ability, offered), start, formState, t), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps, isRecorded: boolean): Promise<Done> {

@@ -56,19 +56,19 @@ const withYear = <Given extends Numbered>({number: {number, year}, numberYear, .
 })
 
 /** An order of another office, as written on its paper. */
-export const recordedOrder = alsoBetween(z.object({kind: choice(orderKinds), ...head, ...paper}), (given) => [
-  ...correctsSomething(given),
-  ...yearProblems(given),
+export const recordedOrder = alsoBetween(z.object({kind: choice(orderKinds), ...head, ...paper}), (input) => [
+  ...correctsSomething(input),
+  ...yearProblems(input),
 ]).transform(withYear)
 export type RecordedOrder = z.output<typeof recordedOrder>
 
 /** The form for the heading of a draft. For a recorded order it includes what its paper says. */
 export const headingOf = (kind: OrderKind, origin: OrderOrigin): z.ZodType<OrderHeading> =>
   origin === 'own'
-    ? alsoBetween(z.object({...head, version}), (given) => correctsSomething({kind, ...given}))
-    : alsoBetween(z.object({...head, ...paper, version}), (given) => [
-        ...correctsSomething({kind, ...given}),
-        ...yearProblems(given),
+    ? alsoBetween(z.object({...head, version}), (input) => correctsSomething({kind, ...input}))
+    : alsoBetween(z.object({...head, ...paper, version}), (input) => [
+        ...correctsSomething({kind, ...input}),
+        ...yearProblems(input),
       ]).transform(withYear)
 export type OrderHeading = Omit<NewOrder & Partial<RecordedOrder>, 'kind'> & {version: number}
 

@@ -22,11 +22,11 @@ type Values = OfficialValues & {positionId: string | null}
 
 /** The values of the official from the day of the order on. What the line leaves open stays as it is. */
 export function valuesAfter(line: OrderLineTable, row: OfficialRow, on: Day): Values {
-  const given = valuesGiven(line, on)
-  const isNamed = given.positionNumber !== undefined
-  const fillsPost = given.positionSince !== undefined
+  const input = valuesGiven(line, on)
+  const isNamed = input.positionNumber !== undefined
+  const fillsPost = input.positionSince !== undefined
   const positionId = fillsPost ? (line.toPositionId ?? (isNamed ? null : row.positionId)) : row.positionId
-  return {...row, ...given, positionId}
+  return {...row, ...input, positionId}
 }
 
 /**

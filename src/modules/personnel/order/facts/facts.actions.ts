@@ -11,12 +11,12 @@ import type {LineFacts} from './facts.ts'
  * @throws Refusal not-found, forbidden; conflict when the order no longer binds anybody or was changed meanwhile;
  * invalid for a day in the future
  */
-export async function recordLineFacts(tx: Tx, lineId: string, given: LineFacts): Promise<void> {
+export async function recordLineFacts(tx: Tx, lineId: string, input: LineFacts): Promise<void> {
   const {line, order} = await lineHeld(tx, lineId)
   if (!binding.includes(order.state)) throw conflict('order.problem.bindsNobody')
-  if (order.version !== given.version) throw conflict('order.problem.changedMeanwhile')
-  if ((given.submittedOn ?? '') > tx.today) throw invalidField('submittedOn', 'order.problem.notYet')
-  const {orderedBy, delegationCited, version: _, ...facts} = given
+  if (order.version !== input.version) throw conflict('order.problem.changedMeanwhile')
+  if ((input.submittedOn ?? '') > tx.today) throw invalidField('submittedOn', 'order.problem.notYet')
+  const {orderedBy, delegationCited, version: _, ...facts} = input
   const [ofLine, ofOrder] = [stored(facts), stored({orderedBy, delegationCited})]
   if (!differs(line, ofLine) && !differs(order, ofOrder)) return
   const {before, after}: More = differs(line, ofLine) ? await orderLines.update(tx, line, ofLine) : {}

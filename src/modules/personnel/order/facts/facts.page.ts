@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay, fullName} from '#thai'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {administrations} from '../../position/position.ts'
 import {linePath, orderPath, orderPowers, ordersPath} from '../order.ts'
@@ -63,7 +63,7 @@ const appointmentFields = (order: OrderTable, t: Translate): FieldDefinition[] =
 
 export type LineRead = {asked: Asked; line: OrderLineTable; order: OrderTable; official: OfficialRow | undefined}
 
-export function lineFactsPage({asked, line, order, official}: LineRead, given: Given, t: Translate) {
+export function lineFactsPage({asked, line, order, official}: LineRead, formState: FormState, t: Translate) {
   const fields = asked === 'resignation' ? resignationFields(t) : appointmentFields(order, t)
   const place = {
     title: t('order.fact.title'),
@@ -77,7 +77,7 @@ export function lineFactsPage({asked, line, order, official}: LineRead, given: G
     back: orderPath(order.id),
     version: order.version,
   }
-  return formPage(place, fields, given, t, storedFacts(line, order))
+  return formPage(place, fields, formState, t, storedFacts(line, order))
 }
 
 export const answered = (stored: number | null): string => (stored === null ? '' : stored === 1 ? 'yes' : 'no')

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {lineById, officialsByIds, orders} from '../order.store.ts'
 import {linePath, orderPath} from '../order.ts'
@@ -15,11 +15,11 @@ export function factsRoutes(router: Routes, deps: Deps): void {
   router.get(one, async (ctx) => ctx.redirect(orderPath((await lineOf(ctx as Ctx, deps)).order.id)))
   formRoute(router, {
     path: `${one}/facts`,
-    show: (ctx, given) => showFacts(ctx, deps, given),
+    show: (ctx, formState) => showFacts(ctx, deps, formState),
     async submit(ctx) {
       const {asked, line, order} = await lineOf(ctx, deps)
-      const given = readForm(lineFactsForm(asked, order), ctx.state.body)
-      return change(ctx, deps, 'factsRecorded', (tx) => recordLineFacts(tx, line.id, given))
+      const input = readForm(lineFactsForm(asked, order), ctx.state.body)
+      return change(ctx, deps, 'factsRecorded', (tx) => recordLineFacts(tx, line.id, input))
     },
   })
 }
@@ -36,8 +36,8 @@ async function lineOf(ctx: Ctx, deps: Deps): Promise<LineRead> {
   return {asked, line, order, official: (await officialsByIds(deps.db, [line.officialId])).get(line.officialId)}
 }
 
-async function showFacts(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+async function showFacts(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await lineOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'correct', 'OrderLine', read.order)) throw forbidden()
-  show(ctx, deps, 'form', lineFactsPage(read, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', lineFactsPage(read, formState, wordsFor(ctx)), formState.status)
 }

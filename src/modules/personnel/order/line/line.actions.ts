@@ -11,7 +11,7 @@ import {actionSaid, linesOf, officialsByIds, orderLines} from '../order.store.ts
 import {type OrderAction, type OrderKind, orderPath, undoes} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {filledFromPosts, withPosts} from './line.posts.store.ts'
-import {type GivenLine, openLine, storedLine} from './line.ts'
+import {type LineInput, openLine, storedLine} from './line.ts'
 import {assertPlausible} from './line.warnings.ts'
 
 /** The reader and the database to ask. */
@@ -22,13 +22,13 @@ export type Sight = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
  * @throws Refusal invalid when the official is unknown, out of reach or already in the order, or when the unit is
  * closed, and as `assertPlausible`
  */
-export async function addLine(tx: Tx, orderId: string, given: GivenLine): Promise<void> {
+export async function addLine(tx: Tx, orderId: string, input: LineInput): Promise<void> {
   const order = await draftOf(tx, orderId)
   const lines = await linesOf(tx.db, orderId)
-  const officials = await officialsByIds(tx.db, [given.officialId])
-  assertFits(await problemsOfGiven(tx, lines, [given], officials))
-  for (const row of await rowsOfLines(tx.db, order, lastPlace(lines), [given], officials)) {
-    await assertPlausible(tx.db, order, row, given.confirmed)
+  const officials = await officialsByIds(tx.db, [input.officialId])
+  assertFits(await problemsOfInput(tx, lines, [input], officials))
+  for (const row of await rowsOfLines(tx.db, order, lastPlace(lines), [input], officials)) {
+    await assertPlausible(tx.db, order, row, input.confirmed)
     await orderLines.add(tx, row, 'line-added', {unitId: order.unitId})
   }
 }
@@ -54,28 +54,28 @@ export async function beginWith(tx: Tx, orderId: string, officialId: string | nu
 }
 
 /** Checks a line of an acting order. @throws Refusal invalid when it names agencies outside the office */
-export async function withinOffice(tx: Tx, deps: Deps, given: ActingLine): Promise<GivenLine> {
-  const reached = await reachOf(tx, deps, given.toUnitId)
-  if (given.agencies.some((id) => !reached.has(id))) throw invalidField('agencies', 'order.problem.beyondOffice')
-  return lineOfActing(given)
+export async function withinOffice(tx: Tx, deps: Deps, input: ActingLine): Promise<LineInput> {
+  const reached = await reachOf(tx, deps, input.toUnitId)
+  if (input.agencies.some((id) => !reached.has(id))) throw invalidField('agencies', 'order.problem.beyondOffice')
+  return lineOfActing(input)
 }
 
 /**
  * Changes a line of an order. The official and his place in the list stay.
  * @throws Refusal not-found, and as `addLine`
  */
-export async function changeLine(tx: Tx, orderId: string, lineId: string, given: GivenLine): Promise<void> {
+export async function changeLine(tx: Tx, orderId: string, lineId: string, input: LineInput): Promise<void> {
   const order = await draftOf(tx, orderId)
   const lines = await linesOf(tx.db, orderId)
   const line = lines.find(({id}) => id === lineId)
   if (!line) throw notFound()
-  const said = {...given, officialId: line.officialId}
+  const said = {...input, officialId: line.officialId}
   const others = lines.filter((each) => each !== line)
   const officials = await officialsByIds(tx.db, [line.officialId])
-  assertFits(await problemsOfGiven(tx, others, [said], officials))
+  assertFits(await problemsOfInput(tx, others, [said], officials))
   const more = {unitId: order.unitId, after: {officialId: line.officialId}}
   for (const {id: _, backId: __, ...row} of await rowsOfLines(tx.db, order, line.place - 1, [said], officials)) {
-    await assertPlausible(tx.db, order, {...line, ...row}, given.confirmed)
+    await assertPlausible(tx.db, order, {...line, ...row}, input.confirmed)
     await orderLines.change(tx, line, row, 'line-changed', more)
   }
 }
@@ -94,10 +94,10 @@ type Officials = ReadonlyMap<string, OfficialRow>
  * The problems with adding each of these to an order that has `lines` already, each at its field. Takes one query,
  * however many there are.
  */
-export async function problemsOfGiven(
+export async function problemsOfInput(
   {db, ability, actor}: Sight,
   lines: readonly OrderLineTable[],
-  given: readonly GivenLine[],
+  given: readonly LineInput[],
   officials: Officials,
 ): Promise<Problem[][]> {
   const unitIds = [...new Set(given.flatMap(({toUnitId}) => toUnitId ?? []))]
@@ -129,7 +129,7 @@ export async function rowsOfLines(
   db: Reader,
   order: OrderTable,
   last: number,
-  given: readonly GivenLine[],
+  given: readonly LineInput[],
   officials: Officials,
 ): Promise<OrderLineTable[]> {
   const action = await actionOfLines(db, order)
@@ -137,15 +137,15 @@ export async function rowsOfLines(
   return filledFromPosts(db, await withPosts(db, lines, officials, {isNew: true}))
 }
 
-const newRow = (order: OrderTable, action: OrderAction, place: number, given: GivenLine): OrderLineTable => ({
+const newRow = (order: OrderTable, action: OrderAction, place: number, input: LineInput): OrderLineTable => ({
   id: newId(),
   backId: newId(),
   orderId: order.id,
   place,
   action,
   toPositionId: null,
-  ...storedLine(given),
-  details: given.details ? JSON.stringify(given.details) : null,
+  ...storedLine(input),
+  details: input.details ? JSON.stringify(input.details) : null,
   heldBefore: null,
   appliedAt: null,
 })

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {formatBaht, formatDay} from '#thai'
-import {type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import {confirmationFields} from '../../official/unusual.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {type Power, powerOf} from '../acting/acting.ts'
@@ -13,7 +13,7 @@ import {above} from '../order-form.page.ts'
 import {renewalOf} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
-type Values = NonNullable<Given['values']>
+type Values = NonNullable<FormState['values']>
 
 /** The officials found for a new line. `line` is the line to be changed, with the name of its official. */
 export type LineAsked = {
@@ -28,13 +28,13 @@ export function lineFormPage(
   order: OrderTable,
   {q, officials, line}: LineAsked,
   {title, lead, fields: own}: {title: string; lead: string; fields: readonly FieldDefinition[]},
-  given: Given,
+  formState: FormState,
   t: Translate,
 ) {
   const back = orderPath(order.id)
   const isDraft = order.state === 'draft'
   const lines = `${isDraft ? back : correctionPath(order.id)}/lines`
-  const fields = [...own, ...confirmationFields(given), ...(isDraft ? [] : [reasonField])]
+  const fields = [...own, ...confirmationFields(formState), ...(isDraft ? [] : [reasonField])]
   const correcting = isDraft ? {} : {lead: t('order.correction.lead'), version: order.version}
   if (line) {
     const words = {
@@ -43,7 +43,7 @@ export function lineFormPage(
       verb: t('order.line.save'),
     }
     const place = {...words, above: above(t, order), action: `${lines}/${line.row.id}/change`, back, ...correcting}
-    return {...formPage(place, fields, given, t, valuesOf(line.row)), search: null}
+    return {...formPage(place, fields, formState, t, valuesOf(line.row)), search: null}
   }
   const place = {title, lead, verb: t('order.line.submit'), above: above(t, order), action: lines, back, ...correcting}
   const official: FieldDefinition = {
@@ -55,7 +55,7 @@ export function lineFormPage(
   const only: Values = {...notKnownYet, ...(officials.length === 1 ? {officialId: officials[0]?.value ?? ''} : {})}
   const label = t('order.line.search')
   return {
-    ...formPage({...place, hidden: [{name: 'q', value: q}]}, [official, ...fields], given, t, only),
+    ...formPage({...place, hidden: [{name: 'q', value: q}]}, [official, ...fields], formState, t, only),
     search: {action: `${lines}/new`, q, label, placeholder: label, keep: []},
   }
 }
@@ -104,7 +104,13 @@ function asked(fields: readonly FieldDefinition[], does: OrderAction | null): Fi
 }
 
 /** For a resignation, only the facts that the law needs are asked. */
-export function lineForm(order: OrderTable, does: OrderAction | null, found: LineAsked, given: Given, t: Translate) {
+export function lineForm(
+  order: OrderTable,
+  does: OrderAction | null,
+  found: LineAsked,
+  formState: FormState,
+  t: Translate,
+) {
   const line = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
     name,
     kind,
@@ -127,5 +133,5 @@ export function lineForm(order: OrderTable, does: OrderAction | null, found: Lin
   const resigns = does === 'resign'
   const fields = resigns ? resignationFields(t) : asked(changes, does)
   const lead = t(resigns ? 'order.line.leadResign' : 'order.line.lead')
-  return lineFormPage(order, found, {title: t('order.line.title'), lead, fields}, given, t)
+  return lineFormPage(order, found, {title: t('order.line.title'), lead, fields}, formState, t)
 }

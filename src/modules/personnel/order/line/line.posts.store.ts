@@ -87,11 +87,11 @@ export async function postProblems(
   const repeated = repeatedIn(lines)
   const held = await unfilled(db, lines, order.effectiveOn)
   const numbers = [...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(numberWritings))]
-  const given = await postsGivenOn(db, order.id, numbers, order.effectiveOn)
+  const input = await postsGivenOn(db, order.id, numbers, order.effectiveOn)
   return new Map(
     lines.map((line) => {
       const number = line.toPositionNumber
-      const other = number === null ? undefined : given.get(postKey(line))
+      const other = number === null ? undefined : input.get(postKey(line))
       const taken =
         other === undefined ? [] : [{key: 'order.problem.postGiven', values: {number: number ?? '', order: other}}]
       return [line.id, [...(repeated.get(line.id) ?? []), ...(held.get(line.id) ?? []), ...taken]]

@@ -4,7 +4,7 @@ import {type Deps, type Tx, transact} from '#core'
 import {notFound, type Problem} from '#lib'
 import {paperKinds} from '#services/approvals'
 import {fullName} from '#thai'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {isConfirmed} from '../../official/unusual.ts'
 import {actingForm} from '../acting/acting.page.ts'
@@ -18,7 +18,7 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {addLine, changeLine, removeLine, withinOffice} from './line.actions.ts'
 import {lineForm} from './line.page.ts'
 import {readFound} from './line.store.ts'
-import {type GivenLine, idAsked, newLine} from './line.ts'
+import {idAsked, type LineInput, newLine} from './line.ts'
 
 const lines = `${ordersPath}/:id/lines`
 
@@ -26,12 +26,12 @@ export function orderLineRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${lines}/new`,
     action: lines,
-    show: (ctx, given) => showLine(ctx, deps, given, null),
+    show: (ctx, formState) => showLine(ctx, deps, formState, null),
     submit: (ctx) => submitLine(ctx, deps, 'lineAdded', null),
   })
   formRoute(router, {
     path: `${lines}/:line/change`,
-    show: async (ctx, given) => showLine(ctx, deps, given, await lineSeen(ctx, deps)),
+    show: async (ctx, formState) => showLine(ctx, deps, formState, await lineSeen(ctx, deps)),
     submit: async (ctx) => submitLine(ctx, deps, 'lineChanged', await lineSeen(ctx, deps)),
   })
   actionRoute(router, `${lines}/:line/removal`, async (ctx) => {
@@ -51,7 +51,7 @@ export async function lineSeen(ctx: Ctx, deps: Deps): Promise<OrderLineTable> {
 export async function showLine(
   ctx: Ctx,
   deps: Deps,
-  given: Given,
+  formState: FormState,
   row: OrderLineTable | null,
   seen = draftSeen,
 ): Promise<void> {
@@ -68,11 +68,11 @@ export async function showLine(
   const matters = [...(await paperKinds(deps.modules))].map(([value, {label}]) => ({value, label: t(label)}))
   const does = await actionSaid(deps.db, order)
   const form = actsAs(does ?? '')
-    ? actingForm(order, {...found, matters}, given, t)
+    ? actingForm(order, {...found, matters}, formState, t)
     : does === 'renew'
-      ? renewalForm(order, found, given, t)
-      : lineForm(order, does, found, given, t)
-  show(ctx, deps, 'personnel/order/line', form, given.status)
+      ? renewalForm(order, found, formState, t)
+      : lineForm(order, does, found, formState, t)
+  show(ctx, deps, 'personnel/order/line', form, formState.status)
 }
 
 /** Each kind of order has its own form. The official of a line cannot be changed. `more`: as for `readForm`. */
@@ -82,7 +82,7 @@ export async function readLine(
   {order, line}: {order: OrderTable; line: OrderLineTable | null},
   sent: Ctx['state']['body'],
   more: Problem[] = [],
-): Promise<GivenLine> {
+): Promise<LineInput> {
   const does = (await actionSaid(tx.db, order)) ?? ''
   const body = line ? {...sent, officialId: line.officialId} : sent
   if (actsAs(does)) {
@@ -96,8 +96,8 @@ export async function readLine(
 async function submitLine(ctx: Ctx, deps: Deps, said: string, line: OrderLineTable | null): Promise<Done> {
   const order = await orderOf(ctx, deps)
   return written(ctx, deps, said, line, async (tx) => {
-    const given = await readLine(tx, deps, {order, line}, ctx.state.body)
-    return line ? changeLine(tx, order.id, line.id, given) : addLine(tx, order.id, given)
+    const input = await readLine(tx, deps, {order, line}, ctx.state.body)
+    return line ? changeLine(tx, order.id, line.id, input) : addLine(tx, order.id, input)
   })
 }
 

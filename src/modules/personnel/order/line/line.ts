@@ -55,7 +55,7 @@ export const newLine = alsoBetween(
 export type NewLine = z.output<typeof newLine>
 
 /** `details`: what only this kind of line has. `confirmed`: its unusual values are meant. */
-export type GivenLine = NewLine & {details?: object; confirmed?: boolean}
+export type LineInput = NewLine & {details?: object; confirmed?: boolean}
 
 /** A line that names an official and leaves everything else open. */
 export const openLine = (officialId: string): NewLine => ({
@@ -71,8 +71,8 @@ export const openLine = (officialId: string): NewLine => ({
 })
 
 /** Yes and no as 1 and 0; null for not known. */
-export const storedAnswer = (given: boolean | null | undefined): number | null =>
-  given === null || given === undefined ? null : Number(given)
+export const storedAnswer = (input: boolean | null | undefined): number | null =>
+  input === null || input === undefined ? null : Number(input)
 
 type Said = Pick<OrderLineTable, keyof NewLine>
 

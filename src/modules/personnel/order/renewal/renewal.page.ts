@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
-import type {FieldDefinition, Given} from '#web'
+import type {FieldDefinition, FormState} from '#web'
 import {type LineAsked, lineFormPage} from '../line/line.page.ts'
 import type {OrderTable} from '../tables.ts'
 
 /** Whose contract is renewed and until when. */
-export function renewalForm(order: OrderTable, asked: LineAsked, given: Given, t: Translate) {
+export function renewalForm(order: OrderTable, asked: LineAsked, formState: FormState, t: Translate) {
   const fields: FieldDefinition[] = [
     {name: 'untilOn', kind: 'date', label: 'order.renewal.untilOn'},
     {
@@ -16,5 +16,11 @@ export function renewalForm(order: OrderTable, asked: LineAsked, given: Given, t
       max: 60,
     },
   ]
-  return lineFormPage(order, asked, {title: t('order.renewal.title'), lead: t('order.renewal.lead'), fields}, given, t)
+  return lineFormPage(
+    order,
+    asked,
+    {title: t('order.renewal.title'), lead: t('order.renewal.lead'), fields},
+    formState,
+    t,
+  )
 }

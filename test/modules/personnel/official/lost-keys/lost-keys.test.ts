@@ -18,9 +18,9 @@ onceOf(test)('who lost the key file keeps the register, and a workbook gives the
   const after = {...deps, keys: lost}
   await t.throwsAsync(confirmKeys(after.db, lost, 'secret'), {message: /keys renew/})
 
-  const {given, missing} = await adoptNewKeys(after, caller, bytes)
+  const {given: input, missing} = await adoptNewKeys(after, caller, bytes)
   await confirmKeys(after.db, lost, 'secret')
-  t.true(given > 300, `${given} given back, ${missing} missing`)
+  t.true(input > 300, `${input} given back, ${missing} missing`)
   t.true(missing < 20)
   t.deepEqual(await adoptNewKeys(after, caller, bytes), {given: 0, missing}, 'a second time changes nothing')
 

@@ -101,22 +101,22 @@ test('who is named in an order neither takes himself out of it nor takes it back
 
 test('who is named in a draft leaves it to a colleague to give it up', async (t) => {
   const {deps, client, official, own, recorded} = await house(t)
-  const given = {version: '1', reason: 'ไม่ออกแล้ว'}
+  const input = {version: '1', reason: 'ไม่ออกแล้ว'}
   const {at} = await recorded({subject: 'ตัดเงินเดือน'})
   t.true((await own.get(at)).text.includes(`${at}/discard`), 'not named yet')
   await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
   t.false((await own.get(at)).text.includes(`${at}/discard`))
-  t.is((await own.post(`${at}/discard`, given)).status, 403)
+  t.is((await own.post(`${at}/discard`, input)).status, 403)
   await client.post(`${at}/enforcement`, {version: '1'})
   const {at: back} = await recorded({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
-  t.is((await own.post(`${back}/discard`, given)).status, 403, 'nor one that takes such an order back')
+  t.is((await own.post(`${back}/discard`, input)).status, 403, 'nor one that takes such an order back')
   const {at: other} = await recorded({number: '79'})
   const someone = await officialIn(deps, 2, official.unitId)
   await client.post(`${other}/lines`, {officialId: someone.id, toSalary: '30,000'})
   await client.post(`${other}/enforcement`, {version: '1'})
   const {kind: _, ...heading} = {...paper, number: '78', correctsOrderId: other.slice(-26), version: '1'}
   t.is((await own.post(`${back}/heading`, heading)).status, 403, 'nor turns it to another order')
-  t.is((await client.post(`${back}/discard`, given)).status, 303)
+  t.is((await client.post(`${back}/discard`, input)).status, 303)
 })
 
 test("nor by making a colleague's draft take it back", async (t) => {

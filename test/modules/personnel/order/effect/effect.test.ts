@@ -27,9 +27,9 @@ async function house(t: ExecutionContext) {
   const unitId = id(office)
   const other = id('สำนักงานจังหวัดมุกดาหาร')
   const official = await officialIn(deps, 1, unitId)
-  const order = (given: RecordedOrder, ...lines: NewLine[]) =>
+  const order = (input: RecordedOrder, ...lines: NewLine[]) =>
     transact(deps, hr.caller, async (tx) => {
-      const orderId = await recordOrder(tx, deps, provinceId, given)
+      const orderId = await recordOrder(tx, deps, provinceId, input)
       for (const each of lines) await addLine(tx, orderId, each)
       await enforceRecorded(tx, orderId, {version: 1})
       return orderId

@@ -168,24 +168,24 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           for (const each of orders) if (each.id === order.corrects) each.done = true
           continue
         }
-        const given = order.step
-        if (given?.verb !== 'order') continue
+        const input = order.step
+        if (input?.verb !== 'order') continue
         const say = (kind: Kind, from: Day, value: unknown) =>
           whose.said.push({kind, from, value, at: appliedAt, until: null, order: orderId})
-        const unit = unitIds[given.to % 2]
+        const unit = unitIds[input.to % 2]
         const before = {
           unit: saidOn(whose.said, 'unit', today, null),
           status: saidOn(whose.said, 'status', today, null),
         }
-        if (given.kind === 'salary' || given.kind === 'relocate') say('pay', effectiveOn, pays[given.to])
-        if (given.kind === 'relocate' || given.kind === 'second') say('unit', effectiveOn, unit)
-        if (given.kind === 'second') {
+        if (input.kind === 'salary' || input.kind === 'relocate') say('pay', effectiveOn, pays[input.to])
+        if (input.kind === 'relocate' || input.kind === 'second') say('unit', effectiveOn, unit)
+        if (input.kind === 'second') {
           say('status', effectiveOn, 'ช่วยราชการ')
-          const back = addDays(effectiveOn, given.lasts + 1)
+          const back = addDays(effectiveOn, input.lasts + 1)
           say('unit', back, before.unit)
           say('status', back, before.status)
         }
-        if (given.kind === 'resign') say('status', effectiveOn, 'พ้นจากราชการ')
+        if (input.kind === 'resign') say('status', effectiveOn, 'พ้นจากราชการ')
       }
     }
 
@@ -197,25 +197,25 @@ test('any sequence of orders, corrections and imports is what a plain replay say
       }
     }
 
-    const act = async (given: Step) => {
-      const whose = people[given.who]
+    const act = async (input: Step) => {
+      const whose = people[input.who]
       if (!whose) return
-      if (given.verb === 'order') {
-        const effectiveOn = addDays(today, given.from)
+      if (input.verb === 'order') {
+        const effectiveOn = addDays(today, input.from)
         const line = lineOf(whose.id, {
-          toUnitId: given.kind === 'relocate' || given.kind === 'second' ? (unitIds[given.to % 2] ?? null) : null,
-          toSalary: given.kind === 'salary' || given.kind === 'relocate' ? (pays[given.to] ?? null) : null,
-          untilOn: given.kind === 'second' ? addDays(effectiveOn, given.lasts) : null,
+          toUnitId: input.kind === 'relocate' || input.kind === 'second' ? (unitIds[input.to % 2] ?? null) : null,
+          toSalary: input.kind === 'salary' || input.kind === 'relocate' ? (pays[input.to] ?? null) : null,
+          untilOn: input.kind === 'second' ? addDays(effectiveOn, input.lasts) : null,
         })
         const orderId = await transact(deps, hr, async (tx) => {
-          const made = await recordOrder(tx, deps, provinceId, orderHead({kind: given.kind, effectiveOn}))
+          const made = await recordOrder(tx, deps, provinceId, orderHead({kind: input.kind, effectiveOn}))
           await addLine(tx, made, line)
           await enforceRecorded(tx, made, {version: 1})
           return made
         })
-        orders.push({id: orderId, kind: given.kind, corrects: null, who: given.who, step: given, done: false})
-      } else if (given.verb === 'cancel') {
-        const original = orders.filter(({kind}) => kind !== 'cancel').at(-1 - given.which)
+        orders.push({id: orderId, kind: input.kind, corrects: null, who: input.who, step: input, done: false})
+      } else if (input.verb === 'cancel') {
+        const original = orders.filter(({kind}) => kind !== 'cancel').at(-1 - input.which)
         if (!original) return
         const head = orderHead({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
         const orderId = await transact(deps, hr, async (tx) => {
@@ -224,9 +224,9 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           return made
         })
         orders.push({id: orderId, kind: 'cancel', corrects: original.id, who: original.who, step: null, done: false})
-      } else if (given.verb === 'import') {
+      } else if (input.verb === 'import') {
         const row = await rowOf(whose.id)
-        const salary = pays[given.to] ?? 0
+        const salary = pays[input.to] ?? 0
         if (row.salary === salary) return
         const unit = units.find((each) => each.id === row.unitId)?.name ?? ''
         const same = {firstName: 'สมชาย', surname: 'ใจดี', unit, salary: salary / 100}
@@ -248,38 +248,38 @@ test('any sequence of orders, corrections and imports is what a plain replay say
         whose.said.push({kind: 'pay', from: today, value: salary, at, until: null, order: null})
       } else {
         const row = await rowOf(whose.id)
-        const salary = pays[given.to] ?? 0
+        const salary = pays[input.to] ?? 0
         const body = {
           ...filledForm(whose.number, row.unitId, {positionSince: row.positionSince ? thai(row.positionSince) : ''}),
           nationalId: '',
           status: row.status,
           salary: String(salary / 100),
-          salaryManner: given.verb === 'correct' ? 'correction' : 'change',
-          salarySince: given.verb === 'correct' ? '' : thai(addDays(today, given.from)),
+          salaryManner: input.verb === 'correct' ? 'correction' : 'change',
+          salarySince: input.verb === 'correct' ? '' : thai(addDays(today, input.from)),
           reason: 'คำสั่งจังหวัดที่ 1/2570',
           version: String(row.version),
         }
         await transact(deps, hr, (tx) => correctOfficial(tx, deps.keys, whose.id, body))
         const {changedAt: at} = await rowOf(whose.id)
         const held = whose.said.filter(({kind, until}) => kind === 'pay' && until === null)
-        if (given.verb === 'correct') {
+        if (input.verb === 'correct') {
           const current = held.filter(({from}) => from <= today).sort((a, b) => (a.from < b.from ? 1 : -1))[0]
           if (current) current.until = at
           whose.said.push({kind: 'pay', from: current?.from ?? always, value: salary, at, until: null, order: null})
         } else {
-          const from = addDays(today, given.from)
+          const from = addDays(today, input.from)
           for (const one of held) if (one.from === from) one.until = at
           whose.said.push({kind: 'pay', from, value: salary, at, until: null, order: null})
         }
       }
     }
 
-    for (const given of steps) {
-      for (let day = 0; day < given.waits; day += 1) {
+    for (const input of steps) {
+      for (let day = 0; day < input.waits; day += 1) {
         today = addDays(today, 1)
         await night()
       }
-      await unlessRefused(() => act(given))
+      await unlessRefused(() => act(input))
       await night()
     }
     for (const {id: official, said} of people) {

@@ -60,8 +60,8 @@ test('a draft is judged until it is given up; what only changes pay is not', asy
   const {deps, caller, provinceId, officials, order, judged} = await house(t)
   await order({kind: 'salary'}, [lineOf(officials[0] ?? '', {toSalary: 3_000_000})])
   const draft = await transact(deps, caller, async (tx) => {
-    const given = orderHead({kind: 'promote', effectiveOn: '2027-03-01'})
-    const id = await draftOrder(tx, provinceId, 'จังหวัดมุกดาหาร', given)
+    const input = orderHead({kind: 'promote', effectiveOn: '2027-03-01'})
+    const id = await draftOrder(tx, provinceId, 'จังหวัดมุกดาหาร', input)
     await addLine(tx, id, lineOf(officials[1] ?? '', risen))
     return id
   })

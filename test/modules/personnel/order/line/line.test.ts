@@ -26,8 +26,8 @@ test('the history of an order tells what changed for somebody in it, but not wha
     const orderId = await recordOrder(tx, deps, provinceId, orderHead({kind: 'relocate'}))
     await addLine(tx, orderId, lineOf(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}))
     const [line] = await linesOf(tx.db, orderId)
-    const given = lineOf(officialId, {toUnitId, toPositionTitle: 'นักจัดการงานทั่วไป', toSalary: 3_100_000})
-    await changeLine(tx, orderId, line?.id ?? '', given)
+    const input = lineOf(officialId, {toUnitId, toPositionTitle: 'นักจัดการงานทั่วไป', toSalary: 3_100_000})
+    await changeLine(tx, orderId, line?.id ?? '', input)
   })
   const {body} = await deps.db
     .selectFrom('event')
