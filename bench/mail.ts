@@ -27,9 +27,9 @@ const pagesDuring = async (act: Promise<unknown>) => {
 }
 await pagesDuring(pause(5000))
 const before = await pagesDuring(pause(3000))
-const words = {subject: 'งานที่รอท่านวันนี้', text: 'มีเรื่องรอท่านพิจารณา\n'.repeat(20)}
+const labels = {subject: 'งานที่รอท่านวันนี้', text: 'มีเรื่องรอท่านพิจารณา\n'.repeat(20)}
 await transact(deps, caller, async (tx) => {
-  for (let at = 0; at < count; at++) await queueMail(tx, deps, {to: {address: `n${at}@example.go.th`}, ...words})
+  for (let at = 0; at < count; at++) await queueMail(tx, deps, {to: {address: `n${at}@example.go.th`}, ...labels})
 })
 const start = performance.now()
 const sending = sendDue(deps, {apartMs})

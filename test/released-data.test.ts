@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {confirmTables, type Deps, migrate, tablesOf} from '#core'
-import {wordsOf} from './support/answers.ts'
+import {textOf} from './support/answers.ts'
 import {depsOn, serve} from './support/app.ts'
 import {ordered, read, send} from './support/audit-plans.ts'
 import {onceOf} from './support/database.ts'
@@ -79,7 +79,7 @@ onceOf(test)('its report on the way is still signed, and its engagement that awa
   const [chief, governor] = [await as('chief-auditor'), await as('governor')]
   const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
   const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
-  t.regex(await wordsOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
+  t.regex(await textOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
   await send(t, governor, `${paper}/signature`, ordered)
 
   const {id} = await db.selectFrom('engagement').select('id').where('state', '=', 'response').executeTakeFirstOrThrow()
@@ -90,5 +90,5 @@ onceOf(test)('its report on the way is still signed, and its engagement that awa
   await send(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
   t.deepEqual((await read(chief, report)).blocks, [])
   const sent = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  t.regex(await wordsOf(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
+  t.regex(await textOf(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
 })

@@ -115,8 +115,8 @@ onceOf(test)('nobody finds in any form what he may not read on the page of its r
     for (const {what} of hidden) kept.set(what, (kept.get(what) ?? 0) + 1)
     for (const address of asked(secrets))
       for (const text of await textsAt(client, address))
-        for (const {what, words} of hidden)
-          if (text.includes(words)) told.push(`${account} finds ${what} at ${address}`)
+        for (const {what, words: wording} of hidden)
+          if (text.includes(wording)) told.push(`${account} finds ${what} at ${address}`)
   }
   t.deepEqual([...new Set(told)], [])
   for (const {what} of secrets) {

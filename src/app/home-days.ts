@@ -9,7 +9,7 @@ const daysAhead = 14
 
 type Item = {label: string; note: string | null; href: string; tone: string}
 
-export const dayWords = (day: Day, lang: Lang, t: Translate): string =>
+export const dayText = (day: Day, lang: Lang, t: Translate): string =>
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
 
 /**
@@ -56,7 +56,7 @@ export function byDay(tasks: readonly Task[], awaits: readonly Item[], today: Da
     ...[...coming].map(([day, some]) =>
       group(
         `on-${day}`,
-        dayWords(day, lang, t),
+        dayText(day, lang, t),
         some.map((task) => itemOf(task, 'info')),
       ),
     ),

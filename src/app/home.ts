@@ -5,8 +5,8 @@ import {agencyOf} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {type Task, type Tile, waits} from '#services/tasks'
 import type {Lang} from '#thai'
-import {type Ctx, entriesFor, type NavEntry, show, wordsFor} from '#web'
-import {byDay, dayWords} from './home-days.ts'
+import {type Ctx, entriesFor, type NavEntry, show, translatorFor} from '#web'
+import {byDay, dayText} from './home-days.ts'
 
 export const home: Module = {
   name: 'home',
@@ -32,7 +32,7 @@ async function showHome(ctx: Ctx, all: Deps): Promise<void> {
   const found = {tiles: tiles.all, tasks: tasks.all, incomplete: tiles.incomplete || tasks.incomplete}
   const model = homePage(
     {...found, office: agency ?? office, roles, entries, name: caller.actor.name, today: deps.clock.today(), lang},
-    wordsFor(ctx),
+    translatorFor(ctx),
   )
   show(ctx, deps, 'home', {...model, panels: panels.all})
 }
@@ -87,9 +87,9 @@ export function homePage({tiles, tasks, incomplete, office, roles, entries, name
   const awaiting = tiles.filter(waits)
   const counted = tiles.filter((tile) => !awaiting.includes(tile) && tile.count !== null)
   const ways = tiles.filter((tile) => !awaiting.includes(tile) && tile.count === null)
-  const words = ({label}: Tile) => t(label.key, label.values)
+  const textOf = ({label}: Tile) => t(label.key, label.values)
   const awaits = awaiting.map((tile) => ({
-    label: words(tile),
+    label: textOf(tile),
     note: tile.count === null ? null : t('home.count', {count: tile.count}),
     href: tile.href,
     tone: tones[tile.tone],
@@ -100,14 +100,14 @@ export function homePage({tiles, tasks, incomplete, office, roles, entries, name
     crumbs: [{label: t('home.title'), href: null}],
     office,
     greeting: t('home.greeting', {name}),
-    date: dayWords(today, lang, t),
+    date: dayText(today, lang, t),
     today,
     roles: roles.map(({role, place}) => ({role: t(role), place})),
     awaits,
     days,
     overdue: days.find(({id}) => id === 'overdue')?.count ?? null,
     tiles: counted.map((tile) => ({
-      label: words(tile),
+      label: textOf(tile),
       value: (tile.count ?? 0).toLocaleString('en'),
       note: null,
       href: tile.href,
@@ -115,7 +115,7 @@ export function homePage({tiles, tasks, incomplete, office, roles, entries, name
     })),
     links: [
       ...entries.map(({label, href, icon}) => ({label: t(label), href, icon})),
-      ...ways.map((tile) => ({label: words(tile), href: tile.href, icon: tile.icon ?? 'chevron-right'})),
+      ...ways.map((tile) => ({label: textOf(tile), href: tile.href, icon: tile.icon ?? 'chevron-right'})),
       {label: t('layout.account'), href: '/account', icon: 'user'},
     ],
     incomplete,

@@ -74,7 +74,7 @@ export {type Mandate, type MandateKind, mandateKinds, type Office, offices, plac
 export {amongFew, branches, branchesOf, reaches, visible} from './permissions/visible.ts'
 export {allRecorded, recordSeen, soon} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
-export {actorWords} from './trail/actor-name.ts'
+export {actorText} from './trail/actor-name.ts'
 export type {Happening} from './trail/event.ts'
 export type {EventTable} from './trail/tables.ts'
 export {hashPayload, historyOf, latestEvents, newestEvent, type Payload} from './trail/trail.store.ts'

@@ -11,7 +11,7 @@ import type {Ability, DefineAbilities} from './permissions/ability.ts'
 export interface RecordKind {
   label: string
   /** Its file of messages, where `field.<column>` and `<column>.<value>` name what pages and the history show. */
-  words?: string
+  messages?: string
   /** The beginning of its event types, `audit.finding`, where all are everyday ones and need no words of their own. */
   event?: string
   /** Who may do what with it, where the abilities of the slice do not say so. */

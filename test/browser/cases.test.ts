@@ -238,7 +238,7 @@ test.serial('an anonymous letter leads to dismissal; the appeal is won, and he i
   await take('chair-informed', {}, investigator)
   await take('order-served', byHand)
   await take('nacc-told')
-  const meet = (words: string) => take('meeting', {place: 'ห้องประชุมชั้น 3', present: [], words}, investigator)
+  const meet = (text: string) => take('meeting', {place: 'ห้องประชุมชั้น 3', present: [], words: text}, investigator)
   await meet('กำหนดประเด็นสอบสวน')
   await meet('ให้แจ้งข้อกล่าวหา')
   await take('charged', {...charge, act: 'หักเงินอุดหนุนไว้เป็นของตน', section: 'มาตรา 85 (1)'}, investigator)

@@ -58,7 +58,7 @@ test.serial('the report goes from three agencies through the auditors to the sig
       ผู้รับผิดชอบ: 'ฝ่ายบริหารทั่วไป',
       กำหนดเสร็จ: '31/3/2570',
     }
-    for (const [label, words] of Object.entries(row)) await box(head, label).fill(words)
+    for (const [label, text] of Object.entries(row)) await box(head, label).fill(text)
     await head.getByRole('textbox', {name: 'ความเสี่ยง', exact: true}).fill('ส่งใช้เงินยืมช้า')
     await press(head, 'บันทึกรายการ')
     if (at === 0) {

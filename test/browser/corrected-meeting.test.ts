@@ -63,13 +63,13 @@ test.serial(
 
     await open(minutes)
     const said = await textOf(page)
-    for (const words of [
+    for (const text of [
       'รับรองแล้ว',
       'เริ่มประชุมเวลา 09.35 น.',
       'เลิกประชุมเวลา 11.20 น.',
       'กรรมการเสียงข้างน้อยไม่ได้ขอบันทึกเหตุผล',
     ])
-      t.true(said.includes(words), `${words} in ${said}`)
+      t.true(said.includes(text), `${text} in ${said}`)
     t.regex(said, /ไม่เห็นชอบข้อเสนอต่อไปนี้: ลงโทษปลดออกจากราชการ/)
     t.regex(said, /เห็นชอบ 2 ไม่เห็นชอบ 4/)
     await open(meeting)

@@ -40,8 +40,8 @@ test.serial('a usual matter is entered with the keyboard alone, with earlier one
   await matter({title: 'หนี้นอกระบบ', what: 'เจ้าหนี้ข่มขู่ทุกวัน', topic: 'หนี้สิน'}, null)
   const {page, faults} = await deviceOf(t, officer, 1280)
   await page.goto(entry)
-  for (const words of ['บัวลา ผาสุข', '0810000012']) {
-    await page.keyboard.type(words)
+  for (const text of ['บัวลา ผาสุข', '0810000012']) {
+    await page.keyboard.type(text)
     await page.keyboard.press('Tab')
   }
   await page.locator('#same').getByText('1/2570').waitFor()

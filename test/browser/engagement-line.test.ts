@@ -88,8 +88,8 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await blocked(t, chief, engagement, /ยังไม่มีวิธีการตรวจสอบ/, 'เริ่มปฏิบัติงาน')
   await auditor.goto(`${engagement}/programme`)
   await follow(auditor, '/programme/procedures/new')
-  const words = {subject: 'การจัดซื้อจัดจ้าง', purpose: 'ให้เป็นไปตามระเบียบ', what: 'ตรวจสัญญา'}
-  await fillIn(auditor, {...words, officialId: people.auditor.caller.actor.officialId ?? ''})
+  const labels = {subject: 'การจัดซื้อจัดจ้าง', purpose: 'ให้เป็นไปตามระเบียบ', what: 'ตรวจสัญญา'}
+  await fillIn(auditor, {...labels, officialId: people.auditor.caller.actor.officialId ?? ''})
   await press(auditor, '/submission')
   t.is(await auditor.locator('a[href$="/programme/review"]').count(), 0, 'never by himself')
   await chief.goto(`${engagement}/programme`)
@@ -110,7 +110,7 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await auditor.goto(`${engagement}/papers`)
   await follow(auditor, '/papers/new')
   const written = {purpose: 'ให้ทราบว่ามีหลักฐานครบ', source: 'ทะเบียนคุม', workDone: 'ตรวจ 25 ฉบับ', result: 'ขาด 12 ฉบับ'}
-  await fillIn(auditor, {title: 'ตรวจใบสำคัญคู่จ่าย', procedureId: words.what, ...written, conclusion: 'ไม่เป็นไปตามระเบียบ'})
+  await fillIn(auditor, {title: 'ตรวจใบสำคัญคู่จ่าย', procedureId: labels.what, ...written, conclusion: 'ไม่เป็นไปตามระเบียบ'})
   const paper = new URL(auditor.url()).pathname
   await follow(auditor, '/evidence/new')
   await fillIn(auditor, {}, 'ใบสำคัญ.pdf')

@@ -24,7 +24,7 @@ async function phoneOf(t: ExecutionContext, {url, cookie}: Client) {
     page,
     follow: (name: string) => use('link', name),
     async send(fields: Record<string, string> = {}, ...radios: string[]) {
-      for (const [name, words] of Object.entries(fields)) await page.locator(`main [name=${name}]`).fill(words)
+      for (const [name, text] of Object.entries(fields)) await page.locator(`main [name=${name}]`).fill(text)
       for (const name of radios) await page.getByRole('radio', {name}).first().check()
       await use('button', await page.locator('main form.form button[type=submit]').first().innerText())
     },
@@ -118,6 +118,6 @@ test.serial(
 
     const {id} = await deps.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
     const {text} = await hr.get(`/integrity/dockets/${id}`)
-    for (const words of secrets.slice(0, 3)) t.true(text.includes(words), words)
+    for (const wording of secrets.slice(0, 3)) t.true(text.includes(wording), wording)
   },
 )

@@ -63,12 +63,12 @@ async function propose(page: Page): Promise<void> {
 /** An answer says beneath it what follows from it. */
 const answer = (page: Page, outcome: string) => page.getByRole('radio', {name: new RegExp(`^${outcome}`)})
 
-async function decide(page: Page, outcome: string, words = ''): Promise<void> {
+async function decide(page: Page, outcome: string, text = ''): Promise<void> {
   await page.goto('/decisions')
   await page.locator('tbody tr', {hasText: '2571'}).getByRole('link').first().click()
   await answer(page, outcome).check()
-  if (words) {
-    await box(page, 'ข้อความของท่าน').fill(words)
+  if (text) {
+    await box(page, 'ข้อความของท่าน').fill(text)
     await page.getByRole('group', {name: 'ส่งกลับไปที่'}).getByRole('radio').first().check()
   }
   await button(page, 'ลงนาม').click()

@@ -30,13 +30,13 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
     .getByLabel('สำเนาหนังสือ')
     .setInputFiles({name: 'สตง.txt', mimeType: 'text/plain', buffer: Buffer.from('สำเนา')})
   const days = {issuedOn: '2/11/2569', receivedOn: '5/11/2569', replyDueOn: '4/1/2570', dueOn: '31/3/2570'}
-  const words = {
+  const labels = {
     sourceLetter: 'ตผ 0056/12',
     title: 'ถนนสั้นกว่าแบบ',
     conditionFound: 'ขาด 120 เมตร',
     recommendation: 'ให้ชดใช้',
   }
-  await send({...days, ...words, damage: '100000'}, 'บันทึกข้อตรวจพบแล้ว')
+  await send({...days, ...labels, damage: '100000'}, 'บันทึกข้อตรวจพบแล้ว')
   t.is(await page.locator('#files').getByRole('link', {name: 'สตง.txt'}).count(), 1)
 
   await follow('งานของฉัน')

@@ -16,9 +16,9 @@ export async function follow(page: Page, ending: string): Promise<void> {
 export async function fillIn(page: Page, typed: Record<string, string>, file?: string, button = ''): Promise<void> {
   const form = main(page).locator('form.form')
   for (const [name, value] of Object.entries(typed)) await put(page, form.locator(`[name="${name}"]`), value)
-  const words = Buffer.from(`%PDF-1.4\n% ${file}\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF`)
+  const labels = Buffer.from(`%PDF-1.4\n% ${file}\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF`)
   if (file)
-    await form.locator('input[type=file]').setInputFiles({name: file, mimeType: 'application/pdf', buffer: words})
+    await form.locator('input[type=file]').setInputFiles({name: file, mimeType: 'application/pdf', buffer: labels})
   const from = page.url()
   await form.locator('button[type=submit]', {hasText: button}).first().click()
   await page.waitForURL((url) => url.href !== from)
@@ -35,9 +35,9 @@ async function put(page: Page, fields: Locator, value: string): Promise<void> {
     await field.selectOption(known ?? value)
   } else {
     const option = field.locator(`option[value="${value}"]`)
-    const words = (await option.count()) > 0 ? ((await option.textContent()) ?? value) : value
-    await field.locator('xpath=ancestor::*[contains(@class, "field")][1]//input[@role="combobox"]').fill(words)
-    await page.getByRole('option', {name: words, exact: true}).first().click()
+    const text = (await option.count()) > 0 ? ((await option.textContent()) ?? value) : value
+    await field.locator('xpath=ancestor::*[contains(@class, "field")][1]//input[@role="combobox"]').fill(text)
+    await page.getByRole('option', {name: text, exact: true}).first().click()
   }
 }
 

@@ -64,5 +64,5 @@ export async function hearing(t: ExecutionContext) {
 }
 
 /** The words of a page, without its tags. */
-export const wordsOf = async ({client}: Pick<Staff, 'client'>, path: string): Promise<string> =>
+export const textOf = async ({client}: Pick<Staff, 'client'>, path: string): Promise<string> =>
   (await client.get(path)).text.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')

@@ -9,7 +9,7 @@ import {modules as allModules} from '#app/modules.ts'
 import {type Deps, type Module, readConfig} from '#core'
 import {clockOn} from '#lib'
 import {freshDatabase} from './database.ts'
-import {inWords} from './readable.ts'
+import {inLabels} from './readable.ts'
 
 /** The day in tests that do not choose another: Friday 15 January 2570. */
 export const testDay = '2027-01-15'
@@ -36,7 +36,7 @@ export function depsOn(db: Deps['db'], options: Options = {}): Deps {
   })
   render ??= deps.render
   deps.render = render
-  deps.listeners.push(inWords)
+  deps.listeners.push(inLabels)
   return deps
 }
 

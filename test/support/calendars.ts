@@ -32,8 +32,8 @@ function byNodeIcal(text: string): Seen[] {
   return events.map(({uid, summary, location = '', start, end, sequence, status, datetype}) => {
     // it gives a day as midnight where the test runs
     const at = (date?: Date) => (datetype === 'date' ? (date?.toLocaleDateString('sv') ?? '') : ofDate(date, false))
-    const words = {summary: String(summary), location: String(location), status: String(status)}
-    return {uid, ...words, start: at(start), end: at(end), sequence: Number(sequence)}
+    const labels = {summary: String(summary), location: String(location), status: String(status)}
+    return {uid, ...labels, start: at(start), end: at(end), sequence: Number(sequence)}
   })
 }
 

@@ -15,7 +15,7 @@ export async function officeOn(t: ExecutionContext, office: Office, today: strin
 }
 
 /** The days of an officer's tasks, by what follows `words` in their names. */
-export async function tasksOf(deps: Deps, office: Office, words: string) {
+export async function tasksOf(deps: Deps, office: Office, text: string) {
   const tasks = await counterTasks(deps, (await officerOf(deps, office)).caller)
-  return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(words, ''), dueOn]))
+  return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(text, ''), dueOn]))
 }

@@ -1,5 +1,5 @@
 // Papers of every length, so that each kind of ending falls on the edge of a page in some of them.
-const words = 'หน่วยรับตรวจเบิกจ่ายเงินตามระเบียบ'
+const wording = 'หน่วยรับตรวจเบิกจ่ายเงินตามระเบียบ'
 
 const signature = (post: string) => `<div class="sign-line"><p>(นายสมชาย ใจดี)</p><p>${post}</p></div>`
 const text = (said: string) => `<p class="paper-text">${said}</p>`
@@ -13,7 +13,7 @@ export const lastWords = 'END'
 
 const rows = table(
   ['ลำดับ', 'รายการ'],
-  [words, words, lastWords].map((each) => ['ก', each]),
+  [wording, wording, lastWords].map((each) => ['ก', each]),
 )
 
 /** What stands in the text, and what follows it. */
@@ -38,7 +38,7 @@ export const longPapers = (lengths: readonly number[]) =>
   Object.entries(endings).flatMap(([name, [within, after]]) =>
     lengths.map((length) => ({
       name: `${name} after ${length} lines`,
-      inside: `<article class="paper">${`<p>${words}</p>`.repeat(length)}${within}</article>${after}`,
+      inside: `<article class="paper">${`<p>${wording}</p>`.repeat(length)}${within}</article>${after}`,
     })),
   )
 
@@ -51,9 +51,11 @@ const numbers = ['1', '2569', '0017.6/412.1', '12,345,678.50', '100%', '12/2569'
 
 /** Numbers in columns that long texts press together, in a table with more and more of them, and at the ends of lines. */
 export const numberedPaper = [
-  ...numbers.map((each) => table(['ที่', 'เรื่อง', 'ปี'], [[each, words.repeat(12), `พ.ศ. ${each}`]])),
-  table([...numbers.map(() => 'จำนวน'), 'เรื่อง', 'หน่วยงาน'], [[...numbers, words.repeat(2), words]]),
-  ...numbers.flatMap((each) => Array.from({length: 12}, (_, at) => text(`${words} ${'และ '.repeat(at)}เป็น${each}บาท`))),
+  ...numbers.map((each) => table(['ที่', 'เรื่อง', 'ปี'], [[each, wording.repeat(12), `พ.ศ. ${each}`]])),
+  table([...numbers.map(() => 'จำนวน'), 'เรื่อง', 'หน่วยงาน'], [[...numbers, wording.repeat(2), wording]]),
+  ...numbers.flatMap((each) =>
+    Array.from({length: 12}, (_, at) => text(`${wording} ${'และ '.repeat(at)}เป็น${each}บาท`)),
+  ),
   ...[' 2569', ' (2569)'].flatMap((each) =>
     ['', 'ที่', 'และ'].flatMap((shift) =>
       Array.from(

@@ -2,7 +2,7 @@
 
 import {modules} from '#app/modules.ts'
 import {type Listener, langs, type Payload, translator} from '#core'
-import {eventWords, fieldLabel, sayValue} from '#services/history'
+import {eventText, fieldLabel, sayValue} from '#services/history'
 
 /** Fields that no history shows, and why. */
 const unread: Record<string, string> = {
@@ -59,11 +59,11 @@ export function unreadable({subject, before, after}: {subject: string} & Payload
 }
 
 /** Every type of event that a test records about the program's own records has words. */
-export const inWords: Listener = {
+export const inLabels: Listener = {
   async listen(_work, events) {
     for (const {type, subject} of events)
       for (const t of langs.map(translator))
-        if (kinds.has(subject) && !type.startsWith('test.') && eventWords(type, t) === t('event.other'))
+        if (kinds.has(subject) && !type.startsWith('test.') && eventText(type, t) === t('event.other'))
           throw new Error(`No words for ${type}`)
   },
 }

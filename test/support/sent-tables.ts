@@ -16,9 +16,9 @@ export const askedOn = ({reading}: Seen): string[] => reading.questions.map(({co
 export const fileIn = (table: CleanTable, ...forms: Layout[]): Buffer => workbookOf(laidOut(table, forms))
 
 /** With other words in its headings and cells. */
-export const reworded = ({headings, rows}: CleanTable, words: Record<string, string>): CleanTable => ({
-  headings: headings.map((each) => words[each] ?? each),
-  rows: rows.map((cells) => cells.map((each) => words[String(each)] ?? each)),
+export const reworded = ({headings, rows}: CleanTable, labels: Record<string, string>): CleanTable => ({
+  headings: headings.map((each) => labels[each] ?? each),
+  rows: rows.map((cells) => cells.map((each) => labels[String(each)] ?? each)),
 })
 
 export async function sendingOffice(t: ExecutionContext, role: Role) {

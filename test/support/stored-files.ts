@@ -10,10 +10,10 @@ export const pdfNamed = (name: string, field = 'files') => ({
 })
 
 /** Whether the words can be read in the name or the content of any stored file. */
-export async function isStoredPlain({db}: Pick<Deps, 'db'>, words: string): Promise<boolean> {
+export async function isStoredPlain({db}: Pick<Deps, 'db'>, text: string): Promise<boolean> {
   const files = await db.selectFrom('file').select('name').execute()
   const chunks = await db.selectFrom('fileChunk').select('bytes').execute()
-  return files.some(({name}) => name.includes(words)) || chunks.some(({bytes}) => Buffer.from(bytes).includes(words))
+  return files.some(({name}) => name.includes(text)) || chunks.some(({bytes}) => Buffer.from(bytes).includes(text))
 }
 
 export type TrailEvent = {href: string; what: string; who: string}

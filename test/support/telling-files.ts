@@ -48,5 +48,5 @@ export const pdf = (more = '') =>
     'trailer\n<</Root 1 0 R/Info 2 0 R>>\n%%EOF',
   )
 
-export const packedObject = (words: string) =>
-  `5 0 obj\n<</Type/ObjStm/Filter/FlateDecode>>\nstream\n${deflateSync(words).toString('latin1')}\nendstream\nendobj\n`
+export const packedObject = (text: string) =>
+  `5 0 obj\n<</Type/ObjStm/Filter/FlateDecode>>\nstream\n${deflateSync(text).toString('latin1')}\nendstream\nendobj\n`

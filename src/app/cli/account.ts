@@ -3,7 +3,7 @@ import {type Role, roles, transact} from '#core'
 import {unitNamed} from '#modules/personnel'
 import {accountIdOf, grantRole, linkFor, makeAccount, newAccount, resetFactor, scopeKindOf} from '#services/accounts'
 import {readForm, requiredText} from '#web/fields'
-import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withDeps, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
 
 export const account: Command = {
   usage: {
@@ -76,7 +76,7 @@ function reset(args: string[]): Promise<Exit> {
     const accountId = await accountIdOf(deps.db, name)
     if (!accountId) throw new WrongUse('noAccount', {name})
     const {waits} = await transact(deps, caller, (tx) => resetFactor(deps, tx, accountId, why))
-    answer(values.json, {account: name, waits}, () => [words(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
+    answer(values.json, {account: name, waits}, () => [t(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
     return 0
   })
 }

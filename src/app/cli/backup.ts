@@ -4,7 +4,7 @@ import {recordedBackup, restoreBackup, whyNot} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
 import {loadEnvironment} from '../start.ts'
-import {answer, type Command, type Exit, readArgs, tell, WrongUse, withDeps, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, t, tell, WrongUse, withDeps} from './command.ts'
 
 function fileOf(command: string, args: string[]) {
   const {positionals, values} = readArgs(args, {})
@@ -20,7 +20,7 @@ export const backup: Command = {
     const {file, json} = fileOf('backup', args)
     return withDeps<Exit>(async (deps, caller) => {
       const made = await recordedBackup(deps, caller, file)
-      answer(json, made, () => [words('backup.done', made)])
+      answer(json, made, () => [t('backup.done', made)])
       return 0
     })
   },
@@ -37,12 +37,12 @@ export const restore: Command = {
     })
     try {
       const restored = await restoreBackup(deps.db, deps.keys, file)
-      answer(json, restored, () => [words('backup.restored', restored)])
+      answer(json, restored, () => [t('backup.restored', restored)])
       return 0
     } catch (error) {
       const why = whyNot(error)
       if (!why) throw error
-      tell(words(`backup.problem.${why}`, {file, secret: config.secretFile, database: shownUrl(config.databaseUrl)}))
+      tell(t(`backup.problem.${why}`, {file, secret: config.secretFile, database: shownUrl(config.databaseUrl)}))
       return 1
     } finally {
       await deps.db.destroy()

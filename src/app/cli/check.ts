@@ -1,5 +1,5 @@
 import {checkAll} from '#modules/compliance'
-import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, withDeps, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse, withDeps} from './command.ts'
 
 export const check: Command = {
   usage: {'check [--as-of DAY] [--rule ID] [--full]': 'check'},
@@ -22,9 +22,9 @@ export const check: Command = {
       const {outcomes, missed} = found
       const counts = {...outcomes, breached: outcomes.breached - missed, missed}
       answer(values.json, found, () =>
-        Object.entries(counts).map(([outcome, count]) => `${words(`outcome.${outcome}`)}: ${count}`),
+        Object.entries(counts).map(([outcome, count]) => `${t(`outcome.${outcome}`)}: ${count}`),
       )
-      if (!found.standing) tell(words('compliance.check.apart', {day: found.asOf}))
+      if (!found.standing) tell(t('compliance.check.apart', {day: found.asOf}))
       return found.outcomes.breached > 0 ? 1 : 0
     })
   },

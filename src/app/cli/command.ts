@@ -20,7 +20,7 @@ export type Command = {usage: Record<string, string>; run(args: string[]): Promi
 /** Wrong use: reported with the command's usage, exit status 2. `key` is a message under `cli.wrong`. */
 export class WrongUse extends Error {
   constructor(key: string, values: Record<string, string> = {}) {
-    super(words(`cli.wrong.${key}`, values))
+    super(t(`cli.wrong.${key}`, values))
   }
 }
 
@@ -75,10 +75,10 @@ export const tell = (line: string): void => void process.stderr.write(`${line}\n
 /** The command line answers in Thai, or in English with `MUKDA_LANG=en` in the environment or in `.env`. */
 export const lang: Lang = loadEnvironment().MUKDA_LANG === 'en' ? 'en' : 'th'
 
-export const words = translator(lang)
+export const t = translator(lang)
 
 /** A refusal in words, with each of its problems on a line. */
 export const refusalLines = (refusal: Refusal): string[] => [
-  words(refusal.told.key, refusal.told.values),
-  ...refusal.problems.map(({field, message}) => `  ${field}: ${words(message.key, message.values)}`),
+  t(refusal.told.key, refusal.told.values),
+  ...refusal.problems.map(({field, message}) => `  ${field}: ${t(message.key, message.values)}`),
 ]

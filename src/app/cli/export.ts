@@ -1,6 +1,6 @@
 import {writeFile} from 'node:fs/promises'
 import {exportOfficials} from '#modules/personnel'
-import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withDeps, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
 
 export const exportCommand: Command = {
   usage: {'export officials FILE.xlsx [--as-of DAY]': 'export'},
@@ -16,7 +16,7 @@ export const exportCommand: Command = {
       const day = input ?? deps.clock.today()
       const {count, bytes} = await exportOfficials(deps, caller, {asOf: day})
       await writeFile(file, bytes, {mode: 0o600})
-      answer(values.json, {file, asOf: day, officials: count}, () => [words('import.export.done', {count, day, file})])
+      answer(values.json, {file, asOf: day, officials: count}, () => [t('import.export.done', {count, day, file})])
       return 0
     })
   },

@@ -1,7 +1,7 @@
 import {basename} from 'node:path'
 import {isFull} from '#core'
 import {type ImportReport, importOfficials} from '#modules/personnel'
-import {answer, type Command, lang, readArgs, tell, WrongUse, withDeps, words} from './command.ts'
+import {answer, type Command, lang, readArgs, t, tell, WrongUse, withDeps} from './command.ts'
 import {answersIn, fileBytes, questionLine} from './table-file.ts'
 
 export const importCommand: Command = {
@@ -22,11 +22,11 @@ export const importCommand: Command = {
 }
 
 function progress(done: number, of: number): void {
-  tell(words('import.doing.applying', {done, rows: of}))
+  tell(t('import.doing.applying', {done, rows: of}))
 }
 
 function explainFull(error: unknown): never {
-  if (isFull(error)) throw new Error(words('import.problem.diskFull'), {cause: error})
+  if (isFull(error)) throw new Error(t('import.problem.diskFull'), {cause: error})
   throw error
 }
 
@@ -37,14 +37,14 @@ const rowOf = ({row, sheet}: {row?: number; sheet?: string}) => (sheet ? `${row}
 function linesOf(report: ImportReport, dryRun: boolean): string[] {
   const {read, created, changed, unchanged, refused, problems, warnings, changes, questions} = report
   const lines = [
-    words(dryRun ? 'import.told.foreseen' : 'import.told.done', {read, created, changed, unchanged, refused}),
+    t(dryRun ? 'import.told.foreseen' : 'import.told.done', {read, created, changed, unchanged, refused}),
     ...questions.map(questionLine),
-    ...problems.map((each) => words('import.told.problem', {...each, row: rowOf(each)})),
-    ...warnings.map((each) => words('import.told.warning', {column: '-', ...each, row: rowOf(each)})),
+    ...problems.map((each) => t('import.told.problem', {...each, row: rowOf(each)})),
+    ...warnings.map((each) => t('import.told.warning', {column: '-', ...each, row: rowOf(each)})),
     ...changes.map((each) =>
-      words('import.told.change', {...each, row: rowOf(each), before: each.before ?? '-', after: each.after ?? '-'}),
+      t('import.told.change', {...each, row: rowOf(each), before: each.before ?? '-', after: each.after ?? '-'}),
     ),
   ]
   const more = lines.length - mostLines
-  return more > 0 ? [...lines.slice(0, mostLines), words('import.told.more', {count: more})] : lines
+  return more > 0 ? [...lines.slice(0, mostLines), t('import.told.more', {count: more})] : lines
 }

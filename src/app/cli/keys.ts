@@ -1,6 +1,6 @@
 import {readFile} from 'node:fs/promises'
 import {adoptNewKeys} from '#modules/personnel'
-import {answer, type Command, readArgs, WrongUse, withDeps, words} from './command.ts'
+import {answer, type Command, readArgs, t, WrongUse, withDeps} from './command.ts'
 
 export const keys: Command = {
   usage: {'keys renew [OFFICIALS.xlsx]': 'keys'},
@@ -12,7 +12,7 @@ export const keys: Command = {
     const bytes = file === undefined ? null : await readFile(file).catch(() => null)
     if (file !== undefined && !bytes) throw new WrongUse('noFile', {file})
     const told = await withDeps((deps, caller) => adoptNewKeys(deps, caller, bytes), {confirmed: false})
-    answer(values.json, told, () => [words('backup.keysRenewed', told)])
+    answer(values.json, told, () => [t('backup.keysRenewed', told)])
     return 0
   },
 }

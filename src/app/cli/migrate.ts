@@ -1,6 +1,6 @@
 import {migrate as migrateDatabase, openDatabase, readConfig} from '#core'
 import {loadEnvironment} from '../start.ts'
-import {answer, type Command, readArgs, words} from './command.ts'
+import {answer, type Command, readArgs, t} from './command.ts'
 
 export const migrate: Command = {
   usage: {migrate: 'migrate'},
@@ -10,7 +10,7 @@ export const migrate: Command = {
     const db = openDatabase(config.migrationDatabaseUrl ?? config.databaseUrl)
     try {
       const done = await migrateDatabase(db)
-      answer(values.json, {migrations: done}, () => (done.length > 0 ? done : [words('cli.upToDate')]))
+      answer(values.json, {migrations: done}, () => (done.length > 0 ? done : [t('cli.upToDate')]))
       return 0
     } finally {
       await db.destroy()

@@ -14,7 +14,7 @@ import {
 } from '#core/rules/engine'
 import type {Message} from '#lib'
 import {modules} from '../modules.ts'
-import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse} from './command.ts'
 
 /** The rules as shipped, for the subjects of every slice. They need no database. */
 const shippedCatalogue = (): Catalogue =>
@@ -52,7 +52,7 @@ function list(json: boolean | undefined): Exit {
 async function test(json: boolean | undefined): Promise<Exit> {
   const {output, status} = await testRules(shippedCatalogue())
   answer(json, output, () => [
-    words('cli.tested', {cases: output.cases, failed: output.failed.length}),
+    t('cli.tested', {cases: output.cases, failed: output.failed.length}),
     ...output.failed.map((failed) => JSON.stringify(failed)),
   ])
   return status
@@ -66,25 +66,25 @@ async function evaluate(
 ): Promise<Exit> {
   if (!file) throw new WrongUse('noFacts', {option: '--facts'})
   const input = parse(file === '-' ? await text(process.stdin) : read(file))
-  const say = (message: Message) => words(message.key, message.values)
+  const say = (message: Message) => t(message.key, message.values)
   if (id === undefined) {
     if (!Array.isArray(input)) throw new WrongUse('notList', {fields: '{rule, asOf, facts}'})
     const {output, status} = await evalRules(shippedCatalogue(), input, say)
-    answer(json, output, () => output.map(inWords))
+    answer(json, output, () => output.map(inText))
     return status
   }
   const day = readDay('as-of', asOf)
   if (!day) throw new WrongUse('incomplete', {command: 'rules eval'})
   const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: input}, say)
   if ('error' in output) tell(output.error)
-  answer(json, output, () => ('error' in output ? [] : [inWords(output)]))
+  answer(json, output, () => ('error' in output ? [] : [inText(output)]))
   return status
 }
 
-const inWords = (one: MadeEvaluation | RefusedEvaluation): string =>
+const inText = (one: MadeEvaluation | RefusedEvaluation): string =>
   'error' in one
     ? `${one.rule}: ${one.error}`
-    : `${one.rule}: ${words(`outcome.${outcomeName(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
+    : `${one.rule}: ${t(`outcome.${outcomeName(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
 
 function read(file: string): string {
   try {

@@ -1,6 +1,6 @@
 import {ConfigError, called} from '#core'
 import {Refusal} from '#lib'
-import {type Command, type Exit, refusalLines, tell, WrongUse, words} from './command.ts'
+import {type Command, type Exit, refusalLines, t, tell, WrongUse} from './command.ts'
 import {commands} from './commands.ts'
 
 // whatever a command writes is readable by this user alone
@@ -13,7 +13,7 @@ async function main([name, ...args]: string[]): Promise<Exit> {
     return name === undefined ? 2 : 0
   }
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (!command) return wrong(words('cli.wrong.noCommand', {name}), Object.values(commands))
+  if (!command) return wrong(t('cli.wrong.noCommand', {name}), Object.values(commands))
   if (args.includes('--help')) {
     process.stdout.write(`${usageOf([command]).join('\n')}\n`)
     return 0
@@ -41,6 +41,6 @@ function wrong(why: string, known: Command[]): Exit {
 
 function usageOf(known: Command[]): string[] {
   const ways = known.flatMap(({usage}) => Object.entries(usage))
-  const start = `${words('cli.usage')}: ${called} <${words('cli.command')}> [--json]`
-  return [start, ...ways.flatMap(([line, does]) => [`  ${line}`, `      ${words(`cli.does.${does}`)}`])]
+  const start = `${t('cli.usage')}: ${called} <${t('cli.command')}> [--json]`
+  return [start, ...ways.flatMap(([line, does]) => [`  ${line}`, `      ${t(`cli.does.${does}`)}`])]
 }

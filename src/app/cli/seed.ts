@@ -1,6 +1,6 @@
 import {fileURLToPath} from 'node:url'
 import {importUnits, shippedUnits} from '#modules/personnel'
-import {answer, type Command, readArgs, withDeps, words} from './command.ts'
+import {answer, type Command, readArgs, t, withDeps} from './command.ts'
 import {answersIn, fileBytes, questionLine} from './table-file.ts'
 
 export const seed: Command = {
@@ -9,10 +9,10 @@ export const seed: Command = {
     const {positionals, values} = readArgs(args, {answers: {type: 'string'}})
     const bytes = await fileBytes(positionals[0] ?? fileURLToPath(shippedUnits))
     const answers = await answersIn(values.answers)
-    const report = await withDeps((deps, caller) => importUnits(deps, caller, {bytes, answers}, words))
+    const report = await withDeps((deps, caller) => importUnits(deps, caller, {bytes, answers}, t))
     const {questions, warnings, ...seeded} = report
     answer(values.json, report, () => [
-      words(questions.length > 0 ? 'personnel.unit.import.waits' : 'personnel.unit.said.imported', seeded),
+      t(questions.length > 0 ? 'personnel.unit.import.waits' : 'personnel.unit.said.imported', seeded),
       ...questions.map(questionLine),
       ...warnings.map(({problem}) => problem),
     ])

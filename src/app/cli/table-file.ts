@@ -4,7 +4,7 @@ import {z} from 'zod'
 import {checkFileSize} from '#lib/sheets'
 import type {Answers} from '#lib/tables'
 import type {ToldQuestion} from '#services/imports'
-import {WrongUse, words} from './command.ts'
+import {t, WrongUse} from './command.ts'
 
 /** A file over the limit is refused before it is in memory. */
 export async function fileBytes(file: string): Promise<Uint8Array> {
@@ -38,5 +38,5 @@ const mostChoices = 6
 
 export function questionLine({choices, ...question}: ToldQuestion): string {
   const some = choices.length > mostChoices ? [...choices.slice(0, mostChoices), '…'] : choices
-  return words('import.told.question', {...question, choices: some.join(' | ')})
+  return t('import.told.question', {...question, choices: some.join(' | ')})
 }

@@ -3,7 +3,7 @@ import {accountIdOf} from '#services/accounts'
 import {areasOf, makeToken, tokenInput, usualLastDay} from '#services/api'
 import {readForm} from '#web/fields'
 import {modules} from '../modules.ts'
-import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, withDeps, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse, withDeps} from './command.ts'
 
 export const token: Command = {
   usage: {'token add ACCOUNT --name "NAME" --areas AREA,AREA [--write] [--until DAY]': 'tokenAdd'},
@@ -23,7 +23,7 @@ export const token: Command = {
       if (!accountId) throw new WrongUse('noAccount', {name: account})
       const input = readForm(tokenInput(known, today), {...asked, lastDay: until ?? usualLastDay(today)})
       const {id, secret} = await transact(deps, caller, (tx) => makeToken(tx, deps, accountId, input))
-      tell(words('token.ownerIsTold', {account}))
+      tell(t('token.ownerIsTold', {account}))
       answer(values.json, {token: secret, id, account, ...input}, () => [secret])
       return 0
     })

@@ -1,5 +1,5 @@
 import {verifyTrail} from '#services/history'
-import {answer, type Command, type Exit, readArgs, WrongUse, withDeps, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, t, WrongUse, withDeps} from './command.ts'
 
 export const trail: Command = {
   usage: {'trail verify': 'verify'},
@@ -10,9 +10,9 @@ export const trail: Command = {
       const found = await verifyTrail(db, modules)
       // nothing is sealed; the field stays for programs that read it
       answer(values.json, {...found, seals: 0}, () => [
-        words('cli.verified', {events: found.events, problems: found.problems.length}),
+        t('cli.verified', {events: found.events, problems: found.problems.length}),
         ...found.problems.map(
-          ({event, problem, record}) => `  ${record ? `${record} ` : ''}${event}: ${words(`trail.problem.${problem}`)}`,
+          ({event, problem, record}) => `  ${record ? `${record} ` : ''}${event}: ${t(`trail.problem.${problem}`)}`,
         ),
       ])
       return found.ok ? 0 : 1

@@ -35,10 +35,11 @@ export {
   type Version,
 } from './rule.ts'
 export type {JudgedRecord, JudgedSubject} from './rule-subject.ts'
-export {fittingSentence, hole, inWords, isSame, sentenceOf} from './sentence.ts'
+export {fittingSentence, hole, inText, isSame, sentenceOf} from './sentence.ts'
 export {shapeProblems} from './shape-problems.ts'
 export {
   type Arguments,
+  type Bilingual,
   carried,
   type Fact,
   type Facts,
@@ -51,6 +52,5 @@ export {
   type TermParam,
   type Value,
   valuesOf,
-  type Words,
 } from './subject.ts'
 export {builtInTerms} from './terms.ts'

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {type Day, isDay} from '#thai'
 import type {Condition, Step} from './condition.ts'
-import type {Subject, Term, Words} from './subject.ts'
+import type {Bilingual, Subject, Term} from './subject.ts'
 
 export const authorities = [
   'comptroller-general',
@@ -29,17 +29,17 @@ export type Outcome = (typeof outcomes)[number]
 export type Parameters = Readonly<Record<string, number | string | readonly string[]>>
 
 const text = z.string().trim().min(1, 'rules.load.empty')
-const words = z.strictObject({th: text, en: text})
+const labels = z.strictObject({th: text, en: text})
 /**
  * `instead`: sentences for special cases. The first one whose comparisons all came out as stated replaces the plain
  * sentence.
  */
 const comparison = z.strictObject({fact: text, operator: text, holds: z.boolean()})
-const other = words.extend({when: z.array(comparison).min(1, 'rules.load.emptyList')})
-const sentence = words.extend({instead: z.array(other).min(1, 'rules.load.emptyList').optional()})
+const other = labels.extend({when: z.array(comparison).min(1, 'rules.load.emptyList')})
+const sentence = labels.extend({instead: z.array(other).min(1, 'rules.load.emptyList').optional()})
 /** `missed`: what this sentence describes fails only by a day or number of the office's own. */
 const missed = {missed: z.literal(true).optional()}
-const breachSentence = words.extend({
+const breachSentence = labels.extend({
   ...missed,
   instead: z.array(other.extend(missed)).min(1, 'rules.load.emptyList').optional(),
 })
@@ -60,13 +60,13 @@ const versionSchema = z.strictObject({
   tooLateWhen: z.unknown().optional(),
   dueOn: z.unknown().optional(),
   nextOn: z.unknown().optional(),
-  note: words.optional(),
+  note: labels.optional(),
 })
 
 export const ruleSchema = z.strictObject({
   id: text,
   subject: text,
-  title: words,
+  title: labels,
   severity: z.enum(severities),
   citation: z.strictObject({
     instrument: text,
@@ -76,7 +76,7 @@ export const ruleSchema = z.strictObject({
     reviewBy: day,
   }),
   versions: z.array(versionSchema).min(1, 'rules.load.emptyList'),
-  remedy: words,
+  remedy: labels,
   sentences: z.strictObject({
     met: sentence,
     due: sentence.optional(),
@@ -119,7 +119,7 @@ export type Version = {
   tooLateWhen: Condition | null
   dueOn: readonly Step[]
   nextOn: readonly Step[]
-  note: Words | null
+  note: Bilingual | null
   terms: Readonly<Record<string, Term>>
   fingerprint: string
 }

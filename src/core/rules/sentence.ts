@@ -20,7 +20,7 @@ export function sentenceOf(rule: Rule, evaluation: Evaluation, lang: Lang): stri
   if (evaluation.version === null) return translator(lang)('rules.sentence.noVersion')
   const template = fittingSentence(rule.sentences[evaluation.outcome] ?? rule.title, evaluation)[lang]
   const factNamed = (name: string) => factOf(rule.subject, name.replace(/^expected\./, ''))
-  return template.replace(hole, (_, name: string) => inWords(named(name, evaluation), lang, factNamed(name)))
+  return template.replace(hole, (_, name: string) => inText(named(name, evaluation), lang, factNamed(name)))
 }
 
 /** The first special sentence that fits the result, or else the plain one. */
@@ -63,12 +63,12 @@ function daysLate(fact: string, reasons: readonly Reason[]): number | null {
 }
 
 /** A value as people read it: days in full, `ใช่` and `ไม่ใช่`, numbers with separators, codes by their names. */
-export function inWords(value: Known, lang: Lang, fact?: Fact): string {
+export function inText(value: Known, lang: Lang, fact?: Fact): string {
   const say = translator(lang)
   if (value === null) return say('rules.sentence.none')
   if (typeof value === 'boolean') return say(value ? 'rules.sentence.yes' : 'rules.sentence.no')
   if (typeof value === 'number') return value.toLocaleString('en', {maximumFractionDigits: 20})
-  if (typeof value !== 'string') return value.map((each) => inWords(each, lang, fact)).join(', ')
+  if (typeof value !== 'string') return value.map((each) => inText(each, lang, fact)).join(', ')
   if (isDay(value)) return formatDay(value, lang, 'long')
   if (isInstant(value)) return formatInstant(value, lang)
   const key = fact?.valueKeys?.[value]

@@ -2,7 +2,7 @@
 import type {Calendar} from '#thai'
 
 /** The same words in both languages. */
-export type Words = {th: string; en: string}
+export type Bilingual = {th: string; en: string}
 
 export type FactType = 'date' | 'instant' | 'int' | 'number' | 'flag' | 'text' | 'list'
 
@@ -35,7 +35,7 @@ type Kind =
  * `confidential`: the value never appears in a stored result or in a sentence. `valueKeys`: the messages that name
  * coded values.
  */
-export type Fact = Kind & {label: Words; confidential?: true; valueKeys?: Readonly<Record<string, string>>}
+export type Fact = Kind & {label: Bilingual; confidential?: true; valueKeys?: Readonly<Record<string, string>>}
 
 /** What an argument refers to: one fact (or another term), several facts, or a parameter of the version. */
 export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; optional?: true}
@@ -49,7 +49,7 @@ export type Term = {
   gives: FactType
   params: Record<string, TermParam>
   exactlyOne?: readonly string[]
-  words?: Words
+  words?: Bilingual
   compute(input: Arguments, calendar: Calendar): Value
 }
 
@@ -59,7 +59,7 @@ export type Arguments = Record<string, Known | readonly Known[]>
  * A kind of thing that the rules judge. `terms` are values that its rules may compute from facts and parameters,
  * besides the built-in ones.
  */
-export type Subject = {name: string; label: Words; facts: Record<string, Fact>; terms?: Record<string, Term>}
+export type Subject = {name: string; label: Bilingual; facts: Record<string, Fact>; terms?: Record<string, Term>}
 
 /** The day of the check, which every rule may name like a fact. */
 export const asOfFact: Fact = {type: 'date', plan: true, label: {th: 'วันที่ตรวจสอบ', en: 'day of the check'}}

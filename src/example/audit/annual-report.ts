@@ -22,7 +22,7 @@ export function annualReport(deps: Deps, year: number): Deed[] {
     actingOn(deps, sent)('chief-auditor', async (tx, then) => {
       const [unit] = await auditUnits(tx.db)
       const id = await beginAnnualReport(tx, unit?.id ?? '', year)
-      await writeAnnualReport(tx, id, {...words, version: 1})
+      await writeAnnualReport(tx, id, {...labels, version: 1})
       paper = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
     })
   const note = () =>
@@ -35,7 +35,7 @@ export function annualReport(deps: Deps, year: number): Deed[] {
   ]
 }
 
-const words = {
+const labels = {
   overview: 'ปฏิบัติงานตามแผนการตรวจสอบเป็นส่วนใหญ่ เลื่อนหนึ่งเรื่องเนื่องจากอุทกภัย และตรวจเพิ่มตามคำสั่งผู้ว่าราชการจังหวัด',
   significantRisks: 'การบริหารสัญญาก่อสร้าง การจัดซื้อยา และเงินทดรองราชการเป็นความเสี่ยงสำคัญของจังหวัด',
   fraudRisk: 'พบสัญญาณเตือนด้านการแบ่งซื้อ ได้รายงานและเสนอมาตรการป้องกันแล้ว',

@@ -4,7 +4,7 @@ import {findingsInFile} from '#modules/audit/engagement/engagement-file.store.ts
 import {startingRows} from '#modules/audit/matrix/library/library.ts'
 import {addRow, recordResult} from '#modules/audit/matrix/matrix.actions.ts'
 import {matrixOf} from '#modules/audit/matrix/matrix.store.ts'
-import {isInDoubt, wordsOf} from '#modules/audit/matrix/matrix.ts'
+import {isInDoubt, labelsOf} from '#modules/audit/matrix/matrix.ts'
 import {linkFinding} from '#modules/audit/matrix/matrix-finding.actions.ts'
 import type {TestResult} from '#modules/audit/matrix/tables.ts'
 import type {Telling} from './engagement-deeds.ts'
@@ -60,9 +60,9 @@ export async function matrixPlanned(tx: Tx, {story, ids}: Telling): Promise<void
   for (const [at, [starting, result]] of matrices[story.kit].entries()) {
     const row = startingRows().find(({id}) => id === starting)
     if (!row) throw new Error(`No starting row ${starting}`)
-    const words = {...wordsOf(row), ...(result === 'none' && noControl)}
+    const labels = {...labelsOf(row), ...(result === 'none' && noControl)}
     const procedures = ids.procedures.slice(at, at + 1)
-    ids.risks.push(await addRow(tx, ids.engagement, {...words, procedures, version: 0}))
+    ids.risks.push(await addRow(tx, ids.engagement, {...labels, procedures, version: 0}))
   }
 }
 

@@ -31,16 +31,21 @@ const doerOf = ({does}: FindingStep, head: string): string => {
 }
 
 function take(tx: Tx, {id, version, dueOn}: FindingTable, step: FindingStep): Promise<unknown> {
-  const {does, words, percent} = step
-  const seen = {onDay: tx.today, words, returned: step.returned === undefined ? null : step.returned * 100, version}
-  const evidence = [textFile('หลักฐานการแก้ไข.txt', words)]
+  const {does, words: text, percent} = step
+  const seen = {
+    onDay: tx.today,
+    words: text,
+    returned: step.returned === undefined ? null : step.returned * 100,
+    version,
+  }
+  const evidence = [textFile('หลักฐานการแก้ไข.txt', text)]
   if (does === 'progress')
-    return reportProgress(tx, id, {words, percent: percent ?? 0}, percent === 100 ? evidence : [])
+    return reportProgress(tx, id, {words: text, percent: percent ?? 0}, percent === 100 ? evidence : [])
   if (does === 'extension') {
     const since = dueOn !== null && dueOn > tx.today ? dueOn : tx.today
-    return askExtension(tx, id, {newDueOn: addDays(since, 45), words})
+    return askExtension(tx, id, {newDueOn: addDays(since, 45), words: text})
   }
   if (does === 'seen') return recordFollowUp(tx, id, seen)
   if (does === 'verified' || does === 'not-verified') return verifyFinding(tx, id, {...seen, outcome: does}, evidence)
-  return (does === 'close' ? closeFinding : reopenFinding)(tx, id, {words, version})
+  return (does === 'close' ? closeFinding : reopenFinding)(tx, id, {words: text, version})
 }

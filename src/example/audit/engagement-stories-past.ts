@@ -4,8 +4,8 @@ import * as f from './engagement-findings.ts'
 import type {Story} from './engagement-story.ts'
 
 const agree = (action: string) => ({stance: 'agree' as const, action})
-const putRight = (words: string, from: number, returned?: number) => [
-  {on: from, does: 'progress' as const, words, percent: 100},
+const putRight = (text: string, from: number, returned?: number) => [
+  {on: from, does: 'progress' as const, words: text, percent: 100},
   {on: from + 12, does: 'verified' as const, words: 'ตรวจหลักฐานแล้ว แก้ไขครบถ้วน', ...(returned ? {returned} : {})},
   {on: from + 14, does: 'close' as const, words: 'แก้ไขครบถ้วนตามข้อเสนอแนะ'},
 ]

@@ -70,13 +70,13 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
     for (const [name, days] of courses[until] as [ActName, number][]) {
       const day = addDays(receivedOn, days)
       if (day > today) break
-      const words = (name === 'answer' ? answer : null) ?? said[name] ?? null
+      const text = (name === 'answer' ? answer : null) ?? said[name] ?? null
       const input = {
         agencyId: among('ส่งเสริมการปกครองท้องถิ่น')?.id ?? null,
         outside: null,
         onDay: null,
         dueOn: null,
-        words,
+        words: text,
       }
       const who = name !== 'accepted' && agency.includes('ดอนตาล') ? contact : officer
       await on(day, who, (tx) => enterAct(tx, deps, {id, name, version: null}, input))

@@ -8,7 +8,7 @@ import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
 import {sortMatter} from '#modules/damrongtham/sorting/sorting.actions.ts'
 import {closeMatter} from '#modules/damrongtham/telling/closing.actions.ts'
 import {noteHelped, tell} from '#modules/damrongtham/telling/telling.actions.ts'
-import {usualWords} from '#modules/damrongtham/telling/telling.page.ts'
+import {usualText} from '#modules/damrongtham/telling/telling.page.ts'
 import type {Day} from '#thai'
 
 const acts = {
@@ -19,7 +19,7 @@ const acts = {
   'handed-over': ({tx, deps, matter: {id, version}}: On) =>
     handOver(tx, deps, id, {category: 'duty', against: 'เจ้าหน้าที่ผู้รับคำขอ ไม่ทราบชื่อ', named: [], version}),
   /** Of an open one. */
-  progress: async (on: On) => say(on, 'progress', await usualWords({...on.deps, db: on.tx.db}, on.matter)),
+  progress: async (on: On) => say(on, 'progress', await usualText({...on.deps, db: on.tx.db}, on.matter)),
   withdrawn: (on: On) => close(on, 'withdrawn'),
   /** Of one that the centre has, or whose answer it has checked. */
   result: (on: On) => say(on, 'result', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
@@ -35,29 +35,34 @@ type On = {tx: Tx; deps: Deps; matter: MatterTable}
 
 const wayOf = ({replyWay}: MatterTable) => (replyWay === 'none' ? null : replyWay === 'page' ? 'in-person' : replyWay)
 
-function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', words: string, elsewhere?: string) {
+function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', text: string, elsewhere?: string) {
   const {id, nature, topic, importance, version} = matter
   const kind = {nature, topic, importance, urgent: matter.urgent === 1}
-  return sortMatter(tx, deps, id, {...kind, end, words, elsewhere: elsewhere ?? null, way: wayOf(matter), version})
+  return sortMatter(tx, deps, id, {
+    ...kind,
+    end,
+    words: text,
+    elsewhere: elsewhere ?? null,
+    way: wayOf(matter),
+    version,
+  })
 }
 
 async function say({tx, deps, matter}: On, what: 'progress' | 'result', usual: string) {
-  const [way, words] = [
-    wayOf(matter),
-    matter.state === 'closed' ? await usualWords({...deps, db: tx.db}, matter) : usual,
-  ]
-  if (way) await tell(tx, deps, matter.id, {what, way, words, onDay: tx.today, letter: null, version: matter.version})
+  const [way, text] = [wayOf(matter), matter.state === 'closed' ? await usualText({...deps, db: tx.db}, matter) : usual]
+  if (way)
+    await tell(tx, deps, matter.id, {what, way, words: text, onDay: tx.today, letter: null, version: matter.version})
 }
 
 const close = (
   {tx, deps, matter}: On,
   outcome: 'solved' | 'not-solved' | 'withdrawn',
-  words?: string,
+  text?: string,
   elsewhere?: string,
 ) =>
   closeMatter(tx, deps, matter.id, {
     outcome,
-    words: words ?? null,
+    words: text ?? null,
     elsewhere: elsewhere ?? null,
     version: matter.version,
   })

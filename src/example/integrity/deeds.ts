@@ -116,7 +116,7 @@ export const signed =
     for (const deed of [step(kind, typed), agreed, signature('governor', 'approve')]) await deed(scene)
   }
 
-export const takenUp = (words: string): Deed =>
-  signed('screened', {end: 'ours', marks: ['signed', 'identified', 'enough'], words})
+export const takenUp = (text: string): Deed =>
+  signed('screened', {end: 'ours', marks: ['signed', 'identified', 'enough'], words: text})
 export const receiptSent = step('told', {what: 'receipt'})
 export const byHand = {way: 'hand'}

@@ -4,7 +4,7 @@ import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {giftForms, reportGift} from '#modules/integrity/gift/gift.actions.ts'
 import {gifts} from '#modules/integrity/gift/gift.store.ts'
-import {proposePolicy, usualWords} from '#modules/integrity/gift/policy.actions.ts'
+import {proposePolicy, usualText} from '#modules/integrity/gift/policy.actions.ts'
 import {agencyOptions} from '#modules/integrity/gift/report.ts'
 import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
 import {type Sent, typedDay} from '#modules/integrity/record-form.ts'
@@ -36,7 +36,7 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
     })
 
   for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {
-    const [day, body] = [fiscalYearStart(year), {fiscalYear: String(year), words: usualWords, route: 'governor'}]
+    const [day, body] = [fiscalYearStart(year), {fiscalYear: String(year), words: usualText, route: 'governor'}]
     const paper = await as('hr-officer', day, (tx, then) => proposePolicy(tx, then, provinceId, body))
     await as('governor', day, (tx, then) =>
       sign(tx, then, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),

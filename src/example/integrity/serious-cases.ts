@@ -4,8 +4,8 @@ import {byHand, type Deed, entered, receiptSent, reported, type Story, signed, s
 
 const committee = {chair: 'เพ็ญศรี แก้วมามุก', members: 'หทัยรัตน์ ทองศรี', rankConfirmed: 'yes'}
 const place = 'ห้องประชุมชั้น 3 ศาลากลางจังหวัดมุกดาหาร'
-const meeting = (purpose: string, words: string, by?: string) => step('meeting', {purpose, place, words}, by)
-const toSubcommittee = (words: string) => signed('sent-to-committee', {to: 'province', words})
+const meeting = (purpose: string, text: string, by?: string) => step('meeting', {purpose, place, words: text}, by)
+const toSubcommittee = (text: string) => signed('sent-to-committee', {to: 'province', words: text})
 const beforeSubcommittee =
   (resolution: string | null): Deed =>
   ({deps}) =>

@@ -15,7 +15,7 @@ import {sendReport, writeReport} from '#modules/performance/report/report.action
 import {reportsOf} from '#modules/performance/report/report.store.ts'
 import {openDecision, sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearStart} from '#thai'
-import {type DemoIndicator, type Told, words} from './agreement-indicators.ts'
+import {type DemoIndicator, labels, type Told} from './agreement-indicators.ts'
 import {as, onDay} from './calibration-on-day.ts'
 
 const units = (value: number): number => Math.round(value * oneUnit)
@@ -72,7 +72,7 @@ export async function reported(
     }
     if (!sends) return
     const version = (await reportsOf(tx.db, id)).find((report) => report.period === period)?.version ?? 0
-    await writeReport(tx, id, period, {...words, version})
+    await writeReport(tx, id, period, {...labels, version})
     await sendReport(tx, deps, id, period, version + 1)
   })
 }

@@ -7,7 +7,7 @@ export type Asked = Omit<Question, 'choices' | 'rows' | 'answer'> & {choices(): 
 export type Asking = ReturnType<typeof asking>
 
 /** Nobody answers more unknown words at once. Those with most rows come first. */
-const mostWords = 50
+const maxTextLength = 50
 const mostWeighed = 500
 
 export const said = (key: string, values?: Message['values']): Message =>
@@ -59,9 +59,9 @@ export function asking(answers: Answers) {
           remark(said('remark.answered', {value, label, count: rows}), {column})
       }
       const open = all.filter(isOpenWord).sort((one, other) => other.rows - one.rows)
-      if (open.length > mostWords) remark(said('remark.moreWords', {count: mostWords}))
+      if (open.length > maxTextLength) remark(said('remark.moreWords', {count: maxTextLength}))
       return {
-        questions: [...all.filter((each) => !isOpenWord(each)), ...open.slice(0, mostWords)],
+        questions: [...all.filter((each) => !isOpenWord(each)), ...open.slice(0, maxTextLength)],
         remarks: [...remarks.values()],
       }
     },

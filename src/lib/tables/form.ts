@@ -29,7 +29,7 @@ export type Wrong = {problem: Message; hint: Message | null}
 export type Unknown = Wrong & {choices?(): readonly Choice[]; scope?: string; alone?: true}
 
 /** The values of a column that holds one of known words: offices, levels. */
-export type Words = {
+export type Vocabulary = {
   /** Answers are remembered under this name, for all tables that use these words. */
   name: string
   all: readonly Choice[]
@@ -58,7 +58,7 @@ export type Column<F extends string = string> = {
    * asked about for each file, and so is a column that only its values would give away.
    */
   perhaps?: RegExp
-  kind: Kind | Words
+  kind: Kind | Vocabulary
   needed?: boolean
   /** It says who or what a row is about. A row without any such value is no record. */
   key?: boolean
@@ -96,4 +96,4 @@ export type TableForm<F extends string = string> = {
   entries?: boolean
 }
 
-export const wordsOf = ({kind}: Pick<Column, 'kind'>): Words | null => (typeof kind === 'string' ? null : kind)
+export const labelsOf = ({kind}: Pick<Column, 'kind'>): Vocabulary | null => (typeof kind === 'string' ? null : kind)

@@ -1,5 +1,5 @@
 export {chosen, said, ways} from './asking.ts'
-export type {Column, TableForm, Unknown, Words} from './form.ts'
+export type {Column, TableForm, Unknown, Vocabulary} from './form.ts'
 export {nearestNames} from './nearest-names.ts'
 export {readLargeTable} from './read-large-table.ts'
 export {type PlainTable, readTable, type Table} from './read-table.ts'

@@ -2,7 +2,7 @@
 import {type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
 import {readNationalId, readThaiDate} from '#thai'
 import type {Found} from './find-tables.ts'
-import {type Column, type Kind, type TableForm, wordsOf} from './form.ts'
+import {type Column, type Kind, labelsOf, type TableForm} from './form.ts'
 import {
   answeredRank,
   asideRank,
@@ -86,9 +86,9 @@ const looks: Partial<Record<Kind, (text: string) => boolean>> = {
 
 /** The share of a column's first values that look like those of a declared one; null where looks do not tell. */
 function share({sample}: Matched, column: Column): number | null {
-  const words = wordsOf(column)
+  const labels = labelsOf(column)
   const holds =
-    column.holds ?? (words ? (text: string) => typeof words.read(text, '') === 'string' : looks[column.kind as Kind])
+    column.holds ?? (labels ? (text: string) => typeof labels.read(text, '') === 'string' : looks[column.kind as Kind])
   return holds && sample.length > 0 ? sample.filter((cell) => holds(cleanCell(cell))).length / sample.length : null
 }
 
@@ -100,7 +100,7 @@ export function mayBe(each: Matched, column: Column): boolean {
   if (each.sample.length === 0) return false
   if (column.kind === 'day' || holdsDays(each)) return column.kind === 'day' && holdsDays(each)
   const hasLetters = each.sample.some((cell) => /\p{L}/u.test(textOf(cell)))
-  if (wordsOf(column)) return hasLetters
+  if (labelsOf(column)) return hasLetters
   return share(each, column) !== 0 && (hasLetters || (column.kind !== 'text' && column.kind !== 'term'))
 }
 
@@ -117,7 +117,7 @@ function byHeadings(free: readonly Matched[]): Matched[] {
       best.rank >= everydayRank &&
       !best.column.needed &&
       !best.column.perhaps &&
-      wordsOf(best.column) &&
+      labelsOf(best.column) &&
       suits(best.column) === 0
     return [{...best, each, rank: isBelied ? Number.MAX_SAFE_INTEGER : best.rank}]
   })

@@ -2,7 +2,7 @@
 import {columnName, type Sheet} from '#lib/sheets'
 import {type Asking, said, ways} from './asking.ts'
 import {type Found, findTables} from './find-tables.ts'
-import {type Column, type TableForm, wordsOf} from './form.ts'
+import {type Column, labelsOf, type TableForm} from './form.ts'
 import {headingReader, unread} from './headings.ts'
 import {type Matched, type Matching, matchColumns, mayBe} from './match-columns.ts'
 import {type CellProblem, placeOf} from './reading.ts'
@@ -53,13 +53,13 @@ function isWanted({sheet: {name}, rows}: Part, asking: Asking): boolean {
 
 /** Whether lines between the rows, the title or somebody's answer give what no column does. */
 function standsAbove(part: Part, column: Column, asking: Asking): boolean {
-  const words = wordsOf(column)
-  if (!column.between || !words) return false
+  const labels = labelsOf(column)
+  if (!column.between || !labels) return false
   const rows = part.records.filter(({carried}) => !(column.field in carried)).length
   if (rows === 0) return part.records.length > 0
   const named = new Set([...part.titles, part.sheet.name].flatMap((title) => inLine(column, title)))
   const [word = ''] = named
-  const read = named.size === 1 ? words.read(word, '') : null
+  const read = named.size === 1 ? labels.read(word, '') : null
   if (read !== null && typeof read !== 'string' && !read.choices) {
     // it is known and may not be used: the rows say so
     for (const record of part.records) record.carried = {[column.field]: word, ...record.carried}
@@ -70,7 +70,7 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
     id: `whole:${column.field}:${part.sheet.name}:${part.head[0]?.row ?? 0}`,
     asks: said('ask.whole', {column: column.heading, table}),
     column: column.heading,
-    choices: () => words.all,
+    choices: () => labels.all,
   }
   const value = asking.ask(asked, rows, typeof read === 'string' ? read : null)
   if (value === null) return rows < part.records.length
@@ -82,7 +82,7 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
 /** A title may name a word that holds for all rows, or say that amounts are not in baht. */
 function heedTitles({titles, sheet, given: input, records, matched}: Part, {columns}: TableForm, asking: Asking): void {
   for (const column of columns.filter(({field, needed}) => !needed && !input.has(field))) {
-    const [word, other] = new Set([...titles, sheet.name].flatMap((title) => wordsOf(column)?.inTitle?.(title) ?? []))
+    const [word, other] = new Set([...titles, sheet.name].flatMap((title) => labelsOf(column)?.inTitle?.(title) ?? []))
     if (word === undefined || other !== undefined) continue
     for (const record of records) record.carried = {[column.field]: word, ...record.carried}
     asking.remark(said('remark.fromTitle', {column: column.heading, word}), {column: column.heading})

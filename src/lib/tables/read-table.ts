@@ -4,7 +4,7 @@ import {type Cell, type Sheet, textOf, tooManyRows} from '#lib/sheets'
 import {type Day, readThaiDate} from '#thai'
 import {type Asking, asking, said} from './asking.ts'
 import {orderProven, proofsOf, settleDays} from './day-forms.ts'
-import {type TableForm, wordsOf} from './form.ts'
+import {labelsOf, type TableForm} from './form.ts'
 import {cellAt} from './match-columns.ts'
 import {type Part, partsOf} from './parts.ts'
 import {type Answers, placeOf, type Reading, rowsNamed} from './reading.ts'
@@ -130,7 +130,7 @@ function plainTable(parts: readonly Part[], form: TableForm, rows: readonly Tabl
         const date = row.values[field]
         if (kind === 'day' && date) own.set(field, {date})
         if (!between || own.get(field) || !(column.needed || field in record.carried)) continue
-        const label = wordsOf(column)?.all.find(({value}) => value === whole.get(field))?.label
+        const label = labelsOf(column)?.all.find(({value}) => value === whole.get(field))?.label
         own.set(field, row.written[field] ?? (typeof label === 'string' ? label : null))
         if (!columns.has(field)) columns.set(field, {heading, column: heading})
       }

@@ -3,7 +3,7 @@
 import {type Cell, type Merge, type Row, textOf} from '#lib/sheets'
 import {type Asking, said, ways} from './asking.ts'
 import {type Found, isSameRow} from './find-tables.ts'
-import {type Column, type TableForm, wordsOf} from './form.ts'
+import {type Column, labelsOf, type TableForm} from './form.ts'
 import {kindOfLine, type Layout, type LineKind, lineOf, mayContinue, usualWidth} from './lines.ts'
 import type {Matched} from './match-columns.ts'
 import {cleanCell, isEmpty, shown} from './texts.ts'
@@ -104,7 +104,8 @@ function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people,
       matched.slice(0, 3).some(({at}) => {
         const text = cleanCell(cells[at])
         return columns.some(
-          (each) => each.needed && inLine(each, text).length === 1 && typeof wordsOf(each)?.read(text, '') === 'string',
+          (each) =>
+            each.needed && inLine(each, text).length === 1 && typeof labelsOf(each)?.read(text, '') === 'string',
         )
       }),
     flowing: placesOf(({kind, key}) => (kind === 'term' || kind === 'text' || kind === 'lines') && !(people && key)),
@@ -115,7 +116,7 @@ function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people,
 }
 
 export const inLine = (column: Column, text: string): readonly string[] =>
-  (column.between ? wordsOf(column)?.inLine?.(text) : null) ?? []
+  (column.between ? labelsOf(column)?.inLine?.(text) : null) ?? []
 
 /**
  * What holds after some lines. A line that names nothing known may name an office that is not known yet: it is taken as

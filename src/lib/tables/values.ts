@@ -3,7 +3,7 @@ import {type BadCell, type Cell, isBadCell, isDateCell, textOf} from '#lib/sheet
 import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
 import {type Asked, type Asking, said, ways} from './asking.ts'
 import {type DayForm, dayIn} from './days.ts'
-import type {Column, Kind, Unknown, Words, Wrong} from './form.ts'
+import type {Column, Kind, Unknown, Vocabulary, Wrong} from './form.ts'
 import {isDitto} from './records.ts'
 import {cleanCell, isNothing, shown, wordKey} from './texts.ts'
 
@@ -117,16 +117,16 @@ function nationalId(text: string, {field, heading: column}: Column, asking: Aski
 const leaveOut = 'leaveOut'
 const asEmpty = 'asEmpty'
 
-function wordReader(words: Words, {heading: column, needed}: Column, asking: Asking): Read {
+function wordReader(labels: Vocabulary, {heading: column, needed}: Column, asking: Asking): Read {
   type Met = string | (Unknown & {asked?: Asked})
   const met = new Map<string | null, Map<string, Met>>()
   function meet(text: string, within: string | null): Met {
-    const read = words.read(text, within)
+    const read = labels.read(text, within)
     if (typeof read === 'string' || !read.choices) return read
     const {choices, scope} = read
     const value = shown(text)
     const asked: Asked = {
-      id: [words.name, scope, wordKey(value) || value].filter(Boolean).join(':'),
+      id: [labels.name, scope, wordKey(value) || value].filter(Boolean).join(':'),
       asks: said(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
       column,
       value,

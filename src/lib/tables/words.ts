@@ -1,6 +1,6 @@
 // Columns that hold one of a fixed list of words.
 import {said} from './asking.ts'
-import type {Words, Wrong} from './form.ts'
+import type {Vocabulary, Wrong} from './form.ts'
 import {nearestNames} from './nearest-names.ts'
 import type {Choice} from './reading.ts'
 import {wordKey} from './texts.ts'
@@ -18,7 +18,7 @@ export function nearestFirst(text: string, words: readonly Word[]): Choice[] {
 }
 
 /** Words known by value, label and other names. Any other is asked about, and refused as `wrong` until then. */
-export function listedWords(name: string, words: readonly Word[], wrong?: (text: string) => Wrong): Words {
+export function listedWords(name: string, words: readonly Word[], wrong?: (text: string) => Wrong): Vocabulary {
   const known = new Map(
     words.flatMap(({value, label, also = []}) => [value, label, ...also].map((each) => [wordKey(each) || each, value])),
   )

@@ -4,14 +4,14 @@ const places = ['', 'สิบ', 'ร้อย', 'พัน', 'หมื่น',
 const million = 1_000_000
 
 /** A whole number in words; '' for zero. `after`: millions precede it. */
-function numberWords(value: number, after = false): string {
-  if (value >= million) return `${numberWords(Math.floor(value / million))}ล้าน${numberWords(value % million, true)}`
+function numberText(value: number, after = false): string {
+  if (value >= million) return `${numberText(Math.floor(value / million))}ล้าน${numberText(value % million, true)}`
   return [...String(value)]
-    .map((digit, at, all) => placeWords(Number(digit), all.length - 1 - at, after || value > 10))
+    .map((digit, at, all) => placeText(Number(digit), all.length - 1 - at, after || value > 10))
     .join('')
 }
 
-function placeWords(digit: number, place: number, follows: boolean): string {
+function placeText(digit: number, place: number, follows: boolean): string {
   if (digit === 0) return ''
   if (place === 0 && digit === 1 && follows) return 'เอ็ด'
   if (place === 1 && digit <= 2) return digit === 1 ? 'สิบ' : 'ยี่สิบ'
@@ -19,9 +19,9 @@ function placeWords(digit: number, place: number, follows: boolean): string {
 }
 
 /** An amount in satang in words. */
-export function bahtWords(satang: number): string {
+export function bahtText(satang: number): string {
   const baht = Math.floor(satang / 100)
   const rest = satang % 100
-  const whole = baht === 0 && rest > 0 ? '' : `${numberWords(baht) || 'ศูนย์'}บาท`
-  return rest === 0 ? `${whole}ถ้วน` : `${whole}${numberWords(rest)}สตางค์`
+  const whole = baht === 0 && rest > 0 ? '' : `${numberText(baht) || 'ศูนย์'}บาท`
+  return rest === 0 ? `${whole}ถ้วน` : `${whole}${numberText(rest)}สตางค์`
 }

@@ -1,4 +1,4 @@
-export {bahtWords} from './baht-words.ts'
+export {bahtText} from './baht-words.ts'
 export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
 export {cleanLines, cleanText, isClean, sameText} from './clean-text.ts'
 export {readClockTime} from './clock-time.ts'

@@ -99,8 +99,10 @@ export function mentionsOf(text: string, {name, address, phone, email, nationalI
   return signs.flatMap(({source, isCertain, isName}) =>
     [...text.matchAll(new RegExp(source, 'dgiu'))].flatMap((match) => {
       const [start, end] = match.indices?.[1] ?? [0, 0]
-      const words = text.slice(start, end)
-      return isName && !standsApart(text, match.index, match[0], words) ? [] : [{start, end, words, isCertain}]
+      const wording = text.slice(start, end)
+      return isName && !standsApart(text, match.index, match[0], wording)
+        ? []
+        : [{start, end, words: wording, isCertain}]
     }),
   )
 }
@@ -112,7 +114,7 @@ export function bareFirstNames(text: string, name: string): Mention[] {
   const matches = [...text.matchAll(new RegExp(literal(first), 'giu'))]
   const breaks = new Set([...segmenter.segment(matches.length > 0 ? text : '')].map(({index}) => index))
   return matches
-    .map(({0: words, index: start}) => ({start, end: start + words.length, words, isCertain: false}))
+    .map(({0: text, index: start}) => ({start, end: start + text.length, words: text, isCertain: false}))
     .filter(({start, end}) => breaks.has(start) && (breaks.has(end) || end === text.length))
 }
 

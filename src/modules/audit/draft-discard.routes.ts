@@ -1,6 +1,6 @@
 import {can, type Deps, type Translate, type Tx, transact} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {charterOf} from './charter/audit-charter.routes.ts'
 import {charterPath, chartersPath} from './charter/audit-charter.ts'
@@ -92,15 +92,15 @@ export function draftDiscardRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, kind: Kind, formState: FormState): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {name, list, back, version} = await kind.find(ctx, deps, formState, t)
-  const words = {
+  const labels = {
     title: t('audit.discard.title'),
     lead: t('audit.discard.lead', {name}),
     verb: t('audit.discard.submit'),
   }
   const place = {
-    ...words,
+    ...labels,
     above: [list, {label: name, href: back}],
     action: `${back}/removal`,
     back,

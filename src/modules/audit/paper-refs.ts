@@ -38,13 +38,13 @@ type Proposed = {name: string; back: string; above: Crumb[]; routes: readonly Ro
 
 /** The form: which way the paper goes, and a message to those who decide. */
 export function proposalForm({name, back, above, routes}: Proposed, formState: FormState, t: Translate) {
-  const words = {
+  const labels = {
     title: t('audit.propose.title', {name}),
     lead: t('audit.propose.lead'),
     verb: t('audit.propose.submit'),
   }
   return formPage(
-    {...words, above, action: `${back}/proposal`, back},
+    {...labels, above, action: `${back}/proposal`, back},
     [
       {
         name: 'route',

@@ -1,7 +1,7 @@
 // What every page of the audit unit reads from a request.
 import type {Ability, Deps, Translate} from '#core'
 import type {Day, Lang} from '#thai'
-import {type Ctx, wordsFor} from '#web'
+import {type Ctx, translatorFor} from '#web'
 
 export type PageReader = {ability: Ability; lang: Lang; today: Day; t: Translate}
 
@@ -9,5 +9,5 @@ export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,
   today: deps.clock.today(),
-  t: wordsFor(ctx),
+  t: translatorFor(ctx),
 })

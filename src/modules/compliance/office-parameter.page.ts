@@ -1,4 +1,4 @@
-import {inWords} from '#core/rules'
+import {inText} from '#core/rules'
 import {newId} from '#lib'
 import {refusedCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
@@ -39,8 +39,8 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, f
     rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
     name,
     href,
-    value: inWords(now, lang),
-    shipped: inWords(shipped, lang),
+    value: inText(now, lang),
+    shipped: inText(shipped, lang),
     own: saying !== undefined,
     since: saying?.from ?? null,
     until: saying?.to ?? null,
@@ -51,7 +51,7 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, f
     form: maySet ? formOf(setting, rows.at(-1)?.version ?? 0, now, saying !== undefined, formState, reading) : null,
     refused: refusedCallout(formState, t),
     items: rows.toReversed().map((row) => ({
-      value: row.value === null ? t('compliance.parameterPage.shippedAgain') : inWords(Number(row.value), lang),
+      value: row.value === null ? t('compliance.parameterPage.shippedAgain') : inText(Number(row.value), lang),
       stretch: stretchOf(row, reading),
       from: row.fromDay,
       to: row.toDay,

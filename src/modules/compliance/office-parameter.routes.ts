@@ -1,7 +1,7 @@
 import {can, type Deps, transact} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {notFound} from '#lib'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
@@ -53,6 +53,6 @@ async function submitParameter(ctx: Ctx, deps: Deps): Promise<Done> {
     await setParameter(tx, judged, setting, change)
     return location
   })
-  const label = parameterLabel(setting.name, wordsFor(ctx))
+  const label = parameterLabel(setting.name, translatorFor(ctx))
   return {location, said: {key: 'compliance.parameterPage.set', values: {label}}}
 }

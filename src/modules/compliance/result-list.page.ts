@@ -60,13 +60,13 @@ export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, u
 }
 
 /** The filter `breached` alone lets through breaches and what is missed, so it is called by both names. */
-function outcomeWords({outcome, missed}: Filter, t: Reading['t']): string | null {
+function outcomeText({outcome, missed}: Filter, t: Reading['t']): string | null {
   if (outcome === 'breached' && missed === undefined) return t('compliance.result.list.breachedOrMissed')
   return outcome ? t(`outcome.${outcomeName(outcome, missed === 'yes')}`) : null
 }
 
 function sentenceOf({catalogue, lang, t}: Reading, filter: Filter, total: number | null, unitName: string | null) {
-  const what = outcomeWords(filter, t) ?? t('compliance.result.list.every')
+  const what = outcomeText(filter, t) ?? t('compliance.result.list.every')
   const count =
     total === null
       ? t('compliance.result.list.moreThan', {count: mostCounted})
@@ -88,8 +88,8 @@ function sentenceOf({catalogue, lang, t}: Reading, filter: Filter, total: number
 
 function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
   const {catalogue, lang, t} = reading
-  const words: Partial<Record<keyof Filter, string>> = {
-    ...(filter.outcome ? {outcome: outcomeWords(filter, t) ?? ''} : {}),
+  const labels: Partial<Record<keyof Filter, string>> = {
+    ...(filter.outcome ? {outcome: outcomeText(filter, t) ?? ''} : {}),
     ...(filter.missed ? {missed: t(`compliance.missed.${filter.missed}`)} : {}),
     ...(filter.rule ? {rule: catalogue.rules.get(filter.rule)?.title[lang] ?? filter.rule} : {}),
     ...(filter.authority ? {authority: t(`compliance.authority.${filter.authority}`)} : {}),
@@ -99,7 +99,7 @@ function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
     ...(filter.unit ? {unit: unitName ?? t('compliance.result.list.unknownUnit')} : {}),
     ...(filter.subject ? {subject: catalogue.subjects.get(filter.subject)?.label[lang] ?? filter.subject} : {}),
   }
-  return Object.entries(words).map(([key, label]) => ({
+  return Object.entries(labels).map(([key, label]) => ({
     label,
     href: pathOf(paths.results, fieldsOf(filter, key as keyof Filter)),
   }))
@@ -119,7 +119,7 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
         select(
           'outcome',
           'compliance.outcome',
-          outcomes.map((value) => ({value, label: outcomeWords({outcome: value}, t) ?? ''})),
+          outcomes.map((value) => ({value, label: outcomeText({outcome: value}, t) ?? ''})),
         ),
         select(
           'missed',

@@ -3,7 +3,7 @@ import {
   type Evaluation,
   type Fact,
   factOf,
-  inWords,
+  inText,
   isUnsure,
   leavesOf,
   type Reason,
@@ -92,7 +92,7 @@ function reasonOf(rule: Rule, reason: Reason, part: Part, {lang, t}: Reading) {
 }
 
 const isOf = ({actual, holds}: Reason, fact: Fact | undefined, {lang, t}: Pick<Reading, 'lang' | 't'>): string =>
-  actual === null && holds === null ? t('compliance.result.notRecorded') : inWords(actual, lang, fact)
+  actual === null && holds === null ? t('compliance.result.notRecorded') : inText(actual, lang, fact)
 
 export const citationOf = ({citation}: Rule, {t}: Pick<Reading, 't'>) => ({
   instrument: citation.instrument,
@@ -126,9 +126,9 @@ export function numberOf(
   return {
     name,
     label: parameterLabel(name, t),
-    value: inWords(value, lang),
+    value: inText(value, lang),
     own,
-    shipped: inWords(shipped, lang),
+    shipped: inText(shipped, lang),
     setting: version.settings.includes(name),
     href: paths.parameter(rule.id, name),
   }

@@ -123,14 +123,14 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
     versions: rule.versions.toReversed().map((version) => versionOf(rule, version, numbers, today, reading)),
     cases: rule.cases.map((each) => {
       const failure = failed.get(each.name)
-      const expectedWords = t(`outcome.${outcomeName(each.expect, each.missed ?? isMissedCase(rule, each))}`)
+      const expectedText = t(`outcome.${outcomeName(each.expect, each.missed ?? isMissedCase(rule, each))}`)
       return {
         name: each.name,
         asOf: each.asOf,
         expected: each.expect,
         holds: failure === undefined,
-        actual: failure ? actualOf(failure.actual, reading) : expectedWords,
-        expectedWords,
+        actual: failure ? actualOf(failure.actual, reading) : expectedText,
+        expectedWords: expectedText,
       }
     }),
     casesSentence: t(cases.failed.length > 0 ? 'compliance.rule.casesFail' : 'compliance.rule.casesHold', {

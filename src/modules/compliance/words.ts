@@ -5,7 +5,7 @@ import {
   type Fact,
   factOf,
   hole,
-  inWords,
+  inText,
   isParameter,
   isReference,
   type Known,
@@ -21,9 +21,9 @@ import type {Lang} from '#thai'
 export type Wording = {rule: Rule; parameters: Parameters; lang: Lang}
 
 /** A condition for a template: a sentence, or an introduction (all of, any of) to several others. */
-export type ConditionWords = {text: string | null; lead: string | null; of: ConditionWords[]}
+export type ConditionText = {text: string | null; lead: string | null; of: ConditionText[]}
 
-export function conditionInWords(condition: Condition, wording: Wording): ConditionWords {
+export function conditionInWords(condition: Condition, wording: Wording): ConditionText {
   const t = translator(wording.lang)
   if ('all' in condition || 'any' in condition) {
     const [kind, of] = 'all' in condition ? (['all', condition.all] as const) : (['any', condition.any] as const)
@@ -39,7 +39,7 @@ export function conditionInWords(condition: Condition, wording: Wording): Condit
 
 /** What a comparison demanded of a fact. */
 export const reasonDemand = ({operator, expected}: Reason, fact: Fact | undefined, lang: Lang): string =>
-  demandInWords(operator, inWords(expected, lang, fact), expected, translator(lang))
+  demandInWords(operator, inText(expected, lang, fact), expected, translator(lang))
 
 /** Operators that say everything by themselves when they are to be true. */
 const plain = new Set(['known', 'validNationalId'])
@@ -53,7 +53,7 @@ function demandInWords(operator: string, expected: string, value: Operand | Know
 
 function operandInWords(operand: Operand, wording: Wording, fact: Fact | undefined): string {
   if (isReference(operand)) return referenceInWords(operand, wording)
-  return isParameter(operand) ? numberInWords(operand.parameter, wording) : inWords(operand, wording.lang, fact)
+  return isParameter(operand) ? numberInWords(operand.parameter, wording) : inText(operand, wording.lang, fact)
 }
 
 /** The name of a fact, or for a computed value what it is computed from. */
@@ -97,7 +97,7 @@ function argumentInWords(argument: Argument, wording: Wording): string {
   return referenceInWords({fact: argument}, wording)
 }
 
-const numberInWords = (name: string, {parameters, lang}: Wording): string => inWords(parameters[name] ?? null, lang)
+const numberInWords = (name: string, {parameters, lang}: Wording): string => inText(parameters[name] ?? null, lang)
 
 /** The name of a number of the law. */
 export const parameterLabel = (name: string, t: Translate): string => t(`compliance.parameter.${name}`)

@@ -135,16 +135,16 @@ function breachesOf(reading: Reading, day: Day, counts: readonly YearCount[], ro
   })
 }
 
-type Words = {title: string; none: string; when(row: YearRow): string | null}
+type YearLabels = {title: string; none: string; when(row: YearRow): string | null}
 
 /** A card with lines: those shown, their total, and the text when there are none. */
-function linesOf(reading: Reading, id: 'begun' | 'mended' | 'breaches', {counts, rows}: Changes, words: Words) {
+function linesOf(reading: Reading, id: 'begun' | 'mended' | 'breaches', {counts, rows}: Changes, labels: YearLabels) {
   const {catalogue, lang, t} = reading
   const lines = rows.flatMap((row) => {
     const rule = catalogue.rules.get(row.ruleId)
     if (!rule) return []
     const {label, on, became, resultId} = row
-    const note = [rule.title[lang], words.when(row), doubtOf(rule, t)].filter((part) => part !== null).join(' · ')
+    const note = [rule.title[lang], labels.when(row), doubtOf(rule, t)].filter((part) => part !== null).join(' · ')
     const href = resultId === null ? null : paths.result(resultId)
     return {label, href, rule: {id: rule.id, title: rule.title[lang]}, on, became, note}
   })
@@ -152,8 +152,8 @@ function linesOf(reading: Reading, id: 'begun' | 'mended' | 'breaches', {counts,
   const more = count - lines.length
   return {
     id,
-    title: words.title,
-    none: words.none,
+    title: labels.title,
+    none: labels.none,
     tone: id === 'mended' ? 'good' : 'danger',
     icon: id === 'mended' ? 'circle-check' : 'alert-triangle',
     count,

@@ -3,7 +3,7 @@
 import type {Deps, Translate} from '#core'
 import {decisionPath, decisionsOf, lastWords, stateBadge} from '#services/approvals'
 import {timelineFor} from '#services/history'
-import {type Ctx, panelsOf, show, wordsFor} from '#web'
+import {type Ctx, panelsOf, show, translatorFor} from '#web'
 import {firstCrumb} from './step.ts'
 import type {AssessmentTable, PlanTable, ReportTable, ReviewTable} from './tables.ts'
 
@@ -92,7 +92,7 @@ export async function showRecord(
   record: {id: string; version: number},
   view: View,
 ) {
-  const [{caller, lang}, t, {id, version}] = [ctx.state, wordsFor(ctx), record]
+  const [{caller, lang}, t, {id, version}] = [ctx.state, translatorFor(ctx), record]
   const [panels, history, {papers, cameBack}] = await Promise.all([
     panelsOf(deps, caller, {subject, id}, lang),
     timelineFor(deps, caller, subject, id, lang, 8),

@@ -30,7 +30,7 @@ export const stacked = (...texts: (string | null | undefined)[]): string => text
 export const table = (head: string[], rows: (string | null)[][]): PaperBlock => ({
   kind: 'table',
   head: head.map(cell),
-  rows: rows.map((row) => row.map((words) => cell(words || '-'))),
+  rows: rows.map((row) => row.map((text) => cell(text || '-'))),
 })
 
 export function sheetOf(title: string, back: string, leaves: Leaf[], {signature, on, post, isUp}: Signing): Drawn {

@@ -26,7 +26,7 @@ import {
   optionsOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {controlPath, routesTo} from './control.ts'
 
@@ -60,12 +60,12 @@ export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, for
   formRoute(router, {
     path,
     async show(ctx, formState) {
-      const t = wordsFor(ctx)
-      const {record, fields = [], values, version, words} = await form(await find(ctx), t, ctx)
+      const t = translatorFor(ctx)
+      const {record, fields = [], values, version, words: labels} = await form(await find(ctx), t, ctx)
       const place = {
         title: t(key('title')),
         above: [firstCrumb(t), ...(record ? [record] : [])],
-        lead: t(key('lead'), words),
+        lead: t(key('lead'), labels),
         verb: t(key('verb')),
         action: ctx.path,
         back: record?.href ?? controlPath,
@@ -107,8 +107,8 @@ export const field = fieldsIn('control')
 export const passage = (name: string, more: Parameters<typeof field>[2] = {}) =>
   field(name, 'textarea', {max: 2000, rows: 3, ...more})
 
-export const radios = (name: string, values: readonly string[], t: Translate, words = `control.${name}`) =>
-  field(name, 'radios', {options: optionsOf(values, words, t)})
+export const radios = (name: string, values: readonly string[], t: Translate, text = `control.${name}`) =>
+  field(name, 'radios', {options: optionsOf(values, text, t)})
 
 /** The columns of a row as a form shows them. */
 export const valuesOf = (row: object): FormValues =>

@@ -48,7 +48,7 @@ export const duties = entity('duty', {
   untold: ['listHash', 'more'],
   page: {
     label: 'duty.one',
-    words: 'duty',
+    messages: 'duty',
     href: dutyPath,
     abilities({allow, provinces, actor}) {
       for (const subject of [dutySubject, itemSubject] as const) {
@@ -67,7 +67,7 @@ export const items = entity('dutyItem', {
   name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),
   lists: ['demands', 'met'],
   untold: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId', 'doneBy', 'recordOn'],
-  page: {label: 'dutyItem.one', words: 'dutyItem', href: itemPath},
+  page: {label: 'dutyItem.one', messages: 'dutyItem', href: itemPath},
 })
 
 export const evidence = withEvents('dutyEvidence', {

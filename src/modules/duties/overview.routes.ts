@@ -2,7 +2,7 @@
 import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatDay} from '#thai'
-import {type Ctx, listPage, type Routes, show, wordsFor} from '#web'
+import {type Ctx, listPage, type Routes, show, translatorFor} from '#web'
 import {duties, dutyName, provinceFor} from './duty.store.ts'
 import {dutiesPath, dutyKinds, dutyPath, dutySubject, itemPath} from './duty.ts'
 import {lagging, standingOfYear} from './item/standing.store.ts'
@@ -15,7 +15,7 @@ export function overviewRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t, {db}, today] = [ctx.state.caller, wordsFor(ctx), deps, deps.clock.today()]
+  const [{ability}, t, {db}, today] = [ctx.state.caller, translatorFor(ctx), deps, deps.clock.today()]
   const unitId = await provinceFor(db, ability)
   if (!unitId) throw notFound()
   const year = askedYear(ctx, today)
@@ -49,7 +49,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showLate(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), deps.clock.today()]
+  const [{caller, lang}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
   if (!canSome(caller.ability, 'read', dutySubject)) throw notFound()
   const found = await lagging(deps.db, caller.ability, 'read', today)
   const all = [...found.filter((item) => isLate(item, today)), ...found.filter((item) => !isLate(item, today))]

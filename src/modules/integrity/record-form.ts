@@ -22,7 +22,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {problemAt} from '#web/fields'
 
@@ -86,18 +86,18 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
 ): void {
   const backOf = (row: R, t: Translate) => of.above(row, t).at(-1)?.href ?? ''
   for (const [name, form] of Object.entries(of.forms)) {
-    const words = `${of.words}.form.${name}`
+    const keyPrefix = `${of.words}.form.${name}`
     formRoute(router, {
       path: `${of.address(':id')}/${name}`,
       async show(ctx, formState) {
-        const [row, t] = [await rowAsked(of, ctx, deps), wordsFor(ctx)]
+        const [row, t] = [await rowAsked(of, ctx, deps), translatorFor(ctx)]
         if (!can(ctx.state.caller.ability, form.action, of.subject, row)) throw forbidden()
         if (formState.values === null && !form.isOpen(row)) throw conflict('gift.problem.movedOn')
         const place = {
-          title: t(`${words}.title`),
+          title: t(`${keyPrefix}.title`),
           above: of.above(row, t),
-          lead: `${of.about(row, t)} · ${t(`${words}.lead`)}`,
-          verb: t(`${words}.verb`),
+          lead: `${of.about(row, t)} · ${t(`${keyPrefix}.lead`)}`,
+          verb: t(`${keyPrefix}.verb`),
           action: `${of.address(row.id)}/${name}`,
           back: backOf(row, t),
           version: row.version,
@@ -117,9 +117,9 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
           const row = await of.rows.held(tx, String(ctx.params.id), form.action, versionSent(ctx.state))
           if (!form.isOpen(row)) throw conflict('gift.problem.movedOn')
           await form.act(tx, row, ctx.state, deps)
-          return backOf(row, wordsFor(ctx))
+          return backOf(row, translatorFor(ctx))
         })
-        return {location, said: {key: `${words}.said`}}
+        return {location, said: {key: `${keyPrefix}.said`}}
       },
     })
   }
@@ -135,7 +135,7 @@ export function dayProblems(field: string, day: Day | null | undefined, today: D
 }
 
 /** For the partial `facts`; what has no value is left out. */
-export const factsOf = (words: string, values: Record<string, string | null>, t: Translate) =>
+export const factsOf = (keyPrefix: string, values: Record<string, string | null>, t: Translate) =>
   Object.entries(values).flatMap(([name, value]) =>
-    value ? [{label: t(`${words}.field.${name}`), value, href: null, note: null}] : [],
+    value ? [{label: t(`${keyPrefix}.field.${name}`), value, href: null, note: null}] : [],
   )

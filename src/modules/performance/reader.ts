@@ -1,6 +1,6 @@
 import type {Ability, Actor, Deps, Translate} from '#core'
 import type {Day, Lang} from '#thai'
-import {type Ctx, wordsFor} from '#web'
+import {type Ctx, translatorFor} from '#web'
 
 /** The person a page is made for. */
 export type PageReader = {actor: Actor; ability: Ability; lang: Lang; today: Day; t: Translate}
@@ -10,5 +10,5 @@ export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,
   today: deps.clock.today(),
-  t: wordsFor(ctx),
+  t: translatorFor(ctx),
 })

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {activityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
 import {type CardFor, privacyPath} from './privacy.ts'
@@ -11,7 +11,7 @@ const cards: CardFor[] = [breachCard, requestCard, activityCard, retentionCard]
 export function overviewRoutes(router: Routes, deps: Deps): void {
   router.get(privacyPath, async (asked) => {
     const ctx = asked as Ctx
-    const title = wordsFor(ctx)('privacy.title')
+    const title = translatorFor(ctx)('privacy.title')
     const found = await Promise.all(cards.map((card) => card(deps, ctx.state.caller, ctx.state.lang)))
     const crumbs = [{label: title, href: null}]
     show(ctx, deps, 'privacy/overview', {title, crumbs, cards: found.filter((card) => card !== null)})

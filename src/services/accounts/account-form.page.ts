@@ -1,7 +1,7 @@
 import {type Deps, langs, type Translate} from '#core'
 import {newId} from '#lib'
 import {cleanText} from '#thai'
-import {type Ctx, type FieldDefinition, type FormState, formModel, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formModel, translatorFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import type {Account} from './account.store.ts'
 import {refusedNotice} from './form-page.ts'
@@ -17,7 +17,7 @@ const nameField: FieldDefinition = {
 
 /** `GET /accounts/new`; `?official=` names an official the account is for. */
 export async function newAccountPage(ctx: Ctx, deps: Deps, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const asked = formState.values ? formState.values.officialId : ctx.query.official
   const person = typeof asked === 'string' && asked !== '' ? await personById(deps.db, asked) : null
   const fields: FieldDefinition[] = [
@@ -57,7 +57,7 @@ const accountCrumbs = ({id, name}: Account, title: string, t: Translate) => [
 
 /** `GET /accounts/:id/edit`. After a conflict it shows the other person's version of the name beside what was typed. */
 export function renamePage(ctx: Ctx, account: Account, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const title = t('identity.account.rename')
   return {
     title,
@@ -77,7 +77,7 @@ export function renamePage(ctx: Ctx, account: Account, formState: FormState) {
 
 /** `GET /accounts/:id/person?q=`: officials found by name, to tie the account to one of them. */
 export async function personPage(ctx: Ctx, deps: Deps, account: Account, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const title = t('identity.account.tie')
   const q = typeof ctx.query.q === 'string' ? cleanText(ctx.query.q).slice(0, 100) : ''
   const tied = account.officialId === null ? null : await personById(deps.db, account.officialId)
@@ -109,7 +109,7 @@ export async function personPage(ctx: Ctx, deps: Deps, account: Account, formSta
 
 /** `GET /accounts/:id/closure`: what closing the account means, and the field for the reason. */
 export function closurePage(ctx: Ctx, account: Account, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const title = t('identity.account.close')
   const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
   return {

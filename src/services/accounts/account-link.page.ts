@@ -1,13 +1,13 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, wordsFor} from '#web'
+import {type Ctx, translatorFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
 import type {MadeLink} from './account-link.actions.ts'
 
 /** The page that shows a new link, once. The address is the one under which people reach this installation. */
 export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string; made: MadeLink}) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const account = await visibleAccount(deps.db, ctx.state.caller.ability, id)
   if (!account) throw notFound()
   const {token, expiresAt, waits} = made

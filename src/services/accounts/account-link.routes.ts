@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, type Done, type FormState, formModel, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FormState, formModel, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {tokenPattern} from './account-link.ts'
 import {inLanguage, passwordFields, refusedNotice, sent} from './form-page.ts'
@@ -44,7 +44,7 @@ function linkPage(
   {accountName, name, expiresAt}: Awaited<ReturnType<typeof usableLink>>,
   formState: FormState,
 ) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   return {
     title: t('identity.link.title'),
     crumbs: [],

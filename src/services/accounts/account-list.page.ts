@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, roles, type Translate} from '#core'
-import {type Ctx, formModel, wordsFor} from '#web'
+import {type Ctx, formModel, translatorFor} from '#web'
 import {stateOf} from './account.page.ts'
 import {countAccounts, listAccounts} from './account.store.ts'
 import {type AccountSearch, accountStates} from './account.ts'
@@ -17,7 +17,7 @@ function address(search: Partial<AccountSearch>): string {
 
 /** `GET /accounts`: accounts in the order of their names, with the roles they hold today. */
 export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {db, clock} = deps
   const {ability} = ctx.state.caller
   const day = clock.today()

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {newId} from '#lib'
-import {type Ctx, confirmButton, formModel, wordsFor} from '#web'
+import {type Ctx, confirmButton, formModel, translatorFor} from '#web'
 import {type Account, accountNames} from './account.store.ts'
 import {openLinksOf} from './account-link.store.ts'
 import {type LinkState, linkState} from './account-link.ts'
@@ -21,7 +21,7 @@ export const stateOf = ({closedAt, lastSignInAt}: Pick<Account, 'closedAt' | 'la
 
 /** `GET /accounts/:id`: its owner, roles, open links and history. */
 export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {db, clock} = deps
   const {ability} = ctx.state.caller
   const {id, name, officialId} = account

@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {newId, notFound} from '#lib'
-import {type Ctx, type FieldDefinition, type FormState, formModel, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formModel, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {linksToConfirm} from './account-link.store.ts'
 import {linkState} from './account-link.ts'
@@ -16,7 +16,7 @@ import type {AccountLinkTable} from './tables.ts'
 export async function confirmationsPage(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {ability} = ctx.state.caller
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const grants = await grantRows(deps, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
   const links = await linksToConfirm(db, ability, clock.now())
   const resets = await resetsToConfirm(db, ability, clock.now())
@@ -64,7 +64,7 @@ export async function confirmationsPage(ctx: Ctx, deps: Deps) {
 
 /** `GET /accounts/links/:id`: whose password is to be set anew, and who made the link. */
 export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const account = await accountById(deps.db, link.accountId)
   if (!account) throw notFound()
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
@@ -104,7 +104,7 @@ export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
 
 /** The form for refusing a new password, with its reason. */
 export function linkReasonPage(ctx: Ctx, link: AccountLinkTable, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const title = t('identity.link.refusal.title')
   const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
   return {

@@ -1,6 +1,6 @@
 // The history of accounts and roles in words, newest first.
 import {historyOf, type Reader, translator} from '#core'
-import {eventWords} from '#services/history'
+import {eventText} from '#services/history'
 import type {Lang} from '#thai'
 
 const mostShown = 50
@@ -25,7 +25,7 @@ export async function recordHistory(db: Reader, records: [subject: string, id: s
       const verb = event.type.split('.').at(-1) ?? ''
       const {after, before, reason} = event.payload ?? {}
       return {
-        what: eventWords(event.type, t),
+        what: eventText(event.type, t),
         who: event.actor,
         actingFor: event.actingFor,
         at: event.at,

@@ -13,7 +13,7 @@ import {
   type Routes,
   type SignedIn,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {chooseLanguage} from './account.actions.ts'
@@ -55,7 +55,7 @@ async function ownAccount(ctx: Ctx, deps: Deps) {
 }
 
 async function ownPage(ctx: Ctx, deps: Deps) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const account = await ownAccount(ctx, deps)
   const {ability} = ctx.state.caller
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
@@ -115,7 +115,7 @@ async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function passwordPage(ctx: Ctx, deps: Deps, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {accountName} = await ownAccount(ctx, deps)
   const old = {
     name: 'oldPassword',

@@ -1,7 +1,7 @@
 import type {Deps, Role} from '#core'
 import {newId} from '#lib'
 import {formatDay} from '#thai'
-import {type Ctx, type FieldDefinition, type FormState, formModel, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formModel, translatorFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import type {Account} from './account.store.ts'
 import {refusedNotice} from './form-page.ts'
@@ -14,7 +14,7 @@ import type {RoleGrantTable} from './tables.ts'
 /** `GET /accounts/:id/grants/new`: which role, where, how long, and why. */
 export async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, formState: FormState) {
   const {lang} = ctx.state
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const title = t('identity.grant.new')
   const units = await openUnits(deps.db, deps.clock.today())
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
@@ -71,7 +71,7 @@ export async function reasonPage(
   verb: 'refusal' | 'revocation',
   formState: FormState,
 ) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const [row] = await grantRows(deps, ctx.state.caller.ability, [grant], ctx.state.lang)
   const title = t(`identity.grant.${verb}.title`)
   const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}

@@ -1,7 +1,7 @@
 import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import {newId, notFound} from '#lib'
 import {formatDay, formatInstant, type Lang} from '#thai'
-import {type Ctx, formModel, wordsFor} from '#web'
+import {type Ctx, formModel, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {recordHistory} from './history.ts'
 import {personById, unitNames} from './person.store.ts'
@@ -79,7 +79,7 @@ export const nameOf = (names: Map<string, string>, id: string | null, t: (key: s
 /** `GET /accounts/grants/:id`: the grant, who is responsible for it, and what the reader may decide about it. */
 export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
   const {ability} = ctx.state.caller
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const [row] = await grantRows(deps, ability, [grant], ctx.state.lang)
   const account = await accountById(deps.db, grant.accountId)
   if (!row || !account) throw notFound()
@@ -137,7 +137,7 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
 
 /** The link back to where this reader came from: the account, his own account, or the list of confirmations. */
 function crumbOf(ctx: Ctx, {id, name}: {id: string; name: string}, mayOpen: boolean) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   if (mayOpen) return {label: name, href: `/accounts/${id}`}
   if (id === ctx.state.account?.id) return {label: t('layout.account'), href: '/account'}
   return {label: t('identity.confirmation.many'), href: '/accounts/confirmations'}

@@ -9,8 +9,8 @@ import {
   formModel,
   type Routes,
   show,
+  translatorFor,
   wantsJson,
-  wordsFor,
 } from '#web'
 import {deviceOf} from './device.ts'
 import {ownerOf} from './own-account.routes.ts'
@@ -50,7 +50,7 @@ function leave(ctx: Ctx, deps: Deps, said: Message): Done | null {
 }
 
 async function sessionsPage(ctx: Ctx, deps: Deps) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {id, sessionId} = ownerOf(ctx)
   const [now, today] = [deps.clock.now(), deps.clock.today()]
   const sessions = await sessionsOf(deps.db, id, {now, today})

@@ -10,8 +10,8 @@ import {
   type Routes,
   type State,
   show,
+  translatorFor,
   wantsJson,
-  wordsFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {anyAccount} from './account.store.ts'
@@ -72,7 +72,7 @@ async function submitSetup(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 function setupPage(ctx: Ctx, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const form = formModel(
     {
       fields: [

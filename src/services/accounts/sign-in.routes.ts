@@ -11,7 +11,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {demoPeople} from './demo.routes.ts'
@@ -71,11 +71,11 @@ export const signInFields: FieldDefinition[] = [
 /** Somebody who was working is told why he has to sign in again. */
 function whyAsked(ctx: Ctx) {
   const why = ctx.query.unsaved ? 'unsaved' : browserOf(ctx).sessionToken && 'ended'
-  return why ? refusedNotice({refused: {key: `identity.signIn.${why}`}}, wordsFor(ctx)) : null
+  return why ? refusedNotice({refused: {key: `identity.signIn.${why}`}}, translatorFor(ctx)) : null
 }
 
 async function signInPage(ctx: Ctx, deps: Deps, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const accountName = formState.values?.accountName ?? ''
   const form = formModel({fields: signInFields, submission: null}, {accountName}, formState.problems, t)
   const to = localPath(formState.values ? formState.values.to : ctx.query.to)

@@ -1,4 +1,4 @@
-import {actorWords, can, type Deps, type Translate, transact} from '#core'
+import {actorText, can, type Deps, type Translate, transact} from '#core'
 import {notFound} from '#lib'
 import {accountNames, freshVisitOf, ownerOf, proofFor, visitOf} from '#services/accounts'
 import {type Day, formatDay} from '#thai'
@@ -13,7 +13,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {curlExample, powerQueryExample} from './examples.ts'
@@ -67,7 +67,7 @@ function examplesFor(ctx: Ctx, {config}: Deps) {
 
 /** The reader's own tokens; with `accountId` null everybody's, for the administrator. */
 async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promise<void> {
-  const [{ability}, t, today, own] = [ctx.state.caller, wordsFor(ctx), deps.clock.today(), accountId !== null]
+  const [{ability}, t, today, own] = [ctx.state.caller, translatorFor(ctx), deps.clock.today(), accountId !== null]
   if (!own && !can(ability, 'oversee', 'Token', {})) throw notFound()
   const rows = await listedTokens(deps.db, ability, accountId, today)
   const owners = await accountNames(deps.db, own ? [] : rows.map((row) => row.accountId))
@@ -87,7 +87,7 @@ async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promi
 }
 
 const unknownOf = ({id, name, recordedAt: at, recordedByName}: TokenTable, t: Translate) => ({
-  text: t('token.unknown.text', {name, at, who: actorWords(recordedByName, null, t)}),
+  text: t('token.unknown.text', {name, at, who: actorText(recordedByName, null, t)}),
   action: `${tokensPath}/${id}/acknowledgement`,
 })
 
@@ -109,7 +109,7 @@ function itemOf(row: TokenTable, today: Day, t: Translate) {
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit, formPath))
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const options = (name: string, values: readonly string[]) =>
     values.map((value) => ({value, label: t(`token.${name}.${value}`)}))
   const fields: FieldDefinition[] = [
@@ -133,7 +133,7 @@ async function submit(ctx: Ctx, deps: Deps): Promise<null> {
     Object.assign(made, await makeToken(tx, deps, ownerOf(ctx).id, input))
     return tokensPath
   })
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const title = t('token.made', {name: input.name})
   const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensPath}
   show(

@@ -71,7 +71,7 @@ export const tokens = entity('apiToken', {
   untold: ['tokenHash', 'knownAt', 'endedAt'],
   page: {
     label: 'token.one',
-    words: 'token',
+    messages: 'token',
     table: 'api_token',
     abilities({actor, allow, forbid, has}) {
       if (actor.kind !== 'account') return

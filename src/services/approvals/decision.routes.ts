@@ -13,7 +13,7 @@ import {
   panelsOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {noteReading, recallPaper, recordOnPaper, sign} from './decision.actions.ts'
@@ -72,14 +72,14 @@ async function paperOf(ctx: Ctx, deps: Deps): Promise<Known> {
 }
 
 async function besidePaper(ctx: Ctx, deps: Deps, kind: PaperKind, id: string): Promise<Panel[]> {
-  const text = await kind.doubt?.(deps.db, id, wordsFor(ctx))
+  const text = await kind.doubt?.(deps.db, id, translatorFor(ctx))
   const panels = await panelsOf(deps, ctx.state.caller, {subject: kind.subject, id}, ctx.state.lang)
   return text ? [{view: 'partials/callout', model: {tone: 'info', title: null, text, items: []}}, ...panels] : panels
 }
 
 async function showPaper(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {caller, lang} = ctx.state
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const decision = await paperOf(ctx, deps)
   const steps = await stepsOf(deps.db, decision.id)
   const step = currentStep(steps)
@@ -118,7 +118,7 @@ async function showPaper(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
 
 async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
   if (!readable || !wentOut(state)) return []
-  return (await paperKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, wordsFor(ctx)) ?? []
+  return (await paperKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
 }
 
 async function signOne(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -136,7 +136,7 @@ async function showPaperForm(ctx: Ctx, deps: Deps, formState: FormState): Promis
   const step = currentStep(steps)
   if (!step || !can(ctx.state.caller.ability, 'record', 'DecisionStep', step)) return noMore(ctx, deps, formState)
   const able = await entitledSince(deps, deps.db, step, deps.clock.today())
-  const page = paperForm({decision, step, steps, able}, formState, wordsFor(ctx))
+  const page = paperForm({decision, step, steps, able}, formState, translatorFor(ctx))
   show(ctx, deps, 'form', page, formState.status)
 }
 
@@ -176,7 +176,7 @@ async function showRecall(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   const decision = await paperOf(ctx, deps)
   if (decision.state !== 'open' || !can(ctx.state.caller.ability, 'recall', 'Decision', decision))
     return noMore(ctx, deps, formState)
-  show(ctx, deps, 'form', recallForm(decision, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', recallForm(decision, formState, translatorFor(ctx)), formState.status)
 }
 
 async function takeBack(ctx: Ctx, deps: Deps): Promise<Done> {

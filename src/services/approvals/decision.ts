@@ -46,13 +46,13 @@ export type Signature = z.output<typeof newSignature>
 
 /** Problems of a signature at this step that the schema cannot find. */
 export function signatureProblems(
-  {outcome, words, returnTo}: Signature,
+  {outcome, words: text, returnTo}: Signature,
   step: Pick<DecisionStepTable, 'kind' | 'place'>,
 ): Problem[] {
   const problems: Problem[] = []
   if (!outcomesOf(step.kind).some((each) => each === outcome))
     problems.push({field: 'outcome', message: {key: 'form.choiceUnknown'}})
-  if (withReasons.includes(outcome) && words === null)
+  if (withReasons.includes(outcome) && text === null)
     problems.push({field: 'words', message: {key: 'decision.problem.reason'}})
   const place = Number(returnTo)
   if (outcome === 'return' && (returnTo === null || !Number.isInteger(place) || place < 0 || place >= step.place))

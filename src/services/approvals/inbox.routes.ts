@@ -1,7 +1,7 @@
 // The lists of papers, and signing several of them at once.
 import {canSome, type Deps, transact} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Done, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {sign} from './decision.actions.ts'
 import {hasRead, knownDecision, stepsOf} from './decision.store.ts'
@@ -28,7 +28,7 @@ async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
   const asked = askedIn[name]
   const counted = asked ? Number((await countWaiting(deps.db, caller.ability, asked)).count) : null
   const kinds = await paperKinds(deps.modules)
-  const model = inboxPage({name, rows, read, kinds, after, counted}, caller, wordsFor(ctx))
+  const model = inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
   show(ctx, deps, 'approvals/paper/index', model)
 }
 

@@ -22,9 +22,9 @@ function page(
     {label: t('decision.nav'), href: decisionsPath},
     {label: decision.title, href: back},
   ]
-  const words = {title: t(`${key}.title`), lead: t(`${key}.lead`), verb: t(`${key}.submit`)}
+  const labels = {title: t(`${key}.title`), lead: t(`${key}.lead`), verb: t(`${key}.submit`)}
   return formPage(
-    {...words, above, action: `${back}/${action}`, back, version: decision.version},
+    {...labels, above, action: `${back}/${action}`, back, version: decision.version},
     fields,
     formState,
     t,

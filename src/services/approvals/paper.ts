@@ -111,7 +111,7 @@ export type PaperKind = {
 }
 
 export const heading = (text: string): PaperBlock => ({kind: 'heading', text})
-export const text = (words: string): PaperBlock => ({kind: 'text', text: words})
+export const text = (text: string): PaperBlock => ({kind: 'text', text})
 
 /** A text of several lines as one block per line; none for an empty text. */
 export const lines = (typed: string | null): PaperBlock[] =>

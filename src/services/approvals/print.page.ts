@@ -7,7 +7,7 @@ import {type PaperDocument, shownDocument} from './paper.ts'
 import {type Names, postOf} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-const outcomeWords = {
+const outcomeLabels = {
   agree: 'เห็นชอบ',
   disagree: 'ไม่เห็นชอบ',
   sign: 'ลงนาม',
@@ -76,7 +76,7 @@ function slipOf(step: DecisionStepTable, names: Names) {
   return {
     post: postOf(step.office, names),
     choices: signed ? [] : choices[step.kind],
-    outcome: step.outcome ? outcomeWords[step.outcome] : null,
+    outcome: step.outcome ? outcomeLabels[step.outcome] : null,
     words: step.words,
     lines:
       signed && step.signature

@@ -30,7 +30,7 @@ const endings: Partial<Record<Outcome, Ending>> = {
  */
 export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, input: Signature, pen: Pen) {
   const kind = await paperKind(deps.modules, decision.matter)
-  const {outcome, words} = input
+  const {outcome, words: text} = input
   if (outcome !== 'return') await assertUnchanged(tx, deps, decision)
   const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
   const {signer, signedOn, onPaper} = pen
@@ -40,7 +40,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
   await updateStep(tx.db, step.id, {
     state: 'done',
     outcome,
-    words,
+    words: text,
     returnedTo,
     signedBy: signer.accountId,
     signedByName: signer.name,
@@ -56,7 +56,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
     ...told(onPaper ? 'signed-on-paper' : 'signed', decision),
     ...(signer.capacity === 'holder' ? {} : {actingFor: postOf(step.office, names)}),
     after: {office: step.office, outcome, signedBy: signer.name, capacity: signer.capacity, signedOn},
-    ...(words === null ? {} : {reason: words}),
+    ...(text === null ? {} : {reason: text}),
   })
   const all = outcome === 'sign' && comingUp(steps).length === 0
   const ended = returnedTo === 0 ? ('returned' as const) : all ? ('approved' as const) : endings[outcome]
@@ -69,7 +69,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
     return
   }
   const office = ended === 'returned' ? null : step.office
-  const how = {decisionId: decision.id, state: ended, on: signedOn, office, words, signature}
+  const how = {decisionId: decision.id, state: ended, on: signedOn, office, words: text, signature}
   await kind.ended(tx, decision.subjectId, how, deps)
   if (kind.printed && wentOut(ended)) await keepIssued(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
   await close(tx, decision, ended, signedOn)

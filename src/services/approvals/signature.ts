@@ -16,7 +16,7 @@ export function postOf(post: Office, {office, unit, unitHead}: Names): string {
   return post === 'head-of-office' ? `หัวหน้า${office}` : (unitHead ?? `หัวหน้า${unit}`)
 }
 
-const words: Record<Exclude<Capacity, 'holder'>, string> = {
+const labels: Record<Exclude<Capacity, 'holder'>, string> = {
   delegated: 'ปฏิบัติราชการแทน',
   'acting-for': 'รักษาราชการแทน',
   'acting-in': 'รักษาการในตำแหน่ง',
@@ -33,5 +33,5 @@ export function signatureLines(
 ): string[] {
   const own = `(${name})`
   if (!mandate) return [own, postOf(post, names)]
-  return [own, `${mandate.position} ${words[mandate.kind]}`, postOf(post, names)]
+  return [own, `${mandate.position} ${labels[mandate.kind]}`, postOf(post, names)]
 }

@@ -2,7 +2,7 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {anyAccount, inLanguage, refusedNotice} from '#services/accounts'
-import {type Ctx, type FormState, formModel, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FormState, formModel, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 
 const path = '/setup/restore'
@@ -27,7 +27,7 @@ export function restoreRoutes(router: Routes, deps: Deps): void {
 
 function restorePage(ctx: Ctx, formState: FormState) {
   const {values, problems, status} = formState
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const fields = [
     {
       name: 'code',

@@ -3,7 +3,7 @@ import {can, type Deps, transact, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {hasMail} from '#services/mail'
-import {actionRoute, type Ctx, callerOf, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type Routes, show, translatorFor} from '#web'
 import {choice, readForm} from '#web/fields'
 import {wishPanel} from './monday.mail.ts'
 import {mondayPage} from './monday.page.ts'
@@ -35,7 +35,7 @@ export function mondayRoutes(router: Routes, deps: Deps): void {
 
 async function showMonday(ctx: Ctx, deps: Deps): Promise<void> {
   const accountId = reader(ctx)
-  const page = await mondayPage(deps, ctx.state.caller, wordsFor(ctx))
+  const page = await mondayPage(deps, ctx.state.caller, translatorFor(ctx))
   const panels = hasMail(deps) ? [await wishPanel(deps, accountId)] : []
   const crumbs = [{label: page.title, href: null}]
   show(ctx, deps, 'briefing/show', {...page, crumbs, print, word: `${print}?as=word`, panels})

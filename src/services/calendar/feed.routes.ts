@@ -11,7 +11,7 @@ import {
   fresh,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {makeFeed, revokeFeed} from './feed.actions.ts'
 import {feedOf} from './feed.store.ts'
@@ -47,7 +47,7 @@ export function feedRoutes(router: Routes, deps: Deps): void {
 
 /** @param link the address that was just made, which no other page shows */
 async function showPage(ctx: Ctx, deps: Deps, formState: FormState, link: string | null = null): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const feed = await feedOf(deps.db, ownerOf(ctx).id)
   const version = feed?.version ?? 0
   const button = (name: string, action: string) => {

@@ -10,7 +10,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {optionalText, readForm} from '#web/fields'
 import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
@@ -47,7 +47,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [[of, name], t] = [asked(ctx), wordsFor(ctx)]
+  const [[of, name], t] = [asked(ctx), translatorFor(ctx)]
   const paper = await paperToSend(deps, ctx.state.caller, of, name)
   const [recipients, ways] = await Promise.all([paper.recipients(), waysOf(deps.db, of)])
   const accountIds = recipients.flatMap(({accountId}) => accountId ?? [])

@@ -3,7 +3,7 @@
 
 /** Vowels and tone marks above and below a letter take no width. */
 const marks = /\p{Mn}/gu
-const words = new Intl.Segmenter('th', {granularity: 'word'})
+const labels = new Intl.Segmenter('th', {granularity: 'word'})
 
 /** Widths in letters, a little over those of Laksaman, which stands in where TH Sarabun New is missing and is wider. */
 const unlikeLetters: [signs: RegExp, width: number][] = [
@@ -33,7 +33,7 @@ const widest = (texts: Iterable<string>): number => {
 }
 
 /** With half a letter to spare, because some words have only wide ones. */
-const longestWord = (text: string): number => widest([...words.segment(text)].map(({segment}) => segment)) + 0.5
+const longestWord = (text: string): number => widest([...labels.segment(text)].map(({segment}) => segment)) + 0.5
 
 const longestNumber = (texts: readonly string[]): number => widest(texts.flatMap((text) => text.match(numbers) ?? []))
 

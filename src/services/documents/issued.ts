@@ -3,7 +3,7 @@ import {hash} from 'node:crypto'
 import type {Deps, Reader, Translate, Tx} from '#core'
 import {newId, notFound} from '#lib'
 import type {Day} from '#thai'
-import {type Ctx, queryOf, show, wantsJson, wordsFor} from '#web'
+import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
 import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
 import {readSheet, write, written} from './sheet-html.ts'
 import {type Note, noFrame, type PaperPage, pathWith, sendPaper, showDocument} from './show-document.ts'
@@ -94,7 +94,7 @@ export async function showIssued(
   const row = await editionOf(deps.db, form.name, subjectId, edition.edition)
   const model = shown(JSON.parse(row.model))
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, form.view, model)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const notes = [...since, ...(await changedSince(deps, row, t)), ...editionNotes(ctx, row, editions, t)]
   await sendPaper(ctx, deps, 'issued', model, {notes, main: readSheet(readBy(filled(row.sheet, fill, written), may))})
 }

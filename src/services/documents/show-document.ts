@@ -1,7 +1,7 @@
 // Shows a paper as a print page or as a Word file, in either kind of digits, from one template and one view model.
 
 import type {Deps} from '#core'
-import {type Ctx, layoutModel, type Page, queryOf, show, wantsJson, wordsFor} from '#web'
+import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
 import {withThaiDigits} from './digits.ts'
 import type {PaperElement} from './elements.ts'
 import {withLabels} from './labels.ts'
@@ -67,7 +67,7 @@ export const noFrame = {
 
 /** Links to the Word file and to the same paper in the other digits. */
 function toolsOf(ctx: Ctx, thai: boolean) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const other = thai ? 'arabic' : 'thai'
   return {
     digits: {label: t(`print.digits.${other}`), href: pathWith(ctx, {digits: thai ? null : 'thai'})},

@@ -9,7 +9,7 @@ export const withheld = (what: string, text: string): string => `${begin}${what}
 
 /** The text with those passages that this reader may read. */
 export const readBy = (text: string, may: (what: string) => boolean): string =>
-  text.replace(passage, (_, what: string, words: string) => (may(what) ? words : translator('th')('print.withheld')))
+  text.replace(passage, (_, what: string, text: string) => (may(what) ? text : translator('th')('print.withheld')))
 
 const inAllTexts = <Model extends object>(model: Model, change: (text: string) => string): Model =>
   JSON.parse(JSON.stringify(model), (_, value) => (typeof value === 'string' ? change(value) : value))
@@ -21,7 +21,7 @@ export const modelReadBy = <Model extends object>(model: Model, may: (what: stri
 /** Words that are never kept with a paper, such as a sealed name, by the name of the passage that stands for them. */
 export type Fill = Readonly<Record<string, string>>
 
-export const filled = (text: string, fill: Fill, write = (words: string) => words): string =>
+export const filled = (text: string, fill: Fill, write = (text: string) => text): string =>
   text.replace(passage, (whole, what: string) => (fill[what] === undefined ? whole : write(fill[what])))
 
 export const filledIn = <Model extends object>(model: Model, fill: Fill): Model =>

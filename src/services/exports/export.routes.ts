@@ -12,7 +12,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import type {ExportPayload} from './export-job.ts'
@@ -69,7 +69,7 @@ async function showForm(ctx: Ctx, deps: Deps, of: ExportOf, formState: FormState
   const {form, list} = asked(of.forms).parse(formState.values ?? queryOf(ctx))
   const {name} = await of.sheetOf(deps, caller, {query: queryOf({querystring: list}), lang})
   const days = await readSetting(deps.db, 'exports.keptDays', deps.clock.today())
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const back = list === '' ? of.list : `${of.list}?${list}`
   const model = formPage(
     {

@@ -3,7 +3,7 @@ import {forbidden, newId} from '#lib'
 import {isKeyCopied} from '#services/backup'
 import {fileSize} from '#services/files'
 import {jobCounts, jobRow, type SeenJob, unfinishedJobs} from '#services/jobs'
-import {type Ctx, formModel, type Routes, show, wordsFor} from '#web'
+import {type Ctx, formModel, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
 import {type Check, doctor} from './checks.ts'
 
@@ -33,7 +33,7 @@ async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {
     key: isCopied ? null : secretFile,
     uptime: process.uptime(),
   }
-  const model = healthPage(of, wordsFor(ctx))
+  const model = healthPage(of, translatorFor(ctx))
   show(ctx, deps, 'health', model)
 }
 
@@ -79,7 +79,7 @@ export function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, u
     facts: [
       fact('mukda', manifest.version),
       fact('node', process.versions.node),
-      fact('uptime', uptimeWords(uptime, t)),
+      fact('uptime', uptimeText(uptime, t)),
       fact('dataDir', dataDir),
       fact('size', fileSize(size.bytes)),
       fact('jobs', t('health.jobCounts', {waiting, running: counts.running ?? 0, failed})),
@@ -95,7 +95,7 @@ export function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, u
   }
 }
 
-function uptimeWords(seconds: number, t: Translate): string {
+function uptimeText(seconds: number, t: Translate): string {
   const [days, hours, minutes] = [seconds / 86_400, (seconds / 3600) % 24, (seconds / 60) % 60].map(Math.floor)
   return t('health.uptime', {days: days ?? 0, hours: hours ?? 0, minutes: minutes ?? 0})
 }

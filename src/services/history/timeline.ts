@@ -1,11 +1,11 @@
 // The history of one record for its own page.
-import {type Ability, actorWords, type Caller, type Deps, type Translate, translator} from '#core'
+import {type Ability, actorText, type Caller, type Deps, type Translate, translator} from '#core'
 import {keptFor} from '#lib'
 import type {Lang} from '#thai'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
 import {readableOf, recordKinds} from './reach.store.ts'
 import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
-import {eventWords} from './words.ts'
+import {eventText} from './words.ts'
 
 export type TimelineEvent = {
   what: string
@@ -49,8 +49,8 @@ export async function timelineFor(
   const t = translator(lang)
   return {
     events: some.map((each) => ({
-      what: eventWords(each.event.type, t),
-      who: actorWords(each.event.actor, each.event.accountId, t),
+      what: eventText(each.event.type, t),
+      who: actorText(each.event.actor, each.event.accountId, t),
       actingFor: each.event.actingFor,
       at: each.event.at,
       note: noteOf(changesOf(each, kind, ability, lang, names), reasonFor(each, kind, ability), t),

@@ -1,11 +1,11 @@
-import {actorWords, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
+import {actorText, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
 import {keptFor, type Problem} from '#lib'
 import {formatDay, type Lang} from '#thai'
 import {formModel} from '#web'
 import type {Change} from './changes.ts'
 import {type FilterName, filterFields, type TrailFilter, trailPath} from './filter.ts'
 import {toneOf} from './timeline.ts'
-import {eventTypes, eventWords, type RecordNames} from './words.ts'
+import {eventText, eventTypes, type RecordNames} from './words.ts'
 
 type Kinds = Map<string, RecordKind>
 
@@ -29,9 +29,9 @@ const eventRow = (event: EventTable, kinds: Kinds, names: RecordNames, t: Transl
   id: event.id,
   href: `/trail/${event.id}`,
   at: event.at,
-  what: eventWords(event.type, t),
+  what: eventText(event.type, t),
   tone: toneOf(event.type),
-  who: actorWords(event.actor, event.accountId, t),
+  who: actorText(event.actor, event.accountId, t),
   whoHref: event.accountId ? trailPath([['account', event.accountId]]) : null,
   actingFor: event.actingFor,
   record: recordOf(event, kinds, names, t),
@@ -84,16 +84,16 @@ const emptyOf = (narrowed: boolean, t: Translate) => ({
 })
 
 function chipsOf({filter, kinds, events, names, accountId, lang}: TrailList, t: Translate) {
-  const words: Record<FilterName, (value: string) => string | null> = {
+  const labels: Record<FilterName, (value: string) => string | null> = {
     subject: (subject) => (filter.id === null ? t(kinds.get(subject)?.label ?? 'trail.otherKind') : null),
     id: (id) => names(filter.subject ?? '', id) ?? t('trail.oneRecord'),
-    type: (type) => eventWords(type, t),
+    type: (type) => eventText(type, t),
     account: (account) => (account === accountId ? t('trail.mine') : (events[0]?.actor ?? t('trail.oneAccount'))),
     from: (day) => t('trail.from', {day: formatDay(day, lang, 'short')}),
     to: (day) => t('trail.to', {day: formatDay(day, lang, 'short')}),
   }
   return filterFields(filter).flatMap(([name, value]) => {
-    const label = words[name](value)
+    const label = labels[name](value)
     const without: FilterName[] = name === 'id' ? ['id', 'subject'] : [name]
     return label === null ? [] : [{label, href: trailPath(filterFields(filter, ...without))}]
   })
@@ -101,14 +101,14 @@ function chipsOf({filter, kinds, events, names, accountId, lang}: TrailList, t: 
 
 type Option = {value: string; label: string}
 
-const optionsOf = (values: string[], wordsOf: (value: string) => string, lang: Lang): Option[] =>
-  values.map((value) => ({value, label: wordsOf(value)})).sort((a, b) => a.label.localeCompare(b.label, lang))
+const optionsOf = (values: string[], textOf: (value: string) => string, lang: Lang): Option[] =>
+  values.map((value) => ({value, label: textOf(value)})).sort((a, b) => a.label.localeCompare(b.label, lang))
 
 /** Some three hundred types of events, the same for everybody. */
 const keptTypes = keptFor<Kinds, Option[]>(2)
 
 function filtersOf({filter, kinds, subjects, problems, lang}: TrailList, t: Translate) {
-  const types = keptTypes(kinds, lang, () => optionsOf(eventTypes(kinds.values()), (type) => eventWords(type, t), lang))
+  const types = keptTypes(kinds, lang, () => optionsOf(eventTypes(kinds.values()), (type) => eventText(type, t), lang))
   const form = formModel(
     {
       submission: null,

@@ -4,18 +4,18 @@ import {idPattern, once} from '#lib'
 import {kindWord} from '#lib/file-kinds'
 import {formatBaht, formatDay, formatInstant, isDay, type Lang} from '#thai'
 
-const pathsOf = (words: unknown, before = ''): string[] =>
-  typeof words === 'object' && words !== null
-    ? Object.entries(words).flatMap(([name, more]) => pathsOf(more, before ? `${before}.${name}` : name))
+const pathsOf = (labels: unknown, before = ''): string[] =>
+  typeof labels === 'object' && labels !== null
+    ? Object.entries(labels).flatMap(([name, more]) => pathsOf(more, before ? `${before}.${name}` : name))
     : [before]
 
-type TrailWords = {field?: object; fieldOf?: object; value?: object}
+type TrailLabels = {field?: object; fieldOf?: object; value?: object}
 
 /** All event types, fields and values that have words. */
 const known = once(() => {
   const areas = readAreas('th')
   const {event, trail} = areas
-  const {field, fieldOf, value} = (trail ?? {}) as TrailWords
+  const {field, fieldOf, value} = (trail ?? {}) as TrailLabels
   const fields = new Set([
     ...pathsOf(field).map((path) => `field.${path}`),
     ...pathsOf(fieldOf).map((path) => `fieldOf.${path}`),
@@ -43,7 +43,7 @@ export const readingTypes = once(() => [...known().types].filter((type) => readi
 const everyday = ['added', 'changed', 'removed']
 
 /** What happened, by the event's type. */
-export function eventWords(type: string, t: Translate): string {
+export function eventText(type: string, t: Translate): string {
   if (known().types.has(type)) return t(`event.${type}`)
   const [, noun = '', verb = ''] = type.split('.')
   const named = typeof (known().areas[noun] as Tree | undefined)?.one === 'string'
@@ -56,19 +56,19 @@ const isSealed = (field: string) => field.endsWith('Sealed') || field === 'natio
 const stemOf = (field: string) => field.replace(/Sealed$/, '')
 
 /** Whether pages of this kind of record have words for it, in their own file of messages: `field.title`, `state.open`. */
-function hasOwn({words}: Worded, group: string, name: unknown): boolean {
-  const own = words === undefined ? undefined : (known().areas[words] as Tree | undefined)?.[group]
+function hasOwn({messages: text}: Worded, group: string, name: unknown): boolean {
+  const own = text === undefined ? undefined : (known().areas[text] as Tree | undefined)?.[group]
   return typeof own === 'object' && typeof (own as Tree)[String(name)] === 'string'
 }
 
 type Tree = Record<string, unknown>
-type Worded = Pick<RecordKind, 'words'>
+type Worded = Pick<RecordKind, 'messages'>
 
 /** The name of a field: the one for its subject, the one on its pages, or else the one that all subjects share. */
 export function fieldLabel(subject: string, field: string, t: Translate, kind: Worded = {}): string | null {
   const stem = stemOf(field)
   if (known().fields.has(`fieldOf.${subject}.${stem}`)) return t(`trail.fieldOf.${subject}.${stem}`)
-  if (hasOwn(kind, 'field', stem)) return t(`${kind.words}.field.${stem}`)
+  if (hasOwn(kind, 'field', stem)) return t(`${kind.messages}.field.${stem}`)
   return known().fields.has(`field.${stem}`) ? t(`trail.field.${stem}`) : null
 }
 
@@ -129,7 +129,7 @@ export function sayValue(
 ): string | null | undefined {
   const t = translator(lang)
   if (isNothing(value)) return null
-  if (hasOwn(kind, field, value)) return t(`${kind.words}.${field}.${value}`)
+  if (hasOwn(kind, field, value)) return t(`${kind.messages}.${field}.${value}`)
   if (isSealed(field)) return t('trail.sealed')
   if (Array.isArray(value)) return sayList(field, value, lang, names, kind)
   if (typeof value === 'boolean' || yesOrNo.has(field)) return t(value ? 'layout.yes' : 'layout.no')

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
-import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
 import {jobForReader, jobsOf} from './job.store.ts'
 
@@ -13,7 +13,7 @@ export function jobRoutes(router: Routes, deps: Deps): void {
 }
 
 async function listJobs(ctx: Ctx, deps: Deps): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
   const rows = await jobsOf(deps.db, ctx.state.caller.ability, before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((job) => jobRow(job, t))

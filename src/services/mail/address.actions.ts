@@ -61,12 +61,12 @@ export async function askForAddress(tx: Tx, deps: Deps, address: string): Promis
   await endWish(tx, id)
   await addWish(tx.db, {accountId: id, address, tokenHash: hashToken(token), askedAt: tx.now})
   // it names nobody: the address may be mistyped
-  const words = letter(t, 'confirm', {link: mailLink(deps, `${confirmationPath}?token=${token}`)})
+  const labels = letter(t, 'confirm', {link: mailLink(deps, `${confirmationPath}?token=${token}`)})
   await queueMail(tx, deps, {
     to: {accountId: id, address},
     about: aboutWish(id),
     until: after(tx.now, dayMs),
-    ...words,
+    ...labels,
   })
   tx.record({type: 'identity.account.mail-asked', subject: 'Account', subjectId: id, after: {email: address}})
 }

@@ -14,7 +14,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {askForAddress, confirmAddress, confirmationPath, removeAddress, wishOfToken} from './address.actions.ts'
@@ -58,7 +58,7 @@ export function addressRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showAddress(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const card = await addressCard(deps, ownId(ctx, deps), ctx.state.lang)
   const above = [{label: t('layout.account'), href: '/account'}]
   const place = {
@@ -88,7 +88,7 @@ async function showAddress(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 }
 
 async function showConfirmation(ctx: Ctx, deps: Deps): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {token = ''} = queryOf(ctx)
   const {address} = await wishOfToken(deps.db, ownId(ctx, deps), deps.clock.now(), token)
   const place = {

@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {ownId} from './address.routes.ts'
 import {contentOf} from './content.store.ts'
 import {openPath, sentTo} from './mail.store.ts'
@@ -28,7 +28,7 @@ const filesOf = ({attachments = [], calendar}: Content) => [
 export function demoRoutes(router: Routes, deps: Deps): void {
   router.get(path, async (asked) => {
     const ctx = asked as Ctx
-    const t = wordsFor(ctx)
+    const t = translatorFor(ctx)
     const site = mailLink(deps, '/')
     const word = (text: string) => ({text, href: text.startsWith(site) ? `/${text.slice(site.length)}` : null})
     const mails = (await ownMail(ctx, deps)).map((mail) => ({

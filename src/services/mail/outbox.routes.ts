@@ -11,7 +11,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {addressField, addressInput, ownId} from './address.routes.ts'
@@ -52,10 +52,10 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
     show: (ctx, formState) => showOutbox(ctx, deps, formState),
     submit: doing('tested', async (tx, ctx, accountId) => {
       const {email} = readForm(addressInput, ctx.state.body)
-      const t = wordsFor(ctx)
+      const t = translatorFor(ctx)
       const about = aboutTest(accountId)
       await forgetMailAbout(tx.db, about.subject, [accountId])
-      const words = {
+      const labels = {
         subject: t('mail.letter.test.subject'),
         text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
       }
@@ -65,7 +65,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
         about,
         secret: true,
         until: after(tx.now, 10 * minute),
-        ...words,
+        ...labels,
       })
       return {email}
     }),
@@ -80,7 +80,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
 async function showOutbox(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const id = administrator(ctx, deps)
   const {db, keys, config} = deps
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {after: from = ''} = queryOf(ctx)
   const {message} = await mailCheck(deps)
   const troubles = await unreached(db, most + 1)

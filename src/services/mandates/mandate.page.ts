@@ -131,9 +131,9 @@ export function mandateForm({units, usualUnit, accounts, kinds, accept}: Choices
   const options = (values: readonly string[], key: string) =>
     values.map((value) => ({value, label: t(`${key}.${value}`)}))
   const above = [{label: t('mandate.title'), href: mandatesPath}]
-  const words = {title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}
+  const labels = {title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}
   return formPage(
-    {...words, above, action: mandatesPath, back: mandatesPath},
+    {...labels, above, action: mandatesPath, back: mandatesPath},
     [
       {
         name: 'kind',

@@ -14,7 +14,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
@@ -51,7 +51,7 @@ async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {
   const today = deps.clock.today()
   // closed units too, because an older order may name them
   const units = new Map((await officeUnits(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
-  return {caller, lang, today, units, kinds: await paperKinds(deps.modules), t: wordsFor(ctx)}
+  return {caller, lang, today, units, kinds: await paperKinds(deps.modules), t: translatorFor(ctx)}
 }
 
 async function showMandates(ctx: Ctx, deps: Deps): Promise<void> {
@@ -75,7 +75,7 @@ async function mandateOf(ctx: Ctx, deps: Deps): Promise<MandateRow> {
 async function showMandate(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await mandateOf(ctx, deps)
-  const files = await filesFor(deps, 'Mandate', row.id, wordsFor(ctx))
+  const files = await filesFor(deps, 'Mandate', row.id, translatorFor(ctx))
   const history = await timelineFor(deps, caller, 'Mandate', row.id, lang)
   const names = await officeNames(deps, deps.db, row.unitId)
   const page = mandatePage(
@@ -111,7 +111,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
     kinds: await paperKinds(deps.modules),
     accept: acceptedFiles(scans),
   }
-  show(ctx, deps, 'form', mandateForm(choices, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', mandateForm(choices, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

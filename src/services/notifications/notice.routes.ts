@@ -16,7 +16,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {choice, readForm} from '#web/fields'
 import {choices, choicesOf} from './notice.store.ts'
@@ -40,7 +40,7 @@ const chosen = z.object({
 })
 
 async function showChoices(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [t, {id}] = [wordsFor(ctx), ownerOf(ctx)]
+  const [t, {id}] = [translatorFor(ctx), ownerOf(ctx)]
   const [[row], addresses] = await Promise.all([choicesOf(deps.db, [id]), addressesOf(deps.db, [id])])
   const address = hasMail(deps) ? (addresses.get(id) ?? null) : null
   const options = paces.map((value) => ({value, label: t(`notice.pace.${value}`)}))
@@ -92,7 +92,7 @@ function lineAsked(query: Record<string, string>): Line {
 const mostLines = 30
 
 async function showLines(ctx: Ctx, deps: Deps): Promise<void> {
-  const [t, query, {caller, lang}] = [wordsFor(ctx), queryOf(ctx), ctx.state]
+  const [t, query, {caller, lang}] = [translatorFor(ctx), queryOf(ctx), ctx.state]
   const own = query.for === undefined
   const lines = linesOf(own ? await waitingFor(deps, caller) : [lineAsked(query)], lang)
   const site = deps.config.publicUrl ?? `${deps.config.tls ? 'https' : 'http'}://${ctx.host}`
@@ -101,10 +101,10 @@ async function showLines(ctx: Ctx, deps: Deps): Promise<void> {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(own ? 'notice.line.ownLead' : 'notice.line.otherLead'),
-    lines: lines.slice(0, mostLines).map(({words, href}, at) => ({
+    lines: lines.slice(0, mostLines).map(({words: text, href}, at) => ({
       id: `line-${at}`,
-      words,
-      text: `${words}\n${site}${href}`,
+      words: text,
+      text: `${text}\n${site}${href}`,
       qr: qrPicture(site + href),
     })),
     more: lines.length > mostLines,

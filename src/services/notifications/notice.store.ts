@@ -16,7 +16,7 @@ export const choices = entity('noticeChoice', {
   untold: ['accountId'],
   page: {
     label: 'notice.one',
-    words: 'notice',
+    messages: 'notice',
     personal: 'notice',
     abilities({actor: {accountId}, allow}) {
       if (accountId) allow(['read', 'keep'], 'NoticeChoice', {accountId})

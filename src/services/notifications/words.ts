@@ -19,7 +19,7 @@ function bare(key: string, lang: Lang): string {
   return message.replace(/\s*(\$t\(|\{\{).*/s, ' …').replace(/(^|[:·]) …$/, '')
 }
 
-export function wordsOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {
+export function textOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {
   const t = translator(lang)
   const what = (label && bare(label, lang)) || t('notice.for.something')
   return day === null ? what : t(`notice.day.${when ?? 'plain'}`, {what, day})
@@ -29,9 +29,9 @@ export function wordsOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): str
 export function linesOf(all: readonly Line[], lang: Lang): {words: string; href: string}[] {
   const sorted = all.toSorted((one, other) => (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
   const secret = sorted.find(({label}) => label === null)
-  return [...Map.groupBy(sorted, (it) => wordsOf((it.label === null && secret) || it, lang))].map(([words, alike]) => {
+  return [...Map.groupBy(sorted, (it) => textOf((it.label === null && secret) || it, lang))].map(([text, alike]) => {
     const [href = '/', other] = new Set(alike.map((it) => it.href))
-    return {words, href: other ? '/' : href}
+    return {words: text, href: other ? '/' : href}
   })
 }
 
@@ -41,10 +41,10 @@ const mostLines = 12
 export function letterOf(told: {news: Line[]; still: Line[]}, lang: Lang, link: (path: string) => string) {
   const t = translator(lang)
   const news = linesOf(told.news, lang)
-  const still = linesOf(told.still, lang).filter(({words}) => !news.some((it) => it.words === words))
+  const still = linesOf(told.still, lang).filter(({words: text}) => !news.some((it) => it.words === text))
   const list = (heading: string, lines: typeof news) => [
     ...(lines.length > 0 ? [t(`notice.mail.${heading}`)] : []),
-    ...lines.slice(0, mostLines).map(({words, href}) => `${words}\n${link(href)}`),
+    ...lines.slice(0, mostLines).map(({words: text, href}) => `${text}\n${link(href)}`),
     ...(lines.length > mostLines ? [`${t('notice.mail.more')}\n${link('/')}`] : []),
   ]
   const foot = `${t('notice.mail.foot')}\n${link(noticesPath)}`

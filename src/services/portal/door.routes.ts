@@ -15,8 +15,8 @@ import {
   fresh,
   type Routes,
   show,
+  translatorFor,
   wantsJson,
-  wordsFor,
 } from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {allowance, limit} from './allowance.ts'
@@ -68,7 +68,7 @@ export function doorRoutes<S extends Sender>(router: Routes, deps: Deps, counter
 
 /** The answer to a flood asks no database and draws no page. */
 function turnAway(ctx: Ctx, seconds: number): void {
-  const message = wordsFor(ctx)('door.turnedAway')
+  const message = translatorFor(ctx)('door.turnedAway')
   ctx.status = 429
   ctx.set('Retry-After', String(seconds))
   ctx.body = wantsJson(ctx) ? {error: {kind: 'too-many', message, fields: {}}} : message
@@ -90,7 +90,13 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
   async function showVisit(ctx: Ctx, visit: Visit | null, sent: Sent): Promise<void> {
     const [found, {formState}] = [await following(visit), sent]
     if (!found)
-      return show(ctx, deps, 'portal/code', codePage(counter.area, path, formState, wordsFor(ctx)), formState.status)
+      return show(
+        ctx,
+        deps,
+        'portal/code',
+        codePage(counter.area, path, formState, translatorFor(ctx)),
+        formState.status,
+      )
     visits.keep(ctx, found.visit)
     await counter.showProgress(ctx, found, sent)
   }

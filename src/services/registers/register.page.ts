@@ -161,7 +161,7 @@ export const registerForms = {
 
 export type RegisterForm = keyof typeof registerForms
 
-const words: Record<RegisterForm, string> = {
+const labels: Record<RegisterForm, string> = {
   entries: 'enter',
   reservations: 'reserve',
   'late-entries': 'late',
@@ -170,7 +170,7 @@ const words: Record<RegisterForm, string> = {
 
 export function registerFormPage(form: RegisterForm, row: RegisterRow, formState: FormState, lang: Lang, t: Translate) {
   const back = registerPath(row.id)
-  const area = `register.${words[form]}`
+  const area = `register.${labels[form]}`
   const place = {
     title: t(`${area}.title`),
     lead: t(`${area}.lead`, {next: row.lastNumber + 1}),

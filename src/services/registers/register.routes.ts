@@ -1,7 +1,17 @@
 import {canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {readableHolders} from './holders.ts'
 import {
@@ -85,7 +95,12 @@ async function showRegisters(ctx: Ctx, deps: Deps): Promise<void> {
   )
   const isBegun = firstKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
   const toBegin = canSome(ability, 'keep', 'Register') && !isBegun ? year : null
-  show(ctx, deps, 'registers/index', registersPage({rows, counts, toBegin}, ability, ctx.state.lang, wordsFor(ctx)))
+  show(
+    ctx,
+    deps,
+    'registers/index',
+    registersPage({rows, counts, toBegin}, ability, ctx.state.lang, translatorFor(ctx)),
+  )
 }
 
 async function begin(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -105,7 +120,7 @@ async function provinceKept(ctx: Ctx, deps: Deps): Promise<string> {
 
 async function showNewKind(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Register')) throw forbidden()
-  show(ctx, deps, 'form', kindForm(formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', kindForm(formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitKind(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -127,13 +142,13 @@ async function showRegister(ctx: Ctx, deps: Deps): Promise<void> {
   const hrefs = await readableHolders(deps, caller.ability, numbers)
   const history = await timelineFor(deps, caller, 'Register', row.id, lang)
   const shown = {row, numbers, state, below, more: found.length > pageSize, hrefs, history}
-  show(ctx, deps, 'registers/show', registerPage(shown, caller.ability, lang, wordsFor(ctx)))
+  show(ctx, deps, 'registers/show', registerPage(shown, caller.ability, lang, translatorFor(ctx)))
 }
 
 async function showForm(ctx: Ctx, deps: Deps, form: RegisterForm, formState: FormState): Promise<void> {
   const row = await registerOf(ctx, deps)
   if (!mayKeep(ctx.state.caller.ability, row.unitId)) throw forbidden()
-  show(ctx, deps, 'form', registerFormPage(form, row, formState, ctx.state.lang, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', registerFormPage(form, row, formState, ctx.state.lang, translatorFor(ctx)), formState.status)
 }
 
 type Act = (tx: Tx, id: string) => Promise<unknown>

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {invalid, statusOf} from '#lib'
-import {type Ctx, queryOf, type Routes, show, wantsJson, wordsFor} from '#web'
+import {type Ctx, queryOf, type Routes, show, translatorFor, wantsJson} from '#web'
 import {zodProblems} from '#web/fields'
 import {type Found, searchPage, suggestions} from './search.page.ts'
 import {type Asked, isEnough, searchForm, searchPath, wordsOf} from './search.ts'
@@ -15,7 +15,7 @@ export function searchRoutes(router: Routes, deps: Deps): void {
 
 async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const [typed, t] = [queryOf(ctx), wordsFor(ctx)]
+  const [typed, t] = [queryOf(ctx), translatorFor(ctx)]
   const read = searchForm.safeParse({...typed})
   const sources = await sourcesOf(deps)
   const offered = kinds.filter((kind) => sources.some((source) => source.kind === kind && source.may(caller.ability)))

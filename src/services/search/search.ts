@@ -6,7 +6,7 @@ import {type Hit, kinds, type Question} from './source.ts'
 
 export const searchPath = '/search'
 export const longestQuestion = 200
-const mostWords = 12
+const maxTextLength = 12
 
 /** The words of a text as search keys, each once, the longest first. `12 / 2570` is one word. */
 export const wordsOf = (text: string): string[] =>
@@ -41,7 +41,9 @@ export const searchForm = alsoBetween(
       .catch(null),
   }),
   ({q, from, to}) => [
-    ...(q && wordsOf(q).length > mostWords ? [problemAt('q', 'search.problem.manyWords', {most: mostWords})] : []),
+    ...(q && wordsOf(q).length > maxTextLength
+      ? [problemAt('q', 'search.problem.manyWords', {most: maxTextLength})]
+      : []),
     ...(from && to && to < from ? [problemAt('to', 'search.problem.beforeFrom')] : []),
   ],
 )

@@ -1,7 +1,7 @@
 import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
 import {buddhistOffset, type Day, isDay, yearOf} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
 import {holidayPage, holidaysPage, newHolidayPage, newYearPage} from './holiday.page.ts'
@@ -22,7 +22,7 @@ export function holidayRoutes(router: Routes, deps: Deps): void {
         ctx,
         deps,
         'settings/holiday/form',
-        {...newHolidayPage(formState, wordsFor(ctx)), action: list},
+        {...newHolidayPage(formState, translatorFor(ctx)), action: list},
         formState.status,
       )
     },
@@ -71,7 +71,7 @@ async function listHolidays(ctx: Ctx, deps: Deps): Promise<void> {
     ctx,
     deps,
     'settings/holiday/index',
-    holidaysPage({year, years, lines, may: mayChange(ctx), t: wordsFor(ctx), lang}),
+    holidaysPage({year, years, lines, may: mayChange(ctx), t: translatorFor(ctx), lang}),
   )
 }
 
@@ -88,7 +88,7 @@ async function submitDay(ctx: Ctx, deps: Deps): Promise<Done> {
 async function showYearForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const year = yearAsked(ctx, deps)
   const lines = await holidaysOf(deps.db, year - buddhistOffset)
-  const model = {...newYearPage(formState, year, lines, wordsFor(ctx)), action: `${list}/years`}
+  const model = {...newYearPage(formState, year, lines, translatorFor(ctx)), action: `${list}/years`}
   show(ctx, deps, 'settings/holiday/form', model, formState.status)
 }
 
@@ -115,7 +115,7 @@ async function showHoliday(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const line = await lineAsked(ctx, deps)
   const changes = await changesOfDay(deps.db, line.day)
   const {lang} = ctx.state
-  const model = holidayPage({line, changes, may: mayChange(ctx), formState, t: wordsFor(ctx), lang})
+  const model = holidayPage({line, changes, may: mayChange(ctx), formState, t: translatorFor(ctx), lang})
   show(ctx, deps, 'settings/holiday/show', model, formState.status)
 }
 

@@ -1,11 +1,11 @@
-import {actorWords, roles, type Translate} from '#core'
+import {actorText, roles, type Translate} from '#core'
 import {newId} from '#lib'
 import {type Day, formatDay} from '#thai'
 import {type FormModel, type FormState, formModel} from '#web'
 import {definitionOf, type SettingKey, settingKeys, switched} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
-const words = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
+const textOf = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
 
 /** A value as people read it, with its unit. */
 export function settingValue(key: SettingKey, value: unknown, t: Translate): string {
@@ -14,7 +14,7 @@ export function settingValue(key: SettingKey, value: unknown, t: Translate): str
   if (Array.isArray(value)) return value.join(' · ')
   if (definitionOf(key).kind === 'switch') return t(`setting.switch.${value}`)
   if (definitionOf(key).kind === 'day') return t(`setting.records.${value ? 'day' : 'first'}`, {day: String(value)})
-  return definitionOf(key).kind === 'number' ? t(words(key, 'unit'), {count: Number(value)}) : String(value)
+  return definitionOf(key).kind === 'number' ? t(textOf(key, 'unit'), {count: Number(value)}) : String(value)
 }
 
 /** A value as people type it. */
@@ -23,7 +23,7 @@ function typedValue(key: SettingKey, value: string | number | string[]): string 
   return value && definitionOf(key).kind === 'day' ? formatDay(String(value), 'th', 'numeric') : String(value)
 }
 
-export const settingLabel = (key: SettingKey, t: Translate): string => t(words(key, 'label'))
+export const settingLabel = (key: SettingKey, t: Translate): string => t(textOf(key, 'label'))
 
 const inForceOn = (rows: SettingTable[], day: Day) =>
   rows.find(({fromDay, toDay}) => fromDay <= day && (toDay === null || toDay >= day))
@@ -35,14 +35,14 @@ function standing(key: SettingKey, rows: SettingTable[], today: Day, t: Translat
   return {
     key,
     label: settingLabel(key, t),
-    help: t(words(key, 'help')),
+    help: t(textOf(key, 'help')),
     href: `/settings/${key}`,
     value: settingValue(key, value, t),
     plain: typedValue(key, value),
     shipped: row === undefined,
     since: row?.fromDay ?? null,
     until: row?.toDay ?? null,
-    by: row ? actorWords(row.setByName, row.setBy, t) : null,
+    by: row ? actorText(row.setByName, row.setBy, t) : null,
     at: row?.setAt ?? null,
     reason: row?.reason ?? null,
     coming: rows
@@ -82,7 +82,7 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, f
       value: settingValue(key, JSON.parse(each.value), t),
       from: each.fromDay,
       to: each.toDay,
-      by: actorWords(each.setByName, each.setBy, t),
+      by: actorText(each.setByName, each.setBy, t),
       at: each.setAt,
       reason: each.reason,
       inForce: each === row,
@@ -116,8 +116,8 @@ function settingForm(key: SettingKey, value: string, version: number, formState:
         {
           name: 'value',
           kind: fieldKinds[definition.kind],
-          label: words(key, 'label'),
-          help: words(key, 'help'),
+          label: textOf(key, 'label'),
+          help: textOf(key, 'help'),
           optional: definition.kind === 'day',
           ...(definition.kind === 'text' ? {max: definition.max} : {}),
           ...(definition.kind === 'roles' && {options: roles.map((value) => ({value, label: t(`role.${value}`)}))}),

@@ -1,6 +1,6 @@
 import {can, type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {changeSetting} from './setting.actions.ts'
 import {settingLabel, settingPage, settingsPage} from './setting.page.ts'
@@ -23,7 +23,7 @@ function mayRead(ctx: Ctx): void {
 
 async function listSettings(ctx: Ctx, deps: Deps): Promise<void> {
   mayRead(ctx)
-  const model = settingsPage(await settingRows(deps.db), deps.clock.today(), wordsFor(ctx))
+  const model = settingsPage(await settingRows(deps.db), deps.clock.today(), translatorFor(ctx))
   show(ctx, deps, 'settings/setting/index', model)
 }
 
@@ -37,7 +37,7 @@ function keyOf(ctx: Ctx): SettingKey {
 async function showSetting(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const key = keyOf(ctx)
   const rows = await settingRows(deps.db, key)
-  const model = settingPage(key, rows, deps.clock.today(), formState, wordsFor(ctx))
+  const model = settingPage(key, rows, deps.clock.today(), formState, translatorFor(ctx))
   show(ctx, deps, 'settings/setting/show', model, formState.status)
 }
 
@@ -49,5 +49,5 @@ async function submitSetting(ctx: Ctx, deps: Deps): Promise<Done> {
     await changeSetting(tx, key, change)
     return location
   })
-  return {location, said: {key: 'setting.changed', values: {label: settingLabel(key, wordsFor(ctx))}}}
+  return {location, said: {key: 'setting.changed', values: {label: settingLabel(key, translatorFor(ctx))}}}
 }

@@ -95,12 +95,12 @@ export function callerOf(ctx: Ctx): Caller {
  * message shown there.
  */
 export const changing =
-  (of: (ctx: Ctx, deps: Deps) => Promise<{id: string}>, leadsTo: (id: string) => string, words = '') =>
+  (of: (ctx: Ctx, deps: Deps) => Promise<{id: string}>, leadsTo: (id: string) => string, text = '') =>
   async (ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<unknown>): Promise<Done> => {
     const {id} = await of(ctx, deps)
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       await act(tx, id)
       return leadsTo(id)
     })
-    return {location, said: {key: words + said}}
+    return {location, said: {key: text + said}}
   }

@@ -51,7 +51,7 @@ export type FieldDefinition = {
 
 /** Makes the fields whose labels are `<words>.field.<name>`; `help: true` is `<words>.help.<name>`. */
 export const fieldsIn =
-  (words: string) =>
+  (keyPrefix: string) =>
   (
     name: string,
     kind: FieldDefinition['kind'],
@@ -59,14 +59,14 @@ export const fieldsIn =
   ): FieldDefinition => ({
     name,
     kind,
-    label: `${words}.field.${name}`,
-    ...(help && {help: help === true ? `${words}.help.${name}` : help}),
+    label: `${keyPrefix}.field.${name}`,
+    ...(help && {help: help === true ? `${keyPrefix}.help.${name}` : help}),
     ...more,
   })
 
 /** Choices whose labels are `<words>.<value>`. */
-export const optionsOf = (values: readonly string[], words: string, t: Translate): Option[] =>
-  values.map((value) => ({value, label: t(`${words}.${value}`)}))
+export const optionsOf = (values: readonly string[], keyPrefix: string, t: Translate): Option[] =>
+  values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
 /**
  * `submission` is a new one-time id. `version` is the version of the row that the person saw; absent for a new record.

@@ -29,7 +29,7 @@ export function show<Model extends Page>(ctx: Ctx, deps: Deps, view: string, mod
 }
 
 /** Translates into the language of this request. */
-export const wordsFor = (ctx: Ctx) => translator(ctx.state.lang)
+export const translatorFor = (ctx: Ctx) => translator(ctx.state.lang)
 
 /**
  * After a change, browsers are sent to `location`, where `message` is shown once. Programs get the view model of that

@@ -5,7 +5,7 @@ import {once} from '#lib'
 import type {Lang} from '#thai'
 import {compose} from './compose.ts'
 import {readViews, viewsFolder} from './read-views.ts'
-import {present, viewWords} from './view-words.ts'
+import {present, viewLabels} from './view-words.ts'
 
 /**
  * Fills a view, named by its path under `views/` without `.hbs`. Throws when the model lacks a name that the view uses.
@@ -21,10 +21,10 @@ type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>
 /** The templates in one language. Each is assembled and compiled when it is first shown. */
 function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
   const handlebars = Handlebars.create()
-  const words = viewWords(lang)
+  const locale = viewLabels(lang)
   for (const name of refused) handlebars.unregisterHelper(name)
-  handlebars.registerHelper(words)
-  const known = [...refused.map((name) => [name, false]), ...Object.keys(words).map((name) => [name, true])]
+  handlebars.registerHelper(locale)
+  const known = [...refused.map((name) => [name, false]), ...Object.keys(locale).map((name) => [name, true])]
   const options = {
     strict: true,
     assumeObjects: true,

@@ -37,7 +37,7 @@ function holds(condition: unknown, block: string): boolean {
 }
 
 /** The helpers of one language by their names in templates. */
-export function viewWords(lang: Lang) {
+export function viewLabels(lang: Lang) {
   const t = translator(lang)
   return {
     each,

@@ -5,8 +5,8 @@ import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 
 const plural = /_(zero|one|two|few|many|other)$/
 
-function flat(words: object, path = ''): [string, string][] {
-  return Object.entries(words).flatMap(([key, value]): [string, string][] =>
+function flat(labels: object, path = ''): [string, string][] {
+  return Object.entries(labels).flatMap(([key, value]): [string, string][] =>
     typeof value === 'string' ? [[`${path}${key}`, value]] : flat(value, `${path}${key}.`),
   )
 }

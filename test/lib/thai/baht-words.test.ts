@@ -1,8 +1,8 @@
 import test from 'ava'
-import {bahtWords} from '#thai'
+import {bahtText} from '#thai'
 
 test('an amount is written in words as on official papers', (t) => {
-  const words: Record<number, string> = {
+  const labels: Record<number, string> = {
     0: 'ศูนย์บาทถ้วน',
     1: 'หนึ่งบาทถ้วน',
     10: 'สิบบาทถ้วน',
@@ -13,7 +13,7 @@ test('an amount is written in words as on official papers', (t) => {
     1000001: 'หนึ่งล้านเอ็ดบาทถ้วน',
     12500000: 'สิบสองล้านห้าแสนบาทถ้วน',
   }
-  for (const [baht, said] of Object.entries(words)) t.is(bahtWords(Number(baht) * 100), said)
-  t.is(bahtWords(15_025), 'หนึ่งร้อยห้าสิบบาทยี่สิบห้าสตางค์')
-  t.is(bahtWords(50), 'ห้าสิบสตางค์')
+  for (const [baht, said] of Object.entries(labels)) t.is(bahtText(Number(baht) * 100), said)
+  t.is(bahtText(15_025), 'หนึ่งร้อยห้าสิบบาทยี่สิบห้าสตางค์')
+  t.is(bahtText(50), 'ห้าสิบสตางค์')
 })

@@ -49,9 +49,9 @@ test('a two-digit year is ambiguous: both readings are offered and none is taken
   })
   for (const text of ['5 มี.ค. พ.ศ. 31', '5/3/5', '๕/๓/๓๑']) t.is(keyOf(text), 'date.twoDigitYearReadings', text)
   t.is(keyOf('29/2/31'), 'date.twoDigitYear')
-  const words = said(problemOf(readThaiDate('5/3/31'))!)
-  t.regex(words.th, /5 มีนาคม พ\.ศ\. 2531.*5 มีนาคม พ\.ศ\. 2574/)
-  t.regex(words.en, /5 March 1988.*5 March 2031/)
+  const labels = said(problemOf(readThaiDate('5/3/31'))!)
+  t.regex(labels.th, /5 มีนาคม พ\.ศ\. 2531.*5 มีนาคม พ\.ศ\. 2574/)
+  t.regex(labels.en, /5 March 1988.*5 March 2031/)
 })
 
 test('a day that does not exist is refused by its name', (t) => {

@@ -50,8 +50,8 @@ test('what is no amount, or not surely one, is refused and says why', (t) => {
   }
   for (const [reason, texts] of Object.entries(refused)) {
     for (const text of texts) t.is(problemOf(readBaht(text))?.key, `money.${reason}`, text)
-    const words = said({key: `money.${reason}`})
-    t.not(words.th, words.en)
+    const labels = said({key: `money.${reason}`})
+    t.not(labels.th, labels.en)
   }
 })
 

@@ -1,6 +1,6 @@
 import {hash} from 'node:crypto'
 import test from 'ava'
-import {disagreement, hearing, sentFile, wordsOf} from '../../support/answers.ts'
+import {disagreement, hearing, sentFile, textOf} from '../../support/answers.ts'
 import {problemsOf, read, send} from '../../support/audit-plans.ts'
 import {answer} from '../../support/follow-up.ts'
 import {engagementAt, peer, written} from '../../support/working-papers.ts'
@@ -40,7 +40,7 @@ test('what the agency sent becomes evidence where it is, with its origin and has
   const {evidence} = await read(auditor, paper)
   t.is(evidence[0].sha256, hash('sha256', sentFile('สัญญา.txt').bytes))
   t.regex(evidence[0].origin, /^มาตามคำขอเอกสาร “สัญญาจ้าง” ส่งโดย ผู้ประสานงาน เมื่อ/)
-  t.regex(await wordsOf(auditor, `${paper}/print`), /มากับคำชี้แจงข้อตรวจพบ “เรื่องหนึ่ง”.*มากับรายงานความคืบหน้า/)
+  t.regex(await textOf(auditor, `${paper}/print`), /มากับคำชี้แจงข้อตรวจพบ “เรื่องหนึ่ง”.*มากับรายงานความคืบหน้า/)
   t.deepEqual(await offered(form), [])
   t.regex(problemsOf((await auditor.client.post(form, {sent})).text), /อยู่แล้วที่กระดาษทำการ A-1/)
 
@@ -55,7 +55,7 @@ test('what the agency sent becomes evidence where it is, with its origin and has
     const engagement = await engagementAt(deps, office.unit, agency, 'fieldwork')
     return `${await send(t, chief, `/audit/engagements/${engagement}/papers`, {...written, reference: 'A-1'})}/evidence/sent`
   }
-  t.regex(await wordsOf(chief, await later(office.agency)), /ผล\.txt.*ในงานตรวจสอบ “ตรวจสอบการเบิกจ่าย”/)
+  t.regex(await textOf(chief, await later(office.agency)), /ผล\.txt.*ในงานตรวจสอบ “ตรวจสอบการเบิกจ่าย”/)
   const elsewhere = await later(office.id('สำนักงานที่ดินจังหวัดมุกดาหาร'))
   t.deepEqual(await offered(elsewhere), [])
   t.is((await chief.client.post(elsewhere, {sent})).status, 422)

@@ -3,7 +3,7 @@ import test from 'ava'
 import {samples} from '../../support/files.ts'
 import {fieldwork, peer} from '../../support/working-papers.ts'
 
-const pdf = (words: string) => Buffer.concat([samples.pdf, Buffer.from(`% ${words}\n`)])
+const pdf = (text: string) => Buffer.concat([samples.pdf, Buffer.from(`% ${text}\n`)])
 const file = (name: string, bytes: Buffer) => ({field: 'file', name, bytes})
 
 test('evidence is kept with its hash, and the same content is refused where it lies already', async (t) => {

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {ledgerInFieldwork} from '../../support/analysis.ts'
-import {wordsOf} from '../../support/answers.ts'
+import {textOf} from '../../support/answers.ts'
 import {read, send} from '../../support/audit-plans.ts'
 import {auditedAgency} from '../../support/follow-up.ts'
 import {officialIn} from '../../support/officials.ts'
@@ -29,7 +29,7 @@ test('an impaired auditor reaches his tort case by no way, also after it was han
   const reach = async () => {
     const {client} = auditor
     await runJobs(deps)
-    const shows = async (path: string, words: string) => (await client.get(path)).text.includes(words)
+    const shows = async (path: string, text: string) => (await client.get(path)).text.includes(text)
     return {
       page: await shows(tort, '77/4321'),
       file: (await client.get(file)).status === 200,
@@ -46,7 +46,7 @@ test('an impaired auditor reaches his tort case by no way, also after it was han
   t.false(await isChiefs())
   await impair()
   t.deepEqual(await reached(), [])
-  t.regex(await wordsOf(auditor, tort), /บั่นทอนความเป็นอิสระ/)
+  t.regex(await textOf(auditor, tort), /บั่นทอนความเป็นอิสระ/)
   t.true(await isChiefs(), 'somebody has to hand it over')
   const auditorId = await officialIn(deps, unit, {firstName: 'สาม'})
   const second = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {officialId: auditorId})

@@ -47,8 +47,8 @@ async function propose(t: ExecutionContext, {chief}: Pick<Office, 'chief'>, path
 
 async function decide(t: ExecutionContext, {governor}: Pick<Office, 'governor'>, paper: string, outcome: string) {
   const returnTo = outcome === 'return' ? '0' : ''
-  const words = outcome === 'approve' ? '' : 'ขอให้เพิ่มระบบสารสนเทศ'
-  const done = await governor.client.post(`${paper}/signature`, {outcome, words, returnTo, version: '1'})
+  const text = outcome === 'approve' ? '' : 'ขอให้เพิ่มระบบสารสนเทศ'
+  const done = await governor.client.post(`${paper}/signature`, {outcome, words: text, returnTo, version: '1'})
   t.is(done.status, 303, done.text)
 }
 

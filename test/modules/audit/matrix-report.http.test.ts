@@ -1,7 +1,7 @@
 import test from 'ava'
 import {startingRows} from '#modules/audit/matrix/library/library.ts'
-import {templateForm, wordsOf} from '#modules/audit/matrix/matrix.ts'
-import {wordsOf as pageWords} from '../../support/answers.ts'
+import {labelsOf, templateForm} from '#modules/audit/matrix/matrix.ts'
+import {textOf as pageText} from '../../support/answers.ts'
 import {read, send} from '../../support/audit-plans.ts'
 import {engagementOffice, fill, type Office, stages} from '../../support/engagement-walk.ts'
 import {row, rowsOf, uncontrolled} from '../../support/matrices.ts'
@@ -85,12 +85,12 @@ test('a result is judged again when its finding is withdrawn, and the report say
   await send(t, chief, `${edition}/issue`, {letter: '', version: '1'})
   t.regex(await blocks(), /ทบทวนผลการทดสอบ/)
   await record(0, 'failed', 'พบผิด 0')
-  t.notRegex(await pageWords(chief, `${report}/print`), /ไม่อยู่ในร่างรายงาน/, 'the same again is no change')
+  t.notRegex(await pageText(chief, `${report}/print`), /ไม่อยู่ในร่างรายงาน/, 'the same again is no change')
   await record(1, 'in-part', 'พบผิดเพิ่ม')
   await record(2, 'effective', 'เอกสารครบ')
   t.notRegex(await blocks(), /ทบทวนผลการทดสอบ/)
   for (const page of [report, `${report}/print`]) {
-    const text = await pageWords(governor, page)
+    const text = await pageText(governor, page)
     t.regex(text, /เสี่ยงที่ไม่มีใครคุม.*ข้อตรวจพบที่ 1 ถอนแล้ว.*พบผิดเพิ่ม.*ไม่อยู่ในร่างรายงาน/, page)
     t.is(text.match(/ไม่อยู่ในร่างรายงาน/g)?.length, 1)
     t.regex(text, /ภายหลังส่งร่างรายงาน ได้บันทึกว่าการควบคุมมีประสิทธิผลสำหรับความเสี่ยง “เสี่ยงที่คุมไม่ได้”/)
@@ -102,8 +102,8 @@ test('every starting row is one that the form would take as it is, and cites no 
   t.is(new Set(all.map(({id}) => id)).size, all.length)
   t.is(new Set(all.map(({risk}) => risk)).size, all.length)
   for (const each of all) {
-    t.deepEqual(wordsOf(templateForm.parse(each)), wordsOf(each))
-    t.false(Object.values(wordsOf(each)).includes(null), each.id)
+    t.deepEqual(labelsOf(templateForm.parse(each)), labelsOf(each))
+    t.false(Object.values(labelsOf(each)).includes(null), each.id)
     t.notRegex(JSON.stringify(each), /พ\.ศ\.|มาตรา|พระราช|ข้อ \d/, each.id)
   }
 })

@@ -120,8 +120,8 @@ onceOf(test)('every task stands in the list exactly once, whatever its day', (t)
   const days = fc.option(fc.integer({min: -20, max: 20}).map((count) => addDays(today, count)))
   fc.assert(
     fc.property(fc.array(fc.tuple(days, days), {maxLength: 12}), (all) => {
-      const words = {label: {key: 'home.title'}, about: {key: 'home.title'}}
-      const tasks = all.map(([dueOn, cameOn], at) => ({...words, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
+      const labels = {label: {key: 'home.title'}, about: {key: 'home.title'}}
+      const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
       const shown = byDay(tasks, [], today, 'th', translator('th')).flatMap(({items}) => items)
       t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())
     }),

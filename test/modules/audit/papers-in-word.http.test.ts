@@ -301,12 +301,12 @@ inLibreOffice(test)('each opens in LibreOffice, and its text is the text of the 
     const {text: page} = await as(reader).get(path)
     const text = page.replace(/<p class="secrecy".*?<\/p>/g, '')
     const pages = (printed[at] ?? []).map((each) => (text === page ? each : each.replace(/^ลับ\S*\n/gm, '')))
-    t.is(joined(pages, headsOf(text), solid(words(text))), solid(words(text)), path)
+    t.is(joined(pages, headsOf(text), solid(textOf(text))), solid(textOf(text)), path)
   }
 })
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0].replace(/<h1 .*?<\/h1>/, '') ?? ''
-const words = (html: string) => meant(numbered(sheetOf(html)).replace(/<[^>]*>/g, ''))
+const textOf = (html: string) => meant(numbered(sheetOf(html)).replace(/<[^>]*>/g, ''))
 /** A browser numbers the items of a list itself. */
 const numbered = (html: string) =>
   html.replace(/<ol>[\s\S]*?<\/ol>/g, (list) => {

@@ -117,10 +117,10 @@ test('a file that is none, is empty or lacks a column is refused at the file', a
     [Buffer.from([0x50, 0x4b, 3, 4, 1, 2, 3]), /./],
     [Buffer.from(''), /./],
   ]
-  for (const [bytes, words] of told) {
+  for (const [bytes, labels] of told) {
     const sent = await upload(auditor, bytes)
     t.true(sent.status >= 400 && sent.status < 500, String(sent.status))
-    t.regex(problemsOf(sent.text), words)
+    t.regex(problemsOf(sent.text), labels)
     t.regex(sent.text, /href="#f-file"/)
   }
   t.is((await auditor.client.post(`${list}/import`, {year: '2571'})).status, 422, 'no file at all')

@@ -95,14 +95,14 @@ test('of two who edit one paper the second sees both texts, and loses none', asy
 test('a procedure of the programme leads to its working paper, with its subject and purpose filled in', async (t) => {
   const {auditor, papers, read} = await fieldwork(t)
   const programme = papers.replace('/papers', '/programme')
-  const words = {subject: 'เงินยืม', purpose: 'ให้ทราบว่าส่งใช้ทันกำหนด', what: 'ตรวจทะเบียนคุม'}
+  const labels = {subject: 'เงินยืม', purpose: 'ให้ทราบว่าส่งใช้ทันกำหนด', what: 'ตรวจทะเบียนคุม'}
   const rest = {population: '', sample: '', officialId: '', dueOn: '', version: '0'}
-  t.is((await auditor.client.post(`${programme}/procedures`, {...words, ...rest})).status, 303)
+  t.is((await auditor.client.post(`${programme}/procedures`, {...labels, ...rest})).status, 303)
   const procedure = async () =>
-    (await read(auditor, programme)).items.find(({subject}: {subject: string}) => subject === words.subject)
+    (await read(auditor, programme)).items.find(({subject}: {subject: string}) => subject === labels.subject)
   const {id, newPaper} = await procedure()
   const {fields} = (await read(auditor, newPaper)).form
-  t.deepEqual([fields.title.value, fields.purpose.value], [words.subject, words.purpose])
+  t.deepEqual([fields.title.value, fields.purpose.value], [labels.subject, labels.purpose])
   const sent = await auditor.client.post(papers, {...written, reference: 'B-1', procedureId: id})
   t.is(sent.status, 303)
   t.is((await procedure()).newPaper, null, 'it has one')

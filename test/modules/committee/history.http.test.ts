@@ -70,14 +70,14 @@ test('the history of minutes tells what was written in them', async (t) => {
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${meeting}/ending`)
   await send(t, secretary, `${meeting}/minutes`)
-  const words = {
+  const labels = {
     opening: 'ประธานกล่าวเปิด',
     closing: '',
     takenBy: 'นางเลขา ถนัดจด',
     checkedBy: 'นายตรวจ ทาน',
     version: '1',
   }
-  await send(t, secretary, `${meeting}/minutes/edit`, words)
+  await send(t, secretary, `${meeting}/minutes/edit`, labels)
   const {id} = await deps.db.selectFrom('minutes').select('id').executeTakeFirstOrThrow()
   t.deepEqual(await latest(secretary, 'Minutes', id), [
     'ข้อความเมื่อเริ่มประชุม: null → ประธานกล่าวเปิด',

@@ -2,29 +2,29 @@ import test from 'ava'
 import {heldMeeting, matter, send} from '../../support/meetings.ts'
 
 test('what a member notes for himself nobody else reads, neither on a page nor in the trail', async (t) => {
-  const words = 'ถามเรื่องงบประมาณก่อนลงมติ'
+  const wording = 'ถามเรื่องงบประมาณก่อนลงมติ'
   const {deps, secretary, members, items} = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'})]})
   const [item = ''] = items
   const [chair, other, , concerned] = members.map(({client}) => client)
   if (!chair || !other || !concerned) return t.fail()
-  await send(t, chair, `${item}/note`, {text: words, version: '0'})
-  t.is((await chair.getJson(item)).json().note.text, words)
+  await send(t, chair, `${item}/note`, {text: wording, version: '0'})
+  t.is((await chair.getJson(item)).json().note.text, wording)
   for (const client of [secretary, other]) {
     t.is((await client.getJson(item)).json().note.text, null)
     for (const path of [item, `${item}/note`, '/trail', `/trail?subject=AgendaItem&id=${item.split('/').at(-1)}`]) {
       const {text} = await client.get(path)
-      t.false(text.includes(words), path)
+      t.false(text.includes(wording), path)
       t.false(text.includes('item-note'), `${path}: that he wrote, or that such could be looked for`)
     }
   }
-  t.is((await concerned.post(`${item}/note`, {text: words, version: '0'})).status, 404)
+  t.is((await concerned.post(`${item}/note`, {text: wording, version: '0'})).status, 404)
   const kept = await deps.db.selectFrom('itemNote').selectAll().execute()
   const payloads = await deps.db.selectFrom('eventPayload').selectAll().execute()
-  t.false(JSON.stringify([kept, payloads]).includes(words))
+  t.false(JSON.stringify([kept, payloads]).includes(wording))
 
   const late = await chair.post(`${item}/note`, {text: 'จากหน้าต่างเดิม', version: '0'})
   t.is(late.status, 409)
-  t.true(late.text.includes('จากหน้าต่างเดิม') && late.text.includes(words), 'both stand before him')
+  t.true(late.text.includes('จากหน้าต่างเดิม') && late.text.includes(wording), 'both stand before him')
   await send(t, chair, `${item}/note`, {text: '', version: '1'})
   t.is((await chair.getJson(item)).json().note.text, null)
 })

@@ -34,8 +34,8 @@ test('the agenda for everybody tells nothing of a secret item; its papers go out
   const [one, other] = members
   t.is((await secretary.post(copies, {memberIds: [one?.id ?? '', other?.id ?? ''], givenOn: '15/1/2570'})).status, 303)
   const enclosure = (await secretary.get(`${copies}/print`)).text
-  for (const words of ['ฉบับที่ 1 จาก 2 ฉบับ', one?.name ?? '', other?.name ?? '', 'ทุจริต'])
-    t.true(enclosure.includes(words), words)
+  for (const text of ['ฉบับที่ 1 จาก 2 ฉบับ', one?.name ?? '', other?.name ?? '', 'ทุจริต'])
+    t.true(enclosure.includes(text), text)
   t.is(enclosure.match(/<strong>ลับ<\/strong>/g)?.length, 4, 'above and below each copy')
   t.is((await one?.client.get(`${copies}/print`))?.status, 403)
 })

@@ -33,16 +33,16 @@ const errand: Subject = {
 }
 
 const written = (name: string, versions: object[]) => {
-  const words = {th: name, en: name}
+  const labels = {th: name, en: name}
   const rule = {
     id: `interior/${name}`,
     subject: 'errand',
-    title: words,
+    title: labels,
     severity: 'low',
     citation: {instrument: 'x', clause: null, certainty: 'doubtful', fact: 'X-1', reviewBy: '2027-09-30'},
     versions,
-    remedy: words,
-    sentences: {met: words, due: words, breached: words, 'not-applicable': words},
+    remedy: labels,
+    sentences: {met: labels, due: labels, breached: labels, 'not-applicable': labels},
   }
   const cases = [1, 2, 3, 4].map((each) => ({name: String(each), asOf, facts: {}, expect: 'undecided'}))
   return [

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {leavesOf} from '#core/rules'
 import {loadCatalogue} from '#core/rules/engine'
-import {type ConditionWords, conditionInWords} from '#modules/compliance/words.ts'
+import {type ConditionText, conditionInWords} from '#modules/compliance/words.ts'
 import {catalogueWith, plainSentences} from '../../core/rules/engine/matter.ts'
 import {subjects} from '../../support/subjects.ts'
 
@@ -18,7 +18,7 @@ test('the eve of a day is put into words', (t) => {
 
 test('no shipped rule shows a Thai reader a code', (t) => {
   const catalogue = loadCatalogue(new URL('../../../rules', import.meta.url).pathname, subjects)
-  const texts = (words: ConditionWords): string[] => [words.text ?? '', ...words.of.flatMap(texts)]
+  const texts = (labels: ConditionText): string[] => [labels.text ?? '', ...labels.of.flatMap(texts)]
   for (const rule of catalogue.rules.values())
     for (const {applies, requires, parameters} of rule.versions)
       for (const condition of applies ? [applies, requires] : [requires])

@@ -43,10 +43,10 @@ test('the report is signed with its four forms, names who did not send, and is s
     6: /ควรรายงานทุกเดือน.*\(หัวหน้าตรวจสอบ\)/s,
   }
   const {url, cookie} = secretary.client
-  for (const [form, words] of Object.entries(says)) {
-    t.regex((await secretary.client.get(`${report}/print/${form}`)).text, words)
+  for (const [form, labels] of Object.entries(says)) {
+    t.regex((await secretary.client.get(`${report}/print/${form}`)).text, labels)
     const word = await fetch(`${url}${report}/print/${form}?as=word`, {headers: {cookie: cookie ?? ''}})
-    t.regex((await documentOf(await word.bytes())).replace(/<[^>]*>|\u200b/g, ''), words)
+    t.regex((await documentOf(await word.bytes())).replace(/<[^>]*>|\u200b/g, ''), labels)
   }
   t.regex((await live('control-report', 2569)) ?? '', /"หน่วยงานที่แจ้งให้ประเมิน","3".*"ส่งรายงาน","10 ธันวาคม/)
   t.notRegex((await live('control-report', 2569)) ?? '', /เงินยืม|สมใจ/)

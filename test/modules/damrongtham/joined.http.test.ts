@@ -5,7 +5,7 @@ import {petitionsIn} from '../../support/petitions.ts'
 const kham = {petitionerKind: 'secret', name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045'}
 const bun = {petitionerKind: 'person', name: 'นายบุญมา แสงใส', what: 'นาของผมก็แห้ง'}
 const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
-const progress = (words: string) => ({what: 'progress', way: 'page', words})
+const progress = (text: string) => ({what: 'progress', way: 'page', words: text})
 
 /** Two neighbours with a matter each; the first one's is sorted. */
 async function neighbours(t: ExecutionContext) {
@@ -16,7 +16,7 @@ async function neighbours(t: ExecutionContext) {
   await office.take(a, 'sorting', ours)
   const join = () => office.take(a, 'joining', {numbers: b.reference})
   const read = async ({code}: {code: string}): Promise<string[]> =>
-    (await office.follow(code)).told.map(({words}: {words: string}) => words)
+    (await office.follow(code)).told.map(({words: text}: {words: string}) => text)
   return {...office, a, b, join, read}
 }
 

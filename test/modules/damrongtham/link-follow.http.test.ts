@@ -8,7 +8,7 @@ import {dayOfReceipt} from '#services/portal/office-hours.ts'
 import {addDays, calendarOf, daysBetween} from '#thai'
 import {letter, linkOffice} from '../../support/links.ts'
 
-const words = {words: 'เป็นที่สาธารณประโยชน์'}
+const labels = {words: 'เป็นที่สาธารณประโยชน์'}
 
 test('the answer is due 15 days after receipt, over holidays too', async (t) => {
   const {contact, on, sorted} = await linkOffice(t)
@@ -58,10 +58,10 @@ test('a silent agency is reminded on 10 and 25 February and 4 March, each time o
 test('reminders of nights without a server are given afterwards, and news begins the count anew', async (t) => {
   const {contact, night, sorted} = await linkOffice(t)
   const [link, answered] = [await (await sorted()).sent(), await (await sorted()).sent()]
-  await answered.act(contact, 'answer', words)
+  await answered.act(contact, 'answer', labels)
   await night('2027-03-02')
   t.deepEqual([(await link.row()).reminders, (await answered.row()).reminders], [2, 0])
-  await link.act(contact, 'progress', words)
+  await link.act(contact, 'progress', labels)
   await night('2027-03-31')
   t.is((await link.row()).reminders, 0)
   await night('2027-04-01')
@@ -85,8 +85,8 @@ test('a wrong agency names the right one, and the centre sends it on in one step
   const {officer, contact, district, land, linkAt, sorted} = await linkOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.sent()
-  t.is((await link.send(contact, 'not-ours', {...words, agencyId: district})).status, 422)
-  await link.act(contact, 'not-ours', {...words, agencyId: land})
+  t.is((await link.send(contact, 'not-ours', {...labels, agencyId: district})).status, 422)
+  await link.act(contact, 'not-ours', {...labels, agencyId: land})
   t.deepEqual(await matter.stands(), ['ours', null])
   t.notRegex((await contact.get(`${link.address}/print`)).text, /บัวลา/)
   t.true((await matter.page()).next.some(({name}: {name: string}) => name === 'on'))
@@ -102,11 +102,11 @@ test('a matter with two agencies is checked when both answers are', async (t) =>
   const {officer, district, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const [one, other] = [await matter.sent(), await matter.sent({agencyId: land})]
-  await other.act(officer, 'answer', words)
+  await other.act(officer, 'answer', labels)
   t.is((await matter.stands())[0], 'answered')
   await other.act(officer, 'accepted')
   t.deepEqual(await matter.stands(), ['sent', district])
-  await one.act(officer, 'ended', words)
+  await one.act(officer, 'ended', labels)
   t.deepEqual(await matter.stands(), ['checked', land])
 })
 
@@ -124,7 +124,7 @@ test('a withdrawn matter ends its letters, signed or not, and is the centre’s 
   t.is((await proposed.paper()).state, 'recalled')
   t.deepEqual(await matter.stands(), ['closed', district])
   await matter.put({state: 'ours', outcome: null})
-  await (await matter.proposed()).act(officer, 'ended', words)
+  await (await matter.proposed()).act(officer, 'ended', labels)
   t.is((await matter.stands())[0], 'ours')
 })
 
@@ -150,7 +150,7 @@ test('nothing of a letter shows once its matter is handed over to HR', async (t)
   const {deps, officer, head, chief, governor, contact, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const link = await matter.sent()
-  await link.act(contact, 'progress', words)
+  await link.act(contact, 'progress', labels)
   const draft = await matter.proposed({agencyId: land})
   await runJobs(deps)
   await matter.put({state: 'handed-over'})
@@ -189,7 +189,7 @@ test('the open letters of a merged agency reach its successor; those of a closed
   t.like(await back.page(), {next: [{name: 'on'}]})
   await night('2027-02-14')
   t.regex((await successor.get(`${moved.address}/reminders/1`)).text, /นายอำเภอดงหลวง/)
-  await moved.act(successor, 'answer', words)
+  await moved.act(successor, 'answer', labels)
   t.is((await other.write()).status, 422)
 })
 

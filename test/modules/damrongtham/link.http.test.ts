@@ -6,7 +6,7 @@ import {letter, linkOffice} from '../../support/links.ts'
 import {unreadable} from '../../support/readable.ts'
 import {documentOf} from '../../support/word.ts'
 
-const words = {words: 'ซ่อมถนนแล้ว'}
+const labels = {words: 'ซ่อมถนนแล้ว'}
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
 test('a matter goes to the district, and its answer is checked, sent back and accepted', async (t) => {
@@ -23,10 +23,10 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
     t.true(text.includes(said), said)
   t.regex((await contact.get('/')).text, /ลงรับเรื่องจากศูนย์ดำรงธรรม/)
   await link.act(contact, 'receipt')
-  await link.act(contact, 'progress', words)
+  await link.act(contact, 'progress', labels)
   const file = {field: 'files', name: 'ภาพ.pdf', bytes: samples.pdf}
   const version = String((await link.row()).version)
-  t.is((await contact.upload(`${link.address}/answer`, {...words, version}, file)).status, 303)
+  t.is((await contact.upload(`${link.address}/answer`, {...labels, version}, file)).status, 303)
   t.deepEqual(await matter.stands(), ['answered', district])
   t.regex((await officer.get('/')).text, /ตรวจคำตอบของหน่วยงาน/)
   t.regex((await officer.get(matter.address)).text, /ซ่อมถนนแล้ว/)
@@ -34,7 +34,7 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
   t.is((await link.send(contact, 'accepted')).status, 403)
   await link.act(officer, 'more', {words: 'ขอภาพหลังซ่อม', dueOn: '20/1/2570'})
   t.like(await link.page(contact), {state: 'sent', dueOn: '2027-01-20', notice: {text: 'ขอภาพหลังซ่อม'}})
-  await link.act(officer, 'answer', words)
+  await link.act(officer, 'answer', labels)
   t.regex((await link.page()).entries[0].by, /บันทึกจากหนังสือ/)
   await link.act(officer, 'accepted')
   t.deepEqual(await matter.stands(), ['checked', district])
@@ -55,7 +55,7 @@ test('letters are numbered as they are signed, without gaps or doubles, anew eac
   const all = []
   for (let count = 0; count < 6; count += 1) all.push(await (await sorted()).proposed())
   const [givenUp, late, ...others] = all
-  await givenUp?.act(officer, 'ended', words)
+  await givenUp?.act(officer, 'ended', labels)
   t.is((await givenUp?.paper())?.state, 'recalled')
   const ids = await Promise.all(others.slice(2).map(async (link) => (await link.paper()).id))
   for (const id of ids) await chief.get(`/decisions/${id}`)
@@ -103,7 +103,7 @@ test('an agency opens its own letters, and neither the matter nor the history', 
   t.is((await (await as('unit-head', district)).get(`${link.address}/answer`)).status, 200)
   t.is((await contact.get(matter.address)).status, 404)
   t.like(await link.page(contact), {allHistory: null, facts: [{label: 'หน่วยงาน'}]})
-  t.is((await link.send(governor, 'answer', words)).status, 403)
+  t.is((await link.send(governor, 'answer', labels)).status, 403)
 })
 
 test('the informant is named to the agency alone, with consent, and is not kept in clear', async (t) => {
@@ -138,13 +138,13 @@ test('without consent only the head names the informant, with a reason, and neve
   t.regex((await contact.get(`${(await one.sent(needed, head)).address}/print`)).text, /บัวลา/)
   const blank = await other.sent()
   t.is((await blank.page(contact)).informant, null)
-  t.is((await blank.send(officer, 'disclosed', words)).status, 403)
-  await blank.act(head, 'disclosed', words)
+  t.is((await blank.send(officer, 'disclosed', labels)).status, 403)
+  await blank.act(head, 'disclosed', labels)
   t.like(await blank.page(contact), {informant: [{value: villager.name}], entries: {length: 0}})
   t.is((await secret.write(needed, head)).status, 422)
   const kept = await secret.sent()
   t.notRegex((await contact.get(`${kept.address}/print`)).text, /บัวลา/)
-  t.is((await kept.send(head, 'disclosed', words)).status, 409)
+  t.is((await kept.send(head, 'disclosed', labels)).status, 409)
 })
 
 test('the seven exempt bodies are asked, and others are ordered', async (t) => {
@@ -175,7 +175,7 @@ test('all that is wrong with a letter or a report is said at once, and a second 
   t.deepEqual(fieldsOf((await matter.write()).text), ['agencyId'])
   t.deepEqual(fieldsOf((await link.send(officer, 'answer', {onDay: '14/1/2570'})).text), ['onDay', 'words'])
   t.deepEqual(fieldsOf((await link.send(officer, 'answer', {onDay: 'x'})).text), ['onDay', 'words'])
-  await link.act(officer, 'answer', words)
+  await link.act(officer, 'answer', labels)
   const second = await link.send(contact, 'answer', {words: 'คำตอบที่สอง'})
   t.true(second.status === 409 && second.text.includes('คำตอบที่สอง'))
 })

@@ -21,9 +21,9 @@ test('matters that an earlier version joined are separated, and files and letter
   const change = ({id}: {id: string}, changes: Partial<MatterTable>, verb: string) =>
     bySystem(async (tx) => matters.change(tx, await matters.locked(tx, id, null), changes, verb))
   const join = (one: {id: string}, {id}: {id: string}) => change(one, {state: 'joined', joinedToId: id}, 'joined')
-  const tell = ({id}: {id: string}, words: string, stands: number) =>
+  const tell = ({id}: {id: string}, text: string, stands: number) =>
     bySystem(async (tx) => {
-      const noteId = await addNote(tx, deps, await matters.locked(tx, id, null), {kind: 'told', words})
+      const noteId = await addNote(tx, deps, await matters.locked(tx, id, null), {kind: 'told', words: text})
       await tellings.add(
         tx,
         {matterId: id, noteId, what: stands ? 'result' : 'progress', way: 'phone', onDay: tx.today, stands},
@@ -66,7 +66,7 @@ test('matters that an earlier version joined are separated, and files and letter
     await deps.db.deleteFrom('job').where('kind', 'like', '%protect%').execute()
     const page = await follow(joined.code)
     t.deepEqual(
-      [page.told.map(({words}: {words: string}) => words), page.helped !== null],
+      [page.told.map(({words: text}: {words: string}) => text), page.helped !== null],
       [['ซ่อมให้นาง[ปกปิด]แล้ว'], true],
     )
     t.is((await rowOf(lead.id)).urgent, 1)

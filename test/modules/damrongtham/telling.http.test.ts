@@ -133,7 +133,7 @@ test('my work says what to sort, to tell by its day, and to close', async (t) =>
   const found = []
   for (const who of [head, officer, governor]) {
     const {text} = await who.get('/')
-    found.push(wanted.map((words) => Number(words.test(text))).join(''))
+    found.push(wanted.map((labels) => Number(labels.test(text))).join(''))
   }
   t.deepEqual(found, ['1111', '1110', '0000'])
 })

@@ -41,17 +41,17 @@ async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffic
 async function ethicsOffice(t: ExecutionContext) {
   const office = await withLists(t, await dutyOffice(t))
   const {deps, hr, bySystem} = office
-  async function filled(fiscalYear: number, words: string) {
-    office.list('ethics', fiscalYear, [{code: 'E1', title: words, demands: [words], due: '09-30'}])
+  async function filled(fiscalYear: number, keyPrefix: string) {
+    office.list('ethics', fiscalYear, [{code: 'E1', title: keyPrefix, demands: [keyPrefix], due: '09-30'}])
     const year = await office.year('ethics', fiscalYear)
     const [at, item] = [`/duties/ethics/years/${year.id}`, await year.item('E1')]
-    const held = {kind: 'training', title: words, heldOn: `9/3/${fiscalYear}`, staff: '4', citizens: '0'}
-    const file = {field: 'files', name: `${words}.png`, bytes: samples.png}
+    const held = {kind: 'training', title: keyPrefix, heldOn: `9/3/${fiscalYear}`, staff: '4', citizens: '0'}
+    const file = {field: 'files', name: `${keyPrefix}.png`, bytes: samples.png}
     const answers = [
-      await hr.post(`${at}/responsible`, {responsible: words}),
+      await hr.post(`${at}/responsible`, {responsible: keyPrefix}),
       await hr.post(`${at}/activity`, held),
-      await hr.post(`${at}/sending`, {sentOn: `30/10/${fiscalYear}`, letter: words}),
-      await hr.upload(`${item.address}/file`, {title: words, onDay: '1/1/2570'}, file),
+      await hr.post(`${at}/sending`, {sentOn: `30/10/${fiscalYear}`, letter: keyPrefix}),
+      await hr.upload(`${item.address}/file`, {title: keyPrefix, onDay: '1/1/2570'}, file),
     ]
     t.deepEqual(new Set(answers.map(({status}) => status)), new Set([303]))
     await bySystem((tx) => addEvidence(tx, deps, item.id, {form: 'page', page: 'ethics-report', fiscalYear}))

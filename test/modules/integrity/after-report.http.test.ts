@@ -101,13 +101,14 @@ test('no order that he is handed names a witness', async (t) => {
   const {take, send, put, inquire} = await appointed(t)
   await inquire()
   await put('statement', {of: 'witness', witness: {name: 'นางมาลี เห็นจริง', post: null, address: null}})
-  const words = 'นางมาลี เห็นจริง ยืนยันว่ารับเงิน'
-  t.deepEqual(refusedAt(await send('suspended', {how: 'suspended', cause: 'serious', ground: 'disturbs', words})), [
-    'words',
-  ])
+  const text = 'นางมาลี เห็นจริง ยืนยันว่ารับเงิน'
+  t.deepEqual(
+    refusedAt(await send('suspended', {how: 'suspended', cause: 'serious', ground: 'disturbs', words: text})),
+    ['words'],
+  )
   await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: '', section1: '82 (2)'})
-  t.deepEqual(refusedAt(await send('discharged', {way: 'warning', words})), ['words'])
-  const penalty = {penalty: 'ภาคทัณฑ์', leniency: 'slight', section: '82 (2)', words}
+  t.deepEqual(refusedAt(await send('discharged', {way: 'warning', words: text})), ['words'])
+  const penalty = {penalty: 'ภาคทัณฑ์', leniency: 'slight', section: '82 (2)', words: text}
   t.deepEqual(refusedAt(await send('penalty-ordered', penalty)), ['words'])
 })
 

@@ -7,8 +7,8 @@ import {clerk, nextOn, offeredOn, panelsOn, screeningOffice} from '../../support
 
 type Office = Awaited<ReturnType<typeof screeningOffice>>
 
-const words = 'ตามเอกสาร'
-const finding = {finder: 'nacc', offence: 'corruption', letter: 'ปช 0026/1', words}
+const text = 'ตามเอกสาร'
+const finding = {finder: 'nacc', offence: 'corruption', letter: 'ปช 0026/1', words: text}
 const serious = {grounds: 'serious', corruption: false} as const
 const away = {...clerk, administration: 'elsewhere', commander: 'ผู้ว่าราชการจังหวัดนครพนม'}
 
@@ -39,7 +39,7 @@ test('screening the others does not put back somebody with a finding', async (t)
   const {docket, accused, colleague} = await screeningOffice(t)
   const {take, page, accusedIds} = await docket({channel: 'nacc'}, [accused, await colleague('ร่วม ด้วยกัน')])
   await take('finding-received', finding, undefined, accusedIds[0])
-  await take('screened', {end: 'closed', words})
+  await take('screened', {end: 'closed', words: text})
   t.deepEqual((await page()).accused.map(({state}: {state: string}) => state).sort(), [
     'closed-no-accusation',
     'report',
@@ -53,13 +53,13 @@ test('a review is asked for within thirty days, and nothing is decided until its
     await one.take('finding-received', {...finding, onDay: addDays(office.deps.clock.today(), -daysAgo)})
     return one
   }
-  t.deepEqual(refusedAt(await (await found(31)).send('review-asked', {words})), ['words'])
+  t.deepEqual(refusedAt(await (await found(31)).send('review-asked', {words: text})), ['words'])
   for (const [answer, state] of [
     ['stands', 'report'],
     ['withdrawn', 'no-grounds'],
   ] as const) {
     const one = await found(30)
-    await one.take('review-asked', {words})
+    await one.take('review-asked', {words: text})
     t.regex(await office.paperOf(one, 'review-asked'), /ปช 0026\/1[\s\S]*มาตรา 99/)
     t.notRegex(await basisIn(office, one), /awaitsDecision/)
     await one.take('review-answered', {answer, letter: 'ปช 0026/2'})
@@ -73,7 +73,7 @@ test('an absence is manifest from its sixteenth day, if he never came back', asy
   const one = await office.open()
   await one.put('grounds-decided', serious, undefined, one.accusedIds[0])
   const since = (days: number) => addDays(office.deps.clock.today(), 1 - days)
-  const absence = {ground: 'absence', proof: 'บัญชีลงเวลา', words}
+  const absence = {ground: 'absence', proof: 'บัญชีลงเวลา', words: text}
   t.deepEqual(refusedAt(await one.send('manifest', {...absence, absentFrom: since(15)})), ['neverBack', 'absentFrom'])
   t.regex((await one.send('manifest', {...absence, absentFrom: '4/1/2570'})).text, /19 ม\.ค\. 2570/)
   await one.take('manifest', {...absence, absentFrom: since(16), neverBack: 'yes'})
@@ -84,21 +84,21 @@ test('an absence is manifest from its sixteenth day, if he never came back', asy
 test('a minor offence is manifest by confession alone', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
-  await one.take('grounds-decided', {grounds: 'minor', words})
-  t.deepEqual(refusedAt(await one.send('manifest', {ground: 'sentence', proof: words, words})), ['ground'])
-  await one.take('manifest', {ground: 'confession', proof: words, words})
+  await one.take('grounds-decided', {grounds: 'minor', words: text})
+  t.deepEqual(refusedAt(await one.send('manifest', {ground: 'sentence', proof: text, words: text})), ['ground'])
+  await one.take('manifest', {ground: 'confession', proof: text, words: text})
   t.is(await basisIn(office, one), 'manifest awaitsDecision')
 })
 
 test('a minor charge can turn out serious, but is not dropped without a decision', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
-  await one.take('grounds-decided', {grounds: 'minor', words})
+  await one.take('grounds-decided', {grounds: 'minor', words: text})
   await one.put('charged', {section: '82 (2)'}, undefined, one.accusedIds[0])
   await one.put('heard', {answer: 'denies'}, undefined, one.accusedIds[0])
   t.is(await basisIn(office, one), 'inquiry awaitsDecision')
-  t.deepEqual(refusedAt(await one.send('grounds-decided', {grounds: 'none', words})), ['grounds'])
-  await one.take('grounds-decided', {grounds: 'serious', words})
+  t.deepEqual(refusedAt(await one.send('grounds-decided', {grounds: 'none', words: text})), ['grounds'])
+  await one.take('grounds-decided', {grounds: 'serious', words: text})
   t.is(await basisIn(office, one), 'inquiry isSerious needsResolution')
 })
 

@@ -386,7 +386,7 @@ test('what is left of the example’s dockets gives the same figures and none of
   const all = (await rowsWith(deps, '')).join()
   // the centre's example tells each story many times
   const own = dockets.filter(({what}) => !matters.some((matter) => matter.what === what))
-  const words = [...own.flatMap(({what, witnesses}) => [what, witnesses]), ...said.map(({words}) => words)]
+  const words = [...own.flatMap(({what, witnesses}) => [what, witnesses]), ...said.map(({words: text}) => text)]
   t.deepEqual(
     words.filter((text) => text && text.length > 30 && all.includes(text.slice(0, 60))),
     [],

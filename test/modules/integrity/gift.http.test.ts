@@ -42,7 +42,7 @@ async function giftOffice(t: ExecutionContext) {
   return {...office, official, report, live, results}
 }
 
-const asks = async (who: Client, words: string) => (await who.get('/')).text.includes(words)
+const asks = async (who: Client, text: string) => (await who.get('/')).text.includes(text)
 
 test('a gift beyond custom is reported, ordered back, returned and closed', async (t) => {
   const {official, governor, report, results} = await giftOffice(t)
@@ -211,7 +211,7 @@ test('only the reporter, the governor and HR find a gift, its photograph or its 
 test('the policy of a year is declared by the governor’s signature, and is then for all to read', async (t) => {
   const {deps, province, official, officer, governor, live} = await giftOffice(t)
   const list = '/integrity/gift-policies'
-  const propose = (words: string) => officer.post(`${list}/new`, {fiscalYear: '2570', words, route: 'governor'})
+  const propose = (text: string) => officer.post(`${list}/new`, {fiscalYear: '2570', words: text, route: 'governor'})
   const first = await propose('ร่างแรก')
   t.is((await propose('ซ้ำ')).status, 409)
   t.deepEqual((await official.getJson(list)).json().items, [])

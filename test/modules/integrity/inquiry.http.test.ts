@@ -155,8 +155,8 @@ test('the charge names no witness, and any other person only when that was check
   const {send, take} = await caseOf('minor', {witnesses: '1. นายแดง ยืนดู คนขับรถ\nเขียว นั่งฟัง'})
   await take('statement', witness)
   const refused = async (fields: object) => refusedAt(await send('charged', {...charge, ...fields}))
-  for (const words of ['สมพร  เห็นจริงให้การว่า', 'ตามที่นางสมพร เล่า', 'เจ้าของร้านสมพรการช่างยืนยัน', 'แดง ยืนดู', 'เขียวนั่งฟัง'])
-    t.deepEqual(await refused({words, namesChecked: 'yes'}), ['words'], words)
+  for (const text of ['สมพร  เห็นจริงให้การว่า', 'ตามที่นางสมพร เล่า', 'เจ้าของร้านสมพรการช่างยืนยัน', 'แดง ยืนดู', 'เขียวนั่งฟัง'])
+    t.deepEqual(await refused({words: text, namesChecked: 'yes'}), ['words'], text)
   const act = 'นายจำเลย สมมุติ ขัดคำสั่งนายอำเภอ'
   t.deepEqual(await refused({act: `${act} และด่าว่านายดำ ถูกว่า`}), ['act'])
   t.deepEqual(await refused({act}), [])

@@ -55,7 +55,7 @@ test("members read the accused's file from the invitation to the end of each mee
   const links: string[] = [steps[0].paper, `${steps[0].paper}?as=word`, steps[1].files[0].href]
   for (const link of links) t.is((await member.get(link)).status, 200, link)
   t.true((await member.get(steps[0].paper)).text.includes(`href="${file}"`), 'the way back')
-  for (const step of (await docket.page()).steps.filter(({words}: {words: string}) => /อีกคน|ผู้ร้อง/.test(words)))
+  for (const step of (await docket.page()).steps.filter(({words: text}: {words: string}) => /อีกคน|ผู้ร้อง/.test(text)))
     for (const link of [`${file}/files/${step.files[0].id}`, step.files[0].href, `${file}/steps/${step.id}/paper`])
       t.is((await member.get(link)).status, 404, link)
   t.is((await member.get(docket.address)).status, 404)

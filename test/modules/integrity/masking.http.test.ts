@@ -47,7 +47,7 @@ test('who sends the same letter, or is joined, reads nothing from before and no 
   await write(joined.id, {kind: 'joined', details: {docketId: first.id}})
   await write(first.id, {kind: 'told', details: {what: 'result'}, words: 'คืนเงินนางสมศรีแล้ว'})
   const read = async ({visitor}: typeof first) =>
-    (await visitor.getJson('/report/follow')).json().told.map(({words}: {words: string}) => words)
+    (await visitor.getJson('/report/follow')).json().told.map(({words: text}: {words: string}) => text)
   t.deepEqual(await read(first), ['ก่อนหน้า', 'คืนเงินนางสมศรีแล้ว'])
   for (const other of [same, joined]) t.deepEqual(await read(other), ['คืนเงินนาง[ปกปิด]แล้ว'])
 

@@ -7,7 +7,7 @@ import {beginUpload, everythingIn, letter, openOffice, writer} from '../../suppo
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {m4a, maker} from '../../support/telling-files.ts'
 
-const [follow, words, files] = ['/report/follow', '/report/follow/words', '/report/follow/files']
+const [follow, wording, files] = ['/report/follow', '/report/follow/words', '/report/follow/files']
 const recording = (...tracks: string[]) => ({field: 'files', name: `${maker}.m4a`, bytes: m4a(...tracks)})
 
 test('the public page is there only once the office has switched it on', async (t) => {
@@ -82,9 +82,9 @@ test('it goes past those who are ticked, and the writer is told when it must go 
   t.regex((await report({against: 'ผู้ว่าฯ'})).elsewhere.text, /ปลัดกระทรวงมหาดไทย/)
   t.regex((await report({named: ['hr-head', 'head-of-office', 'governor']})).elsewhere.title, /ไม่มีผู้ใด/)
   const later = await report()
-  await later.visitor.post(words, {reference: later.reference, words: 'เขารู้เห็นด้วย', named: 'hr-head'})
+  await later.visitor.post(wording, {reference: later.reference, words: 'เขารู้เห็นด้วย', named: 'hr-head'})
   t.is((await head.get(later.address)).status, 404)
-  await later.visitor.post(words, {reference: later.reference, words: `${chief.name} ด้วย`})
+  await later.visitor.post(wording, {reference: later.reference, words: `${chief.name} ด้วย`})
   t.is((await chief.get(later.address)).status, 404)
 })
 
@@ -116,10 +116,10 @@ test('the progress follows a joined docket, and tells only what was written for 
   )
   await first.put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await first.take('told', {what: 'progress', words: 'ถึงผู้ร้องคนแรก'})
-  await visitor.post(words, {reference, words: 'สมศรี กล้าพูด มีใบโอนเงิน'})
+  await visitor.post(wording, {reference, words: 'สมศรี กล้าพูด มีใบโอนเงิน'})
   t.like((await first.page()).steps, [{kind: 'added', words: '[ผู้ร้อง] มีใบโอนเงิน'}])
   t.like((await visitor.getJson(follow)).json(), {progress: 'underWay', reference})
-  t.is((await visitor.post(words, {reference: first.reference, words: 'จากอีกหน้าต่าง'})).status, 409)
+  t.is((await visitor.post(wording, {reference: first.reference, words: 'จากอีกหน้าต่าง'})).status, 409)
 
   await first.put('closed', {})
   t.deepEqual(refusedAt(await first.send('told', {what: 'result'})), ['words'])
@@ -128,7 +128,7 @@ test('the progress follows a joined docket, and tells only what was written for 
   const {text} = await visitor.get(follow)
   t.regex(text, /สิ้นสุดแล้ว[\s\S]*ได้ดำเนินการทางวินัยแล้ว/)
   t.notRegex(text, new RegExp(`จำเลย|อุทัย|คนแรก|สมศรี|${first.reference}`))
-  const late = await visitor.post(words, {reference, words: 'มาช้าไป'})
+  const late = await visitor.post(wording, {reference, words: 'มาช้าไป'})
   t.deepEqual([late.status, late.text.includes('มาช้าไป')], [409, true])
 })
 
@@ -140,7 +140,7 @@ test('guessing is slowed, and a visit ends by itself', async (t) => {
   t.is(await tries(code), 429)
   pass(31 * 60)
   t.is(await tries(code), 303)
-  const back = await visitor.post(words, {reference, words: 'เขียนนานมาก'})
+  const back = await visitor.post(wording, {reference, words: 'เขียนนานมาก'})
   t.deepEqual([back.status, back.text.includes('เขียนนานมาก'), back.text.includes(code)], [409, true, false])
 })
 

@@ -5,7 +5,7 @@ import {lockDocket} from '#modules/integrity/docket/held.ts'
 import {refusedAt} from '../../support/dockets.ts'
 import {clerk, nextOn, offeredOn, ours, panelsOn, screeningOffice} from '../../support/triage.ts'
 
-const words = 'ตรวจสอบแล้ว'
+const text = 'ตรวจสอบแล้ว'
 const statesOn = (page: {accused: {state: string}[]}) => page.accused.map(({state}) => state)
 
 test('screening has five ends, each with a memo of its own', async (t) => {
@@ -43,7 +43,7 @@ test('the governor takes up nobody outside his power, and passes on nobody withi
   for (const against of [[await director()], [employee], []])
     t.deepEqual(refusedAt(await (await docket({}, against)).send('screened', ours)), ['end'])
   t.regex(panelsOn(await (await docket({}, [employee])).page(), 'aside'), /ลูกจ้างประจำ ซึ่งไม่อยู่ใต้/)
-  t.deepEqual(refusedAt(await (await docket()).send('screened', {end: 'other-commander', words})), ['end'])
+  t.deepEqual(refusedAt(await (await docket()).send('screened', {end: 'other-commander', words: text})), ['end'])
 })
 
 test('what the register does not tell of a post is asked of the officer', async (t) => {
@@ -52,19 +52,19 @@ test('what the register does not tell of a post is asked of the officer', async 
   await bySystem(async (tx) => addAccused(tx, await lockDocket(tx, id), {name: 'นายนอก ทะเบียน'}))
   t.true(nextOn(await page()).includes('post-stated'))
   t.deepEqual(refusedAt(await send('screened', ours)), ['end'])
-  t.deepEqual(refusedAt(await send('post-stated', {...clerk, administration: '', source: words})), ['administration'])
-  await take('post-stated', {...clerk, administration: 'central', department: 'กรมศุลกากร', source: words})
+  t.deepEqual(refusedAt(await send('post-stated', {...clerk, administration: '', source: text})), ['administration'])
+  await take('post-stated', {...clerk, administration: 'central', department: 'กรมศุลกากร', source: text})
   t.regex(panelsOn(await page(), 'aside'), /อธิบดีกรมศุลกากร.*อ\.ก\.พ\.กรม/)
   await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ดูผิดคน'})
   t.regex(panelsOn(await page(), 'aside'), /ยังไม่ทราบ/)
-  await take('post-stated', {...clerk, source: words})
+  await take('post-stated', {...clerk, source: text})
   await take('screened', ours)
 })
 
 test('a matter is sent on with a letter, and its receipt makes the hand-over record', async (t) => {
   const {docket, paperOf} = await screeningOffice(t)
   const one = await docket({what: 'ข้าพเจ้า นางแจ้ง เบาะแส เห็นเหตุการณ์'})
-  await one.take('screened', {end: 'anti-corruption', words})
+  await one.take('screened', {end: 'anti-corruption', words: text})
   await one.take('sent-on', {to: 'เลขาธิการคณะกรรมการ ป.ป.ช.', letter: 'มห 0017.5/ลับ 3'})
   t.like(await one.page(), {state: 'handed-over'})
   const letter = await paperOf(one, 'sent-on')
@@ -75,7 +75,7 @@ test('a matter is sent on with a letter, and its receipt makes the hand-over rec
   await one.take('hand-over-received', {sent, receipt: 'ปช 88/2569'})
   t.regex(await paperOf(one, 'hand-over-received'), /ลับ 3[\s\S]*ปช 88\/2569/)
   t.false(nextOn(await one.page()).includes('hand-over-received'))
-  await one.take('finding-received', {finder: 'nacc', offence: 'corruption', letter: 'ปช 1', words})
+  await one.take('finding-received', {finder: 'nacc', offence: 'corruption', letter: 'ปช 1', words: text})
   t.is((await one.page()).state, 'report')
 })
 
@@ -85,13 +85,13 @@ test('of several accused the governor keeps his own, and the others are sent on'
   const [own = '', other = ''] = one.accusedIds
   await one.take('screened', ours)
   t.true(nextOn(await one.page()).includes('sent-on'))
-  t.is((await one.send('grounds-decided', {grounds: 'minor', words}, undefined, other)).status, 409)
+  t.is((await one.send('grounds-decided', {grounds: 'minor', words: text}, undefined, other)).status, 409)
   const letter = {route: 'other-commander', to: 'ปลัดกระทรวงการคลัง'}
   t.deepEqual(refusedAt(await one.send('sent-on', {...letter, whom: [own]})), ['route'])
   await one.take('sent-on', {...letter, whom: [other]})
   t.deepEqual(statesOn(await one.page()).sort(), ['handed-over', 'investigating'])
   t.notRegex(await paperOf(one, 'sent-on'), /จำเลย/)
-  await one.take('grounds-decided', {grounds: 'none', words}, undefined, own)
+  await one.take('grounds-decided', {grounds: 'none', words: text}, undefined, own)
   t.is((await one.page()).state, 'no-grounds')
   t.regex(await paperOf(one, 'grounds-decided'), /ให้ยุติเรื่องตามมาตรา 91/)
 })
@@ -101,7 +101,7 @@ test('a docket that concerns the governor can only leave, signed by another', as
   const one = await docket({against: 'ผู้ว่าราชการจังหวัด'})
   t.regex(panelsOn(await one.page(), 'top'), /ปลัดกระทรวงมหาดไทย/)
   t.deepEqual(refusedAt(await one.send('screened', ours)), ['end'])
-  await one.send('screened', {end: 'other-commander', words})
+  await one.send('screened', {end: 'other-commander', words: text})
   await one.sign([chief])
   t.regex(await paperOf(one, 'screened'), /หัวหน้าสำนักงานจังหวัด[\s\S]*ส่งเรื่องให้ปลัดกระทรวงมหาดไทย/)
   const {to} = (await officer.getJson(`${one.address}/steps/new/sent-on`)).json().form.fields
@@ -115,7 +115,7 @@ test('a docket that concerns the governor can only leave, signed by another', as
 test('a closed complaint is screened again when its sender brings more', async (t) => {
   const {docket} = await screeningOffice(t)
   const {take, page, put} = await docket()
-  await take('screened', {end: 'closed', words})
+  await take('screened', {end: 'closed', words: text})
   t.false(offeredOn(await page()).includes('screened'))
   await put('added', {})
   await take('screened', ours)

@@ -22,8 +22,8 @@ test('the words of a resolution name its penalty, or leave it open', (t) => {
 })
 
 test('a penalty that the secretary may choose is the one that is read from the stored words', (t) => {
-  const words = fc.array(fc.constantFrom(...penaltyChoices, 'ไม่', 'ให้', 'ปลด', 'ออก', 'โทษตามมติ: ', ' ', '\n'))
-  const property = fc.property(words, fc.constantFrom(...penaltyChoices), (pieces, chosen) => {
+  const labels = fc.array(fc.constantFrom(...penaltyChoices, 'ไม่', 'ให้', 'ปลด', 'ออก', 'โทษตามมติ: ', ' ', '\n'))
+  const property = fc.property(labels, fc.constantFrom(...penaltyChoices), (pieces, chosen) => {
     const text = pieces.join('')
     return penaltyProblems(text, chosen).length > 0 || penaltiesIn(withPenalty(text, chosen)).join() === chosen
   })

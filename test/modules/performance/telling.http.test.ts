@@ -91,8 +91,8 @@ test('the results of a round lead to an order on pay: HR fills in the new pay an
 test('the next step of an announced round is its most prominent button, and a lesser one once it is done', async (t) => {
   const office = await appraisalOffice(t)
   const round = await openRound(t, office)
-  const buttonOf = async (words: string) =>
-    (await office.hr.get(round)).text.match(new RegExp(`<summary class="([^"]+)">${words}`))?.[1]
+  const buttonOf = async (text: string) =>
+    (await office.hr.get(round)).text.match(new RegExp(`<summary class="([^"]+)">${text}`))?.[1]
   t.is(await buttonOf('ปรับตามทะเบียน'), 'btn')
   await office.deps.db
     .updateTable('appraisalRound')

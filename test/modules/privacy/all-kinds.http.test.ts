@@ -50,7 +50,7 @@ onceOf(test)('records of all kinds go one after the other, and figures that lack
     ['chief-auditor', '/audit/schedule/print?year=2569', gap],
   ] as const
   const silent = []
-  for (const [who, page, words] of said) if (!words.test((await (await as(who)).get(page)).text)) silent.push(page)
+  for (const [who, page, labels] of said) if (!labels.test((await (await as(who)).get(page)).text)) silent.push(page)
   t.deepEqual(silent, [])
   for (const page of ['/audit/torts', '/audit/schedule/print'])
     t.notRegex((await (await as('chief-auditor')).get(page)).text, gap)

@@ -68,9 +68,9 @@ async function office(t: ExecutionContext) {
   return {...made, ...lists, who, send, offers, goes, live}
 }
 
-const gift = (words: string) => ({
-  ...{what1: words, value1: '500', giver: words, giverIs: 'other', giverAddress: words, occasion: words},
-  ...{receivedOn: '1/1/2570', receiver: words, relation: words},
+const gift = (text: string) => ({
+  ...{what1: text, value1: '500', giver: text, giverIs: 'other', giverAddress: text, occasion: text},
+  ...{receivedOn: '1/1/2570', receiver: text, relation: text},
 })
 
 test('a closed gift goes with its file and what the rules found; its year still counts it', async (t) => {
@@ -103,7 +103,7 @@ test('a withdrawn gift is kept from the day of its withdrawal, and counts in no 
   const {deps, who, send, on, offered, goes, live} = await office(t)
   const today = bangkokDay(deps.clock.now())
   on(addDays(today, -30))
-  const report = (words: string) => send(who, '/integrity/gifts/new', {...gift(words), receivedOn: '1/1/2565'})
+  const report = (text: string) => send(who, '/integrity/gifts/new', {...gift(text), receivedOn: '1/1/2565'})
   await send(who, `${await report(word)}/withdrawal`, {reason: word, version: '1'})
   await report(other)
   on(addYears(today, 10))
@@ -117,10 +117,10 @@ async function interestOffice(t: ExecutionContext) {
   const made = await office(t)
   const {deps, who, send} = made
   const page = `/integrity/interests/officials/${who.officialId}`
-  async function declared(party: string, words: string, ends = true) {
-    await send(who, `${page}/new`, {nature: 'job', heldBy: 'self', party, words})
+  async function declared(party: string, text: string, ends = true) {
+    await send(who, `${page}/new`, {nature: 'job', heldBy: 'self', party, words: text})
     const {id} = await deps.db.selectFrom('interest').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
-    if (ends) await send(who, `/integrity/interests/${id}/end`, {givenUpOn: '1/1/2570', reason: words, version: '1'})
+    if (ends) await send(who, `/integrity/interests/${id}/end`, {givenUpOn: '1/1/2570', reason: text, version: '1'})
     return id
   }
   return {...made, page, declared}
@@ -205,9 +205,9 @@ test('a head of HR over one agency has no part in the lists and holds of what sh
 test('a plan goes ten years after its year, and the figures say that they lack it', async (t) => {
   const {who, head, send, on, offered, offers, goes, live} = await office(t)
   const plans = '/duties/development/plans'
-  async function planned(words: string, year: number) {
+  async function planned(text: string, year: number) {
     const [plan, day] = [await send(who, plans), `1/4/${year}`]
-    await send(who, `${plan}/activities/new`, {need: words, way: words, startsOn: day, endsOn: day, version: '1'})
+    await send(who, `${plan}/activities/new`, {need: text, way: text, startsOn: day, endsOn: day, version: '1'})
     return plan
   }
   const plan = await planned(word, 2570)

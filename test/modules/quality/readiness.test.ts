@@ -16,9 +16,9 @@ test('at least forty of the fifty-two standards are spoken for by records, the o
     spoken.filter((code) => !codes.includes(code)),
     [],
   )
-  const words = translator('th')
+  const translate = translator('th')
   for (const code of codes)
-    if (!spoken.includes(code)) t.true(words(`readiness.asks.${code.replace('.', '-')}`).length > 20, code)
+    if (!spoken.includes(code)) t.true(translate(`readiness.asks.${code.replace('.', '-')}`).length > 20, code)
 })
 
 test('a standard whose code the next edition gave to another is as ready as what the new one asks for', (t) => {

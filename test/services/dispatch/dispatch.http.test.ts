@@ -37,7 +37,7 @@ async function mail(t: ExecutionContext, who: Client, href = '', addresses = '')
 const wordFiles = (got?: Received) => got?.attachments.filter(({filename}) => filename?.endsWith('.docx')) ?? []
 
 /** All that a mail says. */
-async function wordsOf(got?: Received): Promise<string> {
+async function textOf(got?: Received): Promise<string> {
   const papers = await Promise.all(wordFiles(got).map(({content}) => documentOf(content)))
   const names = wordFiles(got).map(({filename}) => filename)
   return [
@@ -95,7 +95,7 @@ test('the letters of an audit reach the agency, and the distribution list holds 
   const got = await smtp.deliver()
   t.like(got, [{rcpt: 'contact@example.go.th'}])
   t.is(got.length, 1)
-  t.regex(await wordsOf(got[0]), /จะเข้าตรวจสอบ/)
+  t.regex(await textOf(got[0]), /จะเข้าตรวจสอบ/)
   const events = await followed(deps)
   t.deepEqual(events.map(({type}) => type).sort(), [
     'dispatch.mail.failed',
@@ -153,10 +153,10 @@ test('an invitation carries its entry, which a postponement moves and a cancella
   t.deepEqual(await papersOn(members[0]?.client ?? secretary, meeting), [])
   const first = await sent()
   t.is(wordFiles(first.chair).length, 2)
-  t.regex(await wordsOf(first.chair), /เรื่องของนายปิติ/)
+  t.regex(await textOf(first.chair), /เรื่องของนายปิติ/)
   for (const got of [first.piti, first.outside]) {
-    t.regex(await wordsOf(got), /แนวทางการพัฒนา/)
-    t.notRegex(await wordsOf(got), /เรื่องของนายปิติ/)
+    t.regex(await textOf(got), /แนวทางการพัฒนา/)
+    t.notRegex(await textOf(got), /เรื่องของนายปิติ/)
   }
   t.regex(entryOf(first.chair), /METHOD:REQUEST[\s\S]*DTSTART:20270115T023000Z/)
 
@@ -165,7 +165,7 @@ test('an invitation carries its entry, which a postponement moves and a cancella
   t.truthy((await papersOn(secretary, meeting))[0]?.behind)
   const second = await sent()
   t.falsy((await papersOn(secretary, meeting))[0]?.behind)
-  t.regex(await wordsOf(second.chair), /DTSTART:20270129T063000Z[\s\S]*จึงขอเลื่อนการประชุม/)
+  t.regex(await textOf(second.chair), /DTSTART:20270129T063000Z[\s\S]*จึงขอเลื่อนการประชุม/)
 
   await send(t, secretary, `${meeting}/cancellation`, {reason: 'ไม่มีเรื่อง', version: '3'})
   const entries = [first, second, await sent()].map(({chair}) => entryOf(chair))
@@ -194,14 +194,14 @@ test('a secret item is in no invitation, no minutes and no letter that go by mai
   t.like(await papersOn(secretary, meeting), [{href: null}, undefined], 'a draft does not go')
   await send(t, secretary, `${meeting}/minutes/sending`)
   const minutes = await sent(1)
-  t.regex(await wordsOf(minutes.chair), /เรื่องของนายปิติ[\s\S]*เรื่องที่ 4.3 ไม่ได้ส่งมา/)
-  for (const got of [minutes.piti, minutes.outside]) t.regex(await wordsOf(got), /เรื่องที่ 4.2, 4.3 ไม่ได้ส่งมา/)
-  for (const got of [invited, minutes].flatMap(Object.values)) t.notRegex(await wordsOf(got), /ลงโทษทางวินัย/)
+  t.regex(await textOf(minutes.chair), /เรื่องของนายปิติ[\s\S]*เรื่องที่ 4.3 ไม่ได้ส่งมา/)
+  for (const got of [minutes.piti, minutes.outside]) t.regex(await textOf(got), /เรื่องที่ 4.2, 4.3 ไม่ได้ส่งมา/)
+  for (const got of [invited, minutes].flatMap(Object.values)) t.notRegex(await textOf(got), /ลงโทษทางวินัย/)
 
   const resolutions = await deps.db.selectFrom('resolution').select('id').orderBy('id').execute()
-  const words = {concerned: 'เทศบาล', addressee: 'นายกเทศมนตรี', text: 'เพื่อทราบ', signer: 'ประธาน', sentOn: '15/1/2570'}
-  for (const {id} of resolutions) await send(t, secretary, `/resolutions/${id}/letters`, {...words, letter: 'มห 55'})
-  t.regex(await wordsOf((await sent(0, pages[0])).outside), /มห 55[\s\S]*แนวทางการพัฒนา/)
+  const labels = {concerned: 'เทศบาล', addressee: 'นายกเทศมนตรี', text: 'เพื่อทราบ', signer: 'ประธาน', sentOn: '15/1/2570'}
+  for (const {id} of resolutions) await send(t, secretary, `/resolutions/${id}/letters`, {...labels, letter: 'มห 55'})
+  t.regex(await textOf((await sent(0, pages[0])).outside), /มห 55[\s\S]*แนวทางการพัฒนา/)
   t.like(await papersOn(secretary, pages[2] ?? ''), [{href: null, secret: true}])
   const secret = await deps.db
     .selectFrom('resolutionLetter')
@@ -238,9 +238,9 @@ test('a Service Link letter goes without its informant, and not at all once its 
   t.is((await agency.get(href)).status, 404)
   await mail(t, officer, href)
   const [got] = await smtp.deliver()
-  const words = await wordsOf(got)
-  t.true(words.includes(letter.what))
-  for (const known of [villager.name, villager.address, villager.phone]) t.false(words.includes(known ?? ''))
+  const text = await textOf(got)
+  t.true(text.includes(letter.what))
+  for (const known of [villager.name, villager.address, villager.phone]) t.false(text.includes(known ?? ''))
   t.false(`${got?.subject} ${got?.text}`.includes(letter.title))
 
   await mail(t, officer, href, 'saraban@example.go.th')

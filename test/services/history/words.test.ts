@@ -1,7 +1,7 @@
 import {readdirSync, readFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
-import {actorWords, langs, translator} from '#core'
+import {actorText, langs, translator} from '#core'
 import {fieldLabel, sayValue} from '#services/history'
 
 const typesIn = (text: string) =>
@@ -27,9 +27,9 @@ const said = (say: () => string) => {
 
 test('who acted is called by name, the system and the command line by what they are', (t) => {
   const th = translator('th')
-  t.is(actorWords('นางสาวมุกดา ใจดี', '01ARZ3NDEKTSV4RRFFQ69G5FAV', th), 'นางสาวมุกดา ใจดี')
-  t.is(actorWords('Mukda', null, th), 'ระบบดำเนินการเอง')
-  t.is(actorWords('console:somchai', null, th), 'คำสั่งจากเครื่องแม่ข่าย (somchai)')
+  t.is(actorText('นางสาวมุกดา ใจดี', '01ARZ3NDEKTSV4RRFFQ69G5FAV', th), 'นางสาวมุกดา ใจดี')
+  t.is(actorText('Mukda', null, th), 'ระบบดำเนินการเอง')
+  t.is(actorText('console:somchai', null, th), 'คำสั่งจากเครื่องแม่ข่าย (somchai)')
 })
 
 test('a value is said as people read it, or not at all', (t) => {
@@ -49,8 +49,8 @@ test('a value is said as people read it, or not at all', (t) => {
   t.is(say('names', ['ก', 'ข']), 'ก, ข')
   t.is(say('inner', {secret: 1}), undefined)
   t.is(say('name', ''), null)
-  t.is(sayValue('state', 'draft', 'en', names, {words: 'finding'}), 'Draft')
-  t.is(sayValue('title', 'draft', 'en', names, {words: 'finding'}), 'draft')
+  t.is(sayValue('state', 'draft', 'en', names, {messages: 'finding'}), 'Draft')
+  t.is(sayValue('title', 'draft', 'en', names, {messages: 'finding'}), 'draft')
   t.is(fieldLabel('Import', 'changed', translator('en')), 'Changed')
   t.is(fieldLabel('Check', 'changed', translator('en')), 'Results that changed')
   t.is(fieldLabel('Setting', 'secretInternal', translator('th')), null)

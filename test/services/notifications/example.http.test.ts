@@ -7,7 +7,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {mailOf, withNotices} from '../../support/notices.ts'
 import {signedIn} from '../../support/people.ts'
 
-const words = translator('th')
+const translate = translator('th')
 
 onceOf(test)('each notice of the example leads only to what its reader may read, and names nothing', async (t) => {
   const deps = await seeded(t, exampleProvince)
@@ -44,7 +44,7 @@ onceOf(test)('each notice of the example leads only to what its reader may read,
       const labels = [...tasks, ...((await module.tiles?.(deps, caller)) ?? [])].map(({label}) => label)
       const values = [...labels, ...tasks.map(({about}) => about)].flatMap(({values}) => Object.values(values ?? {}))
       hidden.push(...values.map(String).filter((it) => it.length > 8 && /[ก-๙]/.test(it)))
-      if (module.discreet) hidden.push(...tasks.map(({label}) => words(label.key, label.values)))
+      if (module.discreet) hidden.push(...tasks.map(({label}) => translate(label.key, label.values)))
     }
     t.deepEqual(
       hidden.filter((it) => all.includes(it)),

@@ -14,7 +14,7 @@ export const nothing = {id: '01ARZ3NDEKTSV4RRFFQ69G5FAV', version: 1, findingId:
 export const one = <T extends object>(rows: readonly T[], pick: number): T =>
   rows[pick % Math.max(rows.length, 1)] ?? (nothing as never)
 
-export const words = 'ตามที่ตรวจพบ'
+export const text = 'ตามที่ตรวจพบ'
 export const upload = () => ({field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from(newId())})
 export const official = ({officials}: Scene, much: number) => officials[much % officials.length] ?? ''
 const later = [0, 0, 0, 3, 40, 300] as const

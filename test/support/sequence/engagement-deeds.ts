@@ -2,31 +2,31 @@
 import * as engagements from '#modules/audit/engagement/engagement.actions.ts'
 import * as steps from '#modules/audit/engagement/step.actions.ts'
 import * as meetings from '#modules/audit/meeting/audit-meeting.actions.ts'
-import {type Deed, one, words} from './deed.ts'
+import {type Deed, one, text} from './deed.ts'
 
 export const engagementDeeds = {
   plan:
     ({id, engagement}) =>
     (tx) =>
-      engagements.planEngagement(tx, id, {scope: words, criteria: null, risks: null, version: engagement.version}),
+      engagements.planEngagement(tx, id, {scope: text, criteria: null, risks: null, version: engagement.version}),
   objective:
     ({id}) =>
     (tx) =>
-      engagements.addObjective(tx, id, {objective: words}),
+      engagements.addObjective(tx, id, {objective: text}),
   'objective concluded':
     ({id, objectives}, {pick}) =>
     (tx) => {
       const row = objectives.find(({conclusion}) => conclusion === null) ?? one(objectives, pick)
-      return engagements.changeObjective(tx, id, row.id, {conclusion: words, version: row.version})
+      return engagements.changeObjective(tx, id, row.id, {conclusion: text, version: row.version})
     },
   conclude:
     ({id, engagement}) =>
     (tx) =>
-      engagements.concludeEngagement(tx, id, {conclusion: words, version: engagement.version}),
+      engagements.concludeEngagement(tx, id, {conclusion: text, version: engagement.version}),
   notice:
     ({id, today, engagement}) =>
     (tx, deps) =>
-      steps.issueNotice(tx, deps, id, {onDay: today, letter: words, version: engagement.version}),
+      steps.issueNotice(tx, deps, id, {onDay: today, letter: text, version: engagement.version}),
   start:
     ({id, today, engagement}) =>
     (tx) =>
@@ -36,7 +36,7 @@ export const engagementDeeds = {
     (tx) =>
       meetings.recordMeeting(tx, id, {
         kind: pick % 2 === 0 ? 'opening' : 'closing',
-        ...{heldOn: today, place: null, attendees: words, minutes: words, version: 0},
+        ...{heldOn: today, place: null, attendees: text, minutes: text, version: 0},
       }),
   'fieldwork ended':
     ({id, today, engagement}) =>
@@ -50,5 +50,5 @@ export const engagementDeeds = {
     ({id, engagement}, {much}) =>
     (tx) =>
       // rarely, because nothing can follow it
-      much % 8 === 0 ? steps.cancelEngagement(tx, id, {reason: words, version: engagement.version}) : Promise.resolve(),
+      much % 8 === 0 ? steps.cancelEngagement(tx, id, {reason: text, version: engagement.version}) : Promise.resolve(),
 } satisfies Record<string, Deed>

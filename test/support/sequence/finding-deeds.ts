@@ -5,16 +5,16 @@ import {askExtension, reportProgress} from '#modules/audit/auditee/progress.acti
 import * as responses from '#modules/audit/auditee/response.actions.ts'
 import * as findings from '#modules/audit/finding/draft/draft.actions.ts'
 import * as followUp from '#modules/audit/finding/follow-up/follow-up.actions.ts'
-import {type Deed, one, upload, words} from './deed.ts'
+import {type Deed, one, text, upload} from './deed.ts'
 import type {Scene} from './office.ts'
 
 const finding = ({engagement}: Scene, much: number) => ({
-  title: words,
+  title: text,
   severity: 'สูง',
   seriousNotedOn: null,
   agencyId: engagement.agencyId,
-  ...{criteria: words, conditionFound: words, cause: words, effect: words, owner: words, dueOn: '2027-12-31'},
-  recommendation: much % 4 === 0 ? null : words,
+  ...{criteria: text, conditionFound: text, cause: text, effect: text, owner: text, dueOn: '2027-12-31'},
+  recommendation: much % 4 === 0 ? null : text,
   ...{damage: null, wronglyPaid: null, toReturn: null, returned: null},
   papers: [],
 })
@@ -34,14 +34,14 @@ export const findingDeeds = {
   'finding withdrawn':
     ({findings: all}, {pick}) =>
     (tx) =>
-      findings.withdrawFinding(tx, one(all, pick).id, {reason: words, version: one(all, pick).version}),
+      findings.withdrawFinding(tx, one(all, pick).id, {reason: text, version: one(all, pick).version}),
   answer:
     ({findings: all, responses: given}, {pick, much}) =>
     (tx) => {
       const row = all.find(({state}) => state === 'issued') ?? one(all, pick)
       const waiting = given.find(({findingId, confirmedOn}) => findingId === row.id && confirmedOn === null)
       return responses.giveResponse(tx, row.id, {
-        ...{stance: 'agree', reasons: null, action: words, owner: words, actionDueOn: '2028-12-31'},
+        ...{stance: 'agree', reasons: null, action: text, owner: text, actionDueOn: '2028-12-31'},
         confirm: much % 4 === 0,
         version: waiting?.version ?? 0,
       })
@@ -55,11 +55,11 @@ export const findingDeeds = {
   'answer returned':
     ({responses: given}, {pick}) =>
     (tx) =>
-      responses.returnResponse(tx, one(given, pick).findingId, {words, version: one(given, pick).version}),
+      responses.returnResponse(tx, one(given, pick).findingId, {words: text, version: one(given, pick).version}),
   progress:
     ({findings: all}, {pick, much}) =>
     (tx) =>
-      reportProgress(tx, one(all, pick).id, {words, percent: much % 2 === 0 ? 100 : 40}, [upload()]),
+      reportProgress(tx, one(all, pick).id, {words: text, percent: much % 2 === 0 ? 100 : 40}, [upload()]),
   'completion confirmed':
     ({findings: all}, {pick}) =>
     (tx) => {
@@ -69,23 +69,23 @@ export const findingDeeds = {
   'completion returned':
     ({findings: all}, {pick}) =>
     (tx) =>
-      returnCompletion(tx, one(all, pick).id, {words, version: one(all, pick).version}),
+      returnCompletion(tx, one(all, pick).id, {words: text, version: one(all, pick).version}),
   'extension asked':
     ({findings: all}, {pick}) =>
     (tx) =>
-      askExtension(tx, one(all, pick).id, {newDueOn: '2028-12-31', words}),
+      askExtension(tx, one(all, pick).id, {newDueOn: '2028-12-31', words: text}),
   'extension decided':
     ({findings: all}, {pick}) =>
     (tx) =>
       followUp.decideExtension(tx, one(all, pick).id, {
-        ...{outcome: 'refuse', newDueOn: null, words},
+        ...{outcome: 'refuse', newDueOn: null, words: text},
         version: one(all, pick).version,
       }),
   'followed up':
     ({today, findings: all}, {pick}) =>
     (tx) =>
       followUp.recordFollowUp(tx, one(all, pick).id, {
-        ...{onDay: today, words, returned: null},
+        ...{onDay: today, words: text, returned: null},
         version: one(all, pick).version,
       }),
   verify:
@@ -95,7 +95,7 @@ export const findingDeeds = {
         tx,
         one(all, pick).id,
         {
-          ...{outcome: much % 4 === 0 ? 'not-verified' : 'verified', onDay: today, words, returned: null},
+          ...{outcome: much % 4 === 0 ? 'not-verified' : 'verified', onDay: today, words: text, returned: null},
           version: one(all, pick).version,
         },
         [upload()],
@@ -103,9 +103,9 @@ export const findingDeeds = {
   'finding closed':
     ({findings: all}, {pick}) =>
     (tx) =>
-      followUp.closeFinding(tx, one(all, pick).id, {words, version: one(all, pick).version}),
+      followUp.closeFinding(tx, one(all, pick).id, {words: text, version: one(all, pick).version}),
   'finding reopened':
     ({findings: all}, {pick}) =>
     (tx) =>
-      followUp.reopenFinding(tx, one(all, pick).id, {words, version: one(all, pick).version}),
+      followUp.reopenFinding(tx, one(all, pick).id, {words: text, version: one(all, pick).version}),
 } satisfies Record<string, Deed>

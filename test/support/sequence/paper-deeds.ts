@@ -7,9 +7,9 @@ import * as notes from '#modules/audit/paper/review-note.actions.ts'
 import {samplePaper} from '#modules/audit/paper/sample.actions.ts'
 import * as papers from '#modules/audit/paper/working-paper.actions.ts'
 import {secondLookChecklist} from '#modules/audit/paper/working-paper.ts'
-import {type Deed, nothing, one, upload, words} from './deed.ts'
+import {type Deed, nothing, one, text, upload} from './deed.ts'
 
-const long = {purpose: words, source: words, workDone: words, result: words, conclusion: words}
+const long = {purpose: text, source: text, workDone: text, result: text, conclusion: text}
 
 export const paperDeeds = {
   paper:
@@ -20,7 +20,7 @@ export const paperDeeds = {
       return papers.openPaper(tx, id, {
         ...long,
         reference,
-        title: words,
+        title: text,
         procedureId: left[pick % left.length]?.id ?? null,
         version: 0,
       })
@@ -33,7 +33,7 @@ export const paperDeeds = {
         ...long,
         result: newId(),
         reference,
-        title: words,
+        title: text,
         procedureId,
         version,
       })
@@ -67,12 +67,12 @@ export const paperDeeds = {
   note:
     ({id, papers: all}, {pick}) =>
     (tx) =>
-      notes.addNote(tx, id, one(all, pick).id, {note: words}),
+      notes.addNote(tx, id, one(all, pick).id, {note: text}),
   'note answered':
     ({id, notes: all}, {pick}) =>
     (tx) => {
       const row = all.find(({answer}) => answer === null) ?? one(all, pick)
-      return notes.answerNote(tx, id, row.paperId ?? nothing.id, row.id, {answer: words, version: row.version})
+      return notes.answerNote(tx, id, row.paperId ?? nothing.id, row.id, {answer: text, version: row.version})
     },
   'note cleared':
     ({id, notes: all}, {pick}) =>

@@ -2,12 +2,12 @@
 import * as procedures from '#modules/audit/programme/procedure.actions.ts'
 import * as programmes from '#modules/audit/programme/programme-review.actions.ts'
 import {checklist, fingerprint} from '#modules/audit/programme/programme-review.ts'
-import {type Deed, official, one, words} from './deed.ts'
+import {type Deed, official, one, text} from './deed.ts'
 
 export const procedure = (much: number, officialId: string) => ({
   subject: `การจัดซื้อ ${much % 3}`,
-  purpose: words,
-  what: words,
+  purpose: text,
+  what: text,
   population: null,
   sample: null,
   officialId,
@@ -39,7 +39,7 @@ export const procedureDeeds = {
   'procedure left':
     ({id, procedures: all}, {pick}) =>
     (tx) =>
-      procedures.leaveUndone(tx, id, one(all, pick).id, {reason: words, version: one(all, pick).version}),
+      procedures.leaveUndone(tx, id, one(all, pick).id, {reason: text, version: one(all, pick).version}),
   'programme signed':
     ({id}) =>
     (tx) =>

@@ -5,20 +5,20 @@ import * as reports from '#modules/audit/report/report.actions.ts'
 import {sign} from '#services/approvals'
 import {recallPaper} from '#services/approvals/decision.actions.ts'
 import {addDays} from '#thai'
-import {type Deed, one, words} from './deed.ts'
+import {type Deed, one, text} from './deed.ts'
 
 export const reportDeeds = {
   'draft issued':
     ({id, today, engagement}) =>
     (tx, deps) =>
       steps.issueDraft(tx, deps, id, {
-        ...{onDay: today, letter: words, responseDueOn: addDays(today, 5)},
+        ...{onDay: today, letter: text, responseDueOn: addDays(today, 5)},
         version: engagement.version,
       }),
   report:
     ({id, report}) =>
     (tx) =>
-      reports.writeReport(tx, id, {summary: words, rating: null, version: report?.version ?? 0}),
+      reports.writeReport(tx, id, {summary: text, rating: null, version: report?.version ?? 0}),
   'report sent up':
     ({id}) =>
     (tx, deps) =>
@@ -30,7 +30,7 @@ export const reportDeeds = {
       const outcome = (['note', 'order', 'note', 'return', 'approve'] as const)[much % 5] ?? 'note'
       return sign(tx, deps, row.id, {
         outcome,
-        words,
+        words: text,
         returnTo: outcome === 'return' ? 0 : null,
         version: row.version,
       } as never)
@@ -38,9 +38,9 @@ export const reportDeeds = {
   'report recalled':
     ({decisions}, {pick}) =>
     (tx, deps) =>
-      recallPaper(tx, deps, one(decisions, pick).id, {reason: words, version: one(decisions, pick).version}),
+      recallPaper(tx, deps, one(decisions, pick).id, {reason: text, version: one(decisions, pick).version}),
   distribute:
     ({id, today}) =>
     (tx) =>
-      distribute(tx, id, 'report', {recipients: [words], others: null, letter: words, sentOn: today, way: 'letter'}),
+      distribute(tx, id, 'report', {recipients: [text], others: null, letter: text, sentOn: today, way: 'letter'}),
 } satisfies Record<string, Deed>

@@ -4,7 +4,7 @@ import {warningKinds} from '#modules/audit/schedule/slot.ts'
 import * as impairments from '#modules/audit/team/impairment.actions.ts'
 import * as teams from '#modules/audit/team/team.actions.ts'
 import {addDays} from '#thai'
-import {type Deed, dayFrom, official, one, words} from './deed.ts'
+import {type Deed, dayFrom, official, one, text} from './deed.ts'
 
 export const teamDeeds = {
   assign:
@@ -27,13 +27,13 @@ export const teamDeeds = {
     ({id, today, members}, {pick}) =>
     (tx) => {
       const row = one(members, pick)
-      return teams.removeMember(tx, id, row.id, {toDay: today, reason: words, version: row.version})
+      return teams.removeMember(tx, id, row.id, {toDay: today, reason: text, version: row.version})
     },
   slot:
     (scene, {pick, much}) =>
     (tx) => {
       const fromDay = dayFrom(scene, pick)
-      const days = {fromDay, toDay: addDays(fromDay, 9), personDays: 3, accept: [...warningKinds], reason: words}
+      const days = {fromDay, toDay: addDays(fromDay, 9), personDays: 3, accept: [...warningKinds], reason: text}
       return placeSlot(tx, {what: `engagement.${scene.id}`, officialId: official(scene, much), ...days})
     },
   'slot removed':
@@ -45,29 +45,29 @@ export const teamDeeds = {
     async (tx) => {
       const accounts = await tx.db.selectFrom('account').select('accountName').orderBy('id').execute()
       const accountName = pick % 2 === 0 ? outsider : (accounts[much % accounts.length]?.accountName ?? '')
-      await teams.namePeer(tx, id, {accountName, office: words, fromDay: today, toDay: null})
+      await teams.namePeer(tx, id, {accountName, office: text, fromDay: today, toDay: null})
     },
   'end a peer':
     ({id, peers}, {pick}) =>
     (tx) =>
-      teams.endPeer(tx, id, one(peers, pick).id, {reason: words, version: one(peers, pick).version}),
+      teams.endPeer(tx, id, one(peers, pick).id, {reason: text, version: one(peers, pick).version}),
   declare:
     ({id, today}) =>
     (tx) =>
-      impairments.declareImpairment(tx, id, {what: words, declaredOn: today}),
+      impairments.declareImpairment(tx, id, {what: text, declaredOn: today}),
   'declaration ended':
     ({id, today, impairments: all}, {pick}) =>
     (tx) =>
       impairments.endImpairment(tx, id, one(all, pick).id, {
         endedOn: today,
-        endReason: words,
+        endReason: text,
         version: one(all, pick).version,
       }),
   disclose:
     ({id, today, impairments: all, engagement}, {pick}) =>
     (tx) =>
       impairments.discloseImpairment(tx, id, pick % 3 ? one(all, pick).id : `look-back.${engagement.agencyId}`, {
-        ...{safeguard: words, disclosureLetter: words, disclosedOn: today},
+        ...{safeguard: text, disclosureLetter: text, disclosedOn: today},
         version: one(all, pick).version,
       }),
 } satisfies Record<string, Deed>

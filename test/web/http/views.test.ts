@@ -5,7 +5,7 @@ import {langs} from '#core'
 import {createRenderer} from '#web'
 import {compose} from '#web/rendering/compose.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {viewWords} from '#web/rendering/view-words.ts'
+import {viewLabels} from '#web/rendering/view-words.ts'
 import {everything, model, viewsWith} from './sample.ts'
 
 const views = [...readViews(viewsFolder)]
@@ -66,7 +66,7 @@ test('a template put together beforehand shows what Handlebars would put togethe
   const sources = readViews(folder)
   for (const lang of langs) {
     const plain = Handlebars.create()
-    plain.registerHelper(viewWords(lang))
+    plain.registerHelper(viewLabels(lang))
     for (const [path, source] of sources) plain.registerPartial(path, source)
     const slow = plain.compile<object>(sources.get('sample/everything') ?? '', {preventIndent: true})(model(lang))
     const fast = createRenderer(folder)('sample/everything', model(lang), lang)

@@ -1,6 +1,6 @@
 // The answers of the commands `rules list`, `rules test` and `rules eval`, without arguments, files or exit status.
 
-import type {Certainty, Evaluation, Severity, Words} from '#core/rules'
+import type {Bilingual, Certainty, Evaluation, Severity} from '#core/rules'
 import {type Message, Refusal} from '#lib'
 import {type Day, shippedCalendar} from '#thai'
 import {type CasesResult, runCases} from './cases.ts'
@@ -16,7 +16,7 @@ export type RuleListing = {
   id: string
   subject: string
   severity: Severity
-  title: Words
+  title: Bilingual
   certainty: Certainty
   versions: {
     from: Day

@@ -41,9 +41,12 @@ const sentencesOf = (rule: Rule) =>
 
 const templatesOf = (rule: Rule): Template[] =>
   sentencesOf(rule).flatMap(({outcome, sentence, property}) => {
-    const others = (sentence.instead ?? []).map((words, place) => ({words, at: `${property}.instead[${place}]`}))
-    return [{words: sentence, at: property}, ...others].flatMap(({words, at}) =>
-      (['th', 'en'] as const).map((lang) => ({outcome, lang, property: at, text: words[lang]})),
+    const others = (sentence.instead ?? []).map((labels, place) => ({
+      words: labels,
+      at: `${property}.instead[${place}]`,
+    }))
+    return [{words: sentence, at: property}, ...others].flatMap(({words: labels, at}) =>
+      (['th', 'en'] as const).map((lang) => ({outcome, lang, property: at, text: labels[lang]})),
     )
   })
 

@@ -10,7 +10,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
@@ -51,7 +51,7 @@ async function showTests(ctx: Ctx, deps: Deps): Promise<void> {
   const latest = results.find(({kind}) => !isSample(kind))
   const usual = await usualFor(deps.db, read.ledger, deps.clock.today())
   const progress = await progressOf(deps.db, latest)
-  show(ctx, deps, 'audit/analysis/tests', testsPage(read, {results, usual, progress}, wordsFor(ctx)))
+  show(ctx, deps, 'audit/analysis/tests', testsPage(read, {results, usual, progress}, translatorFor(ctx)))
 }
 
 async function submitAll(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -83,7 +83,7 @@ async function showTestForm(ctx: Ctx, deps: Deps, formState: FormState): Promise
   const {kind, usual, defaults} = await testOf(ctx, deps, read)
   const like = await likeOf(ctx, deps, read)
   const asked = like?.kind === kind ? like : {kind, parameters: defaults}
-  show(ctx, deps, 'form', testForm(read, asked, usual, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', testForm(read, asked, usual, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitTest(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -100,7 +100,7 @@ async function submitTest(ctx: Ctx, deps: Deps): Promise<Done> {
 async function showSamples(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readLedger(ctx, deps)
   const results = await resultsOf(deps.db, read.ledger.id)
-  show(ctx, deps, 'audit/analysis/samples', samplesPage(read, results, wordsFor(ctx)))
+  show(ctx, deps, 'audit/analysis/samples', samplesPage(read, results, translatorFor(ctx)))
 }
 
 async function showSampleForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -110,7 +110,7 @@ async function showSampleForm(ctx: Ctx, deps: Deps, formState: FormState): Promi
     ctx,
     deps,
     'form',
-    sampleForm(read, like && isSample(like.kind) ? like : null, formState, wordsFor(ctx)),
+    sampleForm(read, like && isSample(like.kind) ? like : null, formState, translatorFor(ctx)),
     formState.status,
   )
 }

@@ -16,7 +16,7 @@ import {askedOf, hitsOf, noteOf, summaryOf} from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
 
 export type ResultRead = {ledger: LedgerTable; result: LedgerResultTable}
-export type Words = {lang: Lang; t: Translate}
+export type Locale = {lang: Lang; t: Translate}
 export type NumberedHit = KeptHit & {number: number}
 
 export const numberedHits = (result: LedgerResultTable): NumberedHit[] =>
@@ -62,7 +62,7 @@ export async function hitTable(
   db: Reader,
   {ledger, result}: ResultRead,
   hits: readonly NumberedHit[],
-  {lang, t}: Words,
+  {lang, t}: Locale,
 ) {
   const shown = fieldsShown(ledger, result.kind)
   const columns = rowColumns(ledger, lang, t).filter(({field}) => field === 'place' || shown.includes(field))
@@ -138,7 +138,7 @@ function rangeOf(unit: 'days' | 'baht', bounds: readonly number[], at: number, t
 }
 
 /** Where a result comes from, and who asked for it. */
-export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Words) {
+export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Locale) {
   const fact = (name: string, value: string | null, href: string | null = null) => ({
     label: t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`),
     value: value ?? t('layout.none'),

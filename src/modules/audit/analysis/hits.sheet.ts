@@ -7,7 +7,7 @@ import {ledgers} from '../ledger/ledger.store.ts'
 import {type RowColumn, rowColumns} from '../ledger/rows.page.ts'
 import type {LedgerRowTable} from '../ledger/tables.ts'
 import {type Hit, isSample} from './analysis.ts'
-import {numberedHits, type ResultRead, rowsByLine, sourceFacts, type Words} from './hits.page.ts'
+import {type Locale, numberedHits, type ResultRead, rowsByLine, sourceFacts} from './hits.page.ts'
 import {bookFor, findIn} from './outcome.ts'
 import {resultsById} from './result.store.ts'
 import {askedOf, coverageOf, isWhole, nameOf, noteOf, sentenceOf} from './result.ts'
@@ -20,14 +20,14 @@ export const hitsSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
   return hitsSheet(db, {ledger, result}, {lang, t: translator(lang)})
 }
 
-export function hitsSheet(db: Reader, read: ResultRead, words: Words): Sheet {
+export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
   const {ledger, result} = read
-  const {lang, t} = words
+  const {lang, t} = locale
   const columns = rowColumns(ledger, lang, t)
   const source = [
     sentenceOf(ledger, askedOf(result), t),
     coverageOf(ledger, result, t).text,
-    ...sourceFacts(read, words).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
+    ...sourceFacts(read, locale).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
   ]
   const blank = isSample(result.kind) ? [t('paper.sample.heading.outcome')] : []
   async function* rows() {

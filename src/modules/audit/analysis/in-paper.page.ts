@@ -10,11 +10,11 @@ import {
   firstHits,
   hitOfPage,
   hitTable,
+  type Locale,
   numberedHits,
   partsTable,
   type ResultRead,
   sourceFacts,
-  type Words,
 } from './hits.page.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import {type ListedResult, type paperChoices, resultsById} from './result.store.ts'
@@ -26,7 +26,7 @@ async function heldBy(
   ability: Ability,
   paper: WorkingPaperTable,
   rowsOf: (read: ResultRead) => number,
-  words: Words,
+  locale: Locale,
 ) {
   const ids = resultsIn(paper).map(({id}) => id)
   if (ids.length === 0) return []
@@ -37,19 +37,19 @@ async function heldBy(
     const ledger = sources.find(({id}) => id === result.ledgerId)
     if (!ledger) continue
     const read = {ledger, result}
-    const table = await hitTable(db, read, firstHits(numberedHits(result), rowsOf(read), 10), words)
+    const table = await hitTable(db, read, firstHits(numberedHits(result), rowsOf(read), 10), locale)
     const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
     held.push({
       id: result.id,
       href: resultPath(ledger, result.id),
       isSample: isSample(result.kind),
-      name: nameOf(result.kind, words.t),
-      does: sentenceOf(ledger, askedOf(result), words.t),
-      counts: [outcomeText(ledger, result, words.t), ...remarksOf(result, words.t)].join(' '),
-      coverage: coverageOf(ledger, result, words.t),
-      facts: sourceFacts(read, words),
-      parts: partsTable(result, words.t),
-      cut: isCut ? words.t('analysis.paper.cut', {shown: table.hits.length, all: result.hitCount ?? 0}) : null,
+      name: nameOf(result.kind, locale.t),
+      does: sentenceOf(ledger, askedOf(result), locale.t),
+      counts: [outcomeText(ledger, result, locale.t), ...remarksOf(result, locale.t)].join(' '),
+      coverage: coverageOf(ledger, result, locale.t),
+      facts: sourceFacts(read, locale),
+      parts: partsTable(result, locale.t),
+      cut: isCut ? locale.t('analysis.paper.cut', {shown: table.hits.length, all: result.hitCount ?? 0}) : null,
       ...table,
     })
   }
@@ -58,7 +58,7 @@ async function heldBy(
 
 type Shown = {paper: WorkingPaperTable; writes: boolean}
 
-export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: Words & {ability: Ability}) {
+export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: Locale & {ability: Ability}) {
   const {t} = reader
   return (await heldBy(db, reader.ability, paper, () => 10, reader)).map((held) => ({
     ...held,

@@ -12,10 +12,10 @@ import {
   firstHits,
   type HitTable,
   hitOfPage,
+  type Locale,
   type NumberedHit,
   partsTable,
   sourceFacts,
-  type Words,
 } from './hits.page.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {findingsFrom, ListedResult, papersWith} from './result.store.ts'
@@ -53,9 +53,9 @@ export type ResultPageRead = LedgerRead & {
   findings: Awaited<ReturnType<typeof findingsFrom>>
 }
 
-export function resultPage(read: ResultPageRead, words: Words) {
+export function resultPage(read: ResultPageRead, locale: Locale) {
   const {ledger, result, writes} = read
-  const {t} = words
+  const {t} = locale
   const {kind} = result
   const path = resultPath(ledger, result.id)
   const list = isSample(kind) ? 'samples' : 'tests'
@@ -102,7 +102,7 @@ export function resultPage(read: ResultPageRead, words: Words) {
     again: writes
       ? {href: `${above}/${isSample(kind) ? 'new' : kind}?like=${result.id}`, label: t(`analysis.${list}.again`)}
       : null,
-    facts: sourceFacts(read, words),
+    facts: sourceFacts(read, locale),
     papers: read.papers.map((paper) => ({href: paperPath(paper), label: `${paper.reference} ${paper.title}`})),
     others: read.others.map((other) => ({
       href: resultPath(ledger, other.id),

@@ -14,7 +14,7 @@ import {
   type Routes,
   sendWorkbook,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm, requiredText, ticked, wholeNumber} from '#web/fields'
 import {findingPath} from '../finding/finding.ts'
@@ -102,7 +102,7 @@ async function showPaperForm(ctx: Ctx, deps: Deps, formState: FormState): Promis
     papers: await paperChoices(deps.db, read.engagement.id),
     one: String((formState.values ?? queryOf(ctx)).result),
   }
-  show(ctx, deps, 'form', toPaperForm(read, choices, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', toPaperForm(read, choices, formState, translatorFor(ctx)), formState.status)
 }
 
 const toPaper = z.object({paperId: requiredText(26), results: ticked()})

@@ -6,7 +6,7 @@ import {formatBaht, formatDay} from '#thai'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {type Counted, type Figures, lawParts} from './annual-report.ts'
 
-const words = translator('th')
+const t = translator('th')
 
 const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 
@@ -14,15 +14,15 @@ export function annualReportDocument(row: AnnualAuditReportTable, figures: Figur
   return {
     opening: `ขอรายงานผลการดำเนินงานตรวจสอบภายใน และการบริหารความเสี่ยงและการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} ข้อมูล ณ วันที่ ${formatDay(figures.asOf, 'th', 'long')} ดังนี้`,
     blocks: [
-      ...(row.overview ? [heading(words('annualReport.part.overview')), ...lines(row.overview)] : []),
+      ...(row.overview ? [heading(t('annualReport.part.overview')), ...lines(row.overview)] : []),
       heading('ผลการดำเนินงาน'),
-      ...(figures.gap ? lines(words('engagement.gap')) : []),
+      ...(figures.gap ? lines(t('engagement.gap')) : []),
       {kind: 'facts', rows: workRows(figures)},
       ...counts('ข้อตรวจพบตามระดับความสำคัญ', figures.bySeverity),
       ...counts('ข้อตรวจพบตามหน่วยรับตรวจ', figures.byAgency),
       ...counts(
         'อายุของข้อตรวจพบที่ยังไม่ยุติ',
-        figures.ages.map(({label, count}) => ({label: words(`annualReport.age.${label}`), count})),
+        figures.ages.map(({label, count}) => ({label: t(`annualReport.age.${label}`), count})),
       ),
       heading('จำนวนเงิน (บาท)'),
       {kind: 'facts', rows: moneyRows(figures)},
@@ -34,7 +34,7 @@ export function annualReportDocument(row: AnnualAuditReportTable, figures: Figur
       },
       heading('วิธีสอบทานงานตรวจสอบ'),
       ...lines(reviewSentence(figures)),
-      ...lawParts.flatMap((part) => [heading(words(`annualReport.part.${part}`)), ...lines(row[part] ?? '-')]),
+      ...lawParts.flatMap((part) => [heading(t(`annualReport.part.${part}`)), ...lines(row[part] ?? '-')]),
     ],
     closing: 'จึงเรียนมาเพื่อโปรดทราบ',
   }

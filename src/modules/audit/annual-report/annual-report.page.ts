@@ -176,11 +176,11 @@ export function annualReportForm(row: AnnualAuditReportTable, formState: FormSta
     }),
   )
   const theirs = formState.detail.theirs as AnnualAuditReportTable | undefined
-  const words = {title: t('annualReport.edit.title'), lead: nameOf(row, t), verb: t('annualReport.edit.submit')}
+  const labels = {title: t('annualReport.edit.title'), lead: nameOf(row, t), verb: t('annualReport.edit.submit')}
   const above = [...aboveReports(t), {label: nameOf(row, t), href: path}]
   return {
     ...formPage(
-      {...words, above, action: `${path}/edit`, back: path, version: row.version},
+      {...labels, above, action: `${path}/edit`, back: path, version: row.version},
       fields,
       formState,
       t,

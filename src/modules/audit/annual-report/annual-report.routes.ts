@@ -4,7 +4,17 @@ import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, panelsOf, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  panelsOf,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
 import {paperRefs, proposalForm} from '../paper-refs.ts'
@@ -67,7 +77,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const now = fiscalYearOf(deps.clock.today())
   const there = new Set((await visibleAnnualReports(deps.db, ability)).map(({fiscalYear}) => fiscalYear))
   const years = [now, now - 1, now - 2, now - 3].filter((year) => !there.has(year))
-  show(ctx, deps, 'form', newReportForm(years, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', newReportForm(years, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -104,7 +114,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const row = await reportOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'AnnualAuditReport', row)) throw forbidden()
   if (formState.values === null && row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
-  show(ctx, deps, 'audit/finding/form', annualReportForm(row, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'audit/finding/form', annualReportForm(row, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -119,7 +129,7 @@ async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await reportOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'AnnualAuditReport', row)) throw forbidden()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const back = annualReportPath(row.id)
   const name = t('annualReport.ofYear', {year: row.fiscalYear})
   const above = [...aboveReports(t), {label: name, href: back}]

@@ -25,8 +25,8 @@ export async function confirmCompletion(tx: Tx, id: string, {version}: {version:
 export async function returnCompletion(
   tx: Tx,
   id: string,
-  {words, version}: {words: string; version: number},
+  {words: text, version}: {words: string; version: number},
 ): Promise<void> {
   const finding = await findingDone(tx, id, version)
-  await keepFollowUp(tx, finding, 'done-returned', {onDay: tx.today, words}, {doneAwaitsHeadOn: null})
+  await keepFollowUp(tx, finding, 'done-returned', {onDay: tx.today, words: text}, {doneAwaitsHeadOn: null})
 }

@@ -11,7 +11,7 @@ import {deliver} from '../request/document-request.actions.ts'
 import {requestBadge} from '../request/document-request.page.ts'
 import {type RequestRow, visibleRequest} from '../request/document-request.store.ts'
 import {delivery, requestSubject} from '../request/document-request.ts'
-import {mergedWords} from './notice.page.ts'
+import {mergedText} from './notice.page.ts'
 import {agencyRequestPath, noticePath, noticesPath} from './notice.ts'
 
 /** A document request on the agency's side: shown and answered on one page. */
@@ -63,7 +63,7 @@ async function showRequest(ctx: Ctx, deps: Deps, formState: FormState): Promise<
         {label: t('auditee.request.one'), href: null},
       ],
       badge: requestBadge(row, today, t),
-      merged: mergedWords(row, row.agencyClosedOn === null ? null : await successorOf(deps.db, row.agencyId), reader),
+      merged: mergedText(row, row.agencyClosedOn === null ? null : await successorOf(deps.db, row.agencyId), reader),
       what: row.what,
       facts: [
         {label: t('auditee.request.letter'), value: row.letter, href: null, note: null},

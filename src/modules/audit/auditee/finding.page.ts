@@ -11,7 +11,7 @@ import {isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 import type {PageReader} from '../reader.ts'
 import {completionOf} from './completion.page.ts'
-import {mergedWords} from './notice.page.ts'
+import {mergedText} from './notice.page.ts'
 import {
   agencyFindingPath,
   agencyFindingState,
@@ -86,13 +86,13 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
       {label: t('auditee.finding.one'), href: null},
     ],
     badge: {tone: agencyFindingTones[state], label: t(`auditee.finding.state.${state}`)},
-    merged: mergedWords(finding, successor, reader),
+    merged: mergedText(finding, successor, reader),
     facts: factsOf(finding, reader),
-    changed: changedWords(read, t),
+    changed: changedText(read, t),
     editions: read.editions.toReversed().map((row) => shownEdition(row, reader)),
     parts: longParts.flatMap((part) => {
-      const words = finding[part]
-      return words === null ? [] : [{label: t(`finding.field.${part}`), words}]
+      const text = finding[part]
+      return text === null ? [] : [{label: t(`finding.field.${part}`), words: text}]
     }),
     waiting: open && waiting ? shownAnswer(waiting, read, t) : null,
     removals: mayAnswer && waiting ? (files.get(waiting.id) ?? []).map((file) => removalButton(file, path, t)) : [],
@@ -119,7 +119,7 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
 }
 
 /** What the agency must not overlook: the finding was withdrawn, or it has yet to answer an amendment. */
-function changedWords({finding, editions}: AgencyFindingRead, t: PageReader['t']): string | null {
+function changedText({finding, editions}: AgencyFindingRead, t: PageReader['t']): string | null {
   const last = editions.at(-1)
   if (!last || (last.kind === 'amendment' && finding.state !== 'issued')) return null
   return t(`edition.told.${last.kind}`, {

@@ -99,7 +99,7 @@ export function noticesPage({notices, requests, findings, onFirst}: ListRead, re
 }
 
 /** A note that the agency was merged into another, which now answers for it. Null if it was not. */
-export const mergedWords = (
+export const mergedText = (
   {agencyName, agencyClosedOn}: {agencyName: string; agencyClosedOn: string | null},
   successor: Successor | null,
   {lang, t}: PageReader,
@@ -135,7 +135,7 @@ export function noticePage({notice, requests, findings, orders, since, successor
     ],
     badge: badgeOf(notice, reader),
     lead: t('auditee.notice.lead', {agency: notice.agencyName, year: notice.fiscalYear}),
-    merged: mergedWords(notice, successor, reader),
+    merged: mergedText(notice, successor, reader),
     facts: [
       {label: t('auditee.notice.kind'), value: t(`audit.kind.${notice.kind}`), href: null, note: null},
       ...fact('auditee.notice.notifiedOn', notice.notifiedOn, notice.noticeLetter),

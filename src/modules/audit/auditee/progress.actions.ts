@@ -34,7 +34,7 @@ function changesBy({ability, today}: Tx, finding: FindingTable, percent: number)
 export async function reportProgress(
   tx: Tx,
   id: string,
-  {words, percent}: {words: string; percent: number},
+  {words: text, percent}: {words: string; percent: number},
   uploads: readonly Upload[],
 ): Promise<Attached> {
   const finding = await findingUnderWay(tx, id)
@@ -44,7 +44,7 @@ export async function reportProgress(
     tx,
     finding,
     'progress',
-    {onDay: tx.today, words, percent},
+    {onDay: tx.today, words: text, percent},
     {state: 'in-progress', ...changesBy(tx, finding, percent)},
   )
   return attachAll(tx, uploads, {subject: agencyFiles, subjectId: row, unitId: finding.unitId, earlier})
@@ -57,12 +57,18 @@ export async function reportProgress(
 export async function askExtension(
   tx: Tx,
   id: string,
-  {newDueOn, words}: {newDueOn: Day; words: string},
+  {newDueOn, words: text}: {newDueOn: Day; words: string},
 ): Promise<void> {
   const finding = await findingUnderWay(tx, id)
   if (finding.extensionAskedOn !== null) throw conflict('auditee.problem.askedAlready')
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
   if (newDueOn <= tx.today) throw invalidField('newDueOn', 'auditee.problem.dayPast')
-  await keepFollowUp(tx, finding, 'extension-asked', {onDay: tx.today, words, newDueOn}, {extensionAskedOn: tx.today})
+  await keepFollowUp(
+    tx,
+    finding,
+    'extension-asked',
+    {onDay: tx.today, words: text, newDueOn},
+    {extensionAskedOn: tx.today},
+  )
 }

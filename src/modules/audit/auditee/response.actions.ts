@@ -111,10 +111,10 @@ export async function confirmResponse(tx: Tx, id: string, {version}: {version: n
 export async function returnResponse(
   tx: Tx,
   id: string,
-  {words, version}: {words: string; version: number},
+  {words: text, version}: {words: string; version: number},
 ): Promise<void> {
   const {finding} = await findingAsked(tx, id, 'confirm')
   const waiting = await waitingResponse(tx, id, version)
-  const returned = {returnedByName: tx.actor.name, returnedOn: tx.today, returnedWords: words}
-  await answers.change(tx, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: words})
+  const returned = {returnedByName: tx.actor.name, returnedOn: tx.today, returnedWords: text}
+  await answers.change(tx, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: text})
 }

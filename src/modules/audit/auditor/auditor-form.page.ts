@@ -16,8 +16,8 @@ function ownForm(key: string, fields: FieldDefinition[], place: Place, formState
     {label: t('audit.auditors.title'), href: auditorsPath},
     ...(whose === null ? [] : [{label: whose, href: place.back}]),
   ]
-  const words = {title: t(`${key}.title`), lead: t(`${key}.lead`), verb: t(`${key}.submit`)}
-  return formPage({...words, above, ...where}, fields, formState, t)
+  const labels = {title: t(`${key}.title`), lead: t(`${key}.lead`), verb: t(`${key}.submit`)}
+  return formPage({...labels, above, ...where}, fields, formState, t)
 }
 
 export const dutyForm = (agencies: Option[]) => (place: Place, formState: FormState, t: Translate) =>

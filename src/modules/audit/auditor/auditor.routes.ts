@@ -13,7 +13,7 @@ import {
   panelsOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {agencies, agencyOptions} from '../agencies.ts'
@@ -136,7 +136,7 @@ async function showForm(ctx: Ctx, deps: Deps, {action, resource, form}: NewForm,
   if (!can(ctx.state.caller.ability, action, 'Auditor', row)) throw forbidden()
   const back = auditorPath(row.id)
   const place = {action: `${back}/${resource}`, back, whose: fullName(row)}
-  show(ctx, deps, 'form', form(place, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', form(place, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showDutyEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -147,7 +147,7 @@ async function showDutyEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   if (!duty) throw notFound()
   const back = auditorPath(row.id)
   const place = {action: `${back}/duties/${duty.id}/end`, back, whose: fullName(row), version: duty.version}
-  const page = dutyEndForm(place, formState, wordsFor(ctx))
+  const page = dutyEndForm(place, formState, translatorFor(ctx))
   show(ctx, deps, 'form', {...page, lead: `${duty.what} · ${page.lead}`}, formState.status)
 }
 
@@ -157,7 +157,7 @@ async function showConfirmation(ctx: Ctx, deps: Deps, formState: FormState): Pro
   if (!unit || !can(ability, 'read', 'AuditUnit', unit)) throw notFound()
   if (!can(ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
   const place = {action: `/audit/units/${unit.id}/confirmation`, back: auditorsPath, whose: null}
-  show(ctx, deps, 'form', confirmationForm(place, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', confirmationForm(place, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitConfirmation(ctx: Ctx, deps: Deps): Promise<Done> {

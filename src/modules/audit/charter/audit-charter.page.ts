@@ -114,14 +114,14 @@ export function charterForm(
     {label: t('audit.charter.one'), href: chartersPath},
     ...(row ? [{label: nameOf(row, t), href: back}] : []),
   ]
-  const words = {
+  const labels = {
     title: t(`audit.charter.${key}.title`),
     lead: t(`audit.charter.${key}.lead`),
     verb: t(`audit.charter.${key}.submit`),
   }
   const action = key === 'publication' || key === 'review' ? `${back}/${key}` : back
   const version = row ? {version: row.version} : {}
-  return formPage({...words, above, action, back, ...version}, fieldsOf(key, t), formState, t, {text})
+  return formPage({...labels, above, action, back, ...version}, fieldsOf(key, t), formState, t, {text})
 }
 
 function fieldsOf(key: string, t: Translate): FieldDefinition[] {

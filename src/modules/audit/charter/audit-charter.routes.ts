@@ -13,7 +13,7 @@ import {
   panelsOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
@@ -104,7 +104,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'AuditCharter')) throw forbidden()
   const [latest] = await visibleCharters(deps.db, ability)
-  show(ctx, deps, 'form', charterForm('new', null, latest?.text ?? '', formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', charterForm('new', null, latest?.text ?? '', formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -125,14 +125,14 @@ async function showForm(
   const row = await charterOf(ctx, deps)
   const action = key === 'edit' ? 'draft' : 'propose'
   if (!can(ctx.state.caller.ability, action, 'AuditCharter', row)) throw forbidden()
-  show(ctx, deps, 'form', charterForm(key, row, row.text, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', charterForm(key, row, row.text, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await charterOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'AuditCharter', row)) throw forbidden()
   if (formState.values === null && row.state !== 'draft') throw conflict('audit.problem.notADraft')
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const back = charterPath(row.id)
   const name = t('audit.charter.edition', {edition: row.edition})
   const above = [

@@ -1,13 +1,13 @@
 import type {Deps} from '#core'
 import {showDestroyed} from '#services/disposal'
 import type {Day} from '#thai'
-import {type Crumb, type Ctx, wordsFor} from '#web'
+import {type Crumb, type Ctx, translatorFor} from '#web'
 
 type Left = {id: string; number: number; fiscalYear: number; agencyName: string}
 
 /** For the audit unit and for the agency, which does not see its history. */
 export function showDestroyedEngagement(ctx: Ctx, deps: Deps, left: Left, destroyedOn: Day, above: Crumb) {
   const {id, number, fiscalYear: year, agencyName} = left
-  const title = `${wordsFor(ctx)('engagement.numbered', {number, year})} ${agencyName}`
+  const title = `${translatorFor(ctx)('engagement.numbered', {number, year})} ${agencyName}`
   return showDestroyed(ctx, deps, {subject: 'Engagement', id, title, above: [above], destroyedOn})
 }

@@ -26,13 +26,13 @@ export function ownForm(
   t: Translate,
 ) {
   const back = engagementPath(engagement.id)
-  const words = {
+  const labels = {
     title: t(`engagement.form.${key}.title`),
     lead: t(`engagement.form.${key}.lead`),
     verb: t(`engagement.form.${key}.submit`),
   }
   return formPage(
-    {...words, above: above(engagement, t), action: `${back}${place}`, back, version},
+    {...labels, above: above(engagement, t), action: `${back}${place}`, back, version},
     fields,
     formState,
     t,
@@ -125,14 +125,14 @@ export const cancellationForm: Form = {
 
 /** The form that opens an engagement outside the plan. */
 export function specialForm(agencies: readonly Agency[], formState: FormState, t: Translate) {
-  const words = {
+  const labels = {
     title: t('engagement.form.special.title'),
     lead: t('engagement.form.special.lead'),
     verb: t('engagement.form.special.submit'),
   }
   return formPage(
     {
-      ...words,
+      ...labels,
       above: [{label: t('engagement.many'), href: engagementsPath}],
       action: engagementsPath,
       back: engagementsPath,

@@ -13,7 +13,7 @@ import {engagementPath} from './engagement.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {SignOffTable} from './tables.ts'
 
-const words = translator('th')
+const t = translator('th')
 const long = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 const short = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'short'))
 const text = (said: string | null): PaperBlock => ({kind: 'text', text: said ?? '-'})
@@ -113,7 +113,7 @@ const factsOf = (agency: string, {engagement}: EngagementFile): PaperBlock => ({
   kind: 'facts',
   rows: [
     {label: 'หน่วยรับตรวจ', value: agency},
-    {label: 'ประเภทการตรวจสอบ', value: words(`audit.kind.${engagement.kind}`)},
+    {label: 'ประเภทการตรวจสอบ', value: t(`audit.kind.${engagement.kind}`)},
     {label: 'ปีงบประมาณ', value: `พ.ศ. ${engagement.fiscalYear}`},
     {label: 'คนวันตามแผน', value: String(engagement.personDays)},
   ],
@@ -184,6 +184,6 @@ const signer = (post: string, signed: SignOffTable | undefined): Signer =>
         name: signed.name,
         post,
         when: long(signed.signedOn),
-        how: signed.way === 'own' ? 'ลงนามในระบบ' : words(`reviewWay.way.${signed.way}`),
+        how: signed.way === 'own' ? 'ลงนามในระบบ' : t(`reviewWay.way.${signed.way}`),
       }
     : {name: '                                              ', post, when: null, how: null}

@@ -130,7 +130,7 @@ function stepsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang,
   const path = pathOf(engagement)
   const reached = engagement.state === 'cancelled' ? -1 : path.indexOf(engagement.state)
   return path.map((state, at) => {
-    const taken = small.step.findLast(({words}) => words === state)?.fromDay ?? null
+    const taken = small.step.findLast(({words: text}) => text === state)?.fromDay ?? null
     return {
       label: t(`engagement.state.${state}`),
       on: taken !== null && at <= reached ? formatDay(taken, lang, 'short') : null,
@@ -173,8 +173,8 @@ export const sayBlocks = (blocks: Block[], t: Translate) =>
 function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: Translate) {
   return [...small.objective]
     .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
-    .map(({id, words, more}) => ({
-      objective: words ?? '',
+    .map(({id, words: text, more}) => ({
+      objective: text ?? '',
       conclusion: more,
       edit: works ? `${path}/objectives/${id}/edit` : null,
       conclude: works ? `${path}/objectives/${id}/conclusion` : null,

@@ -14,7 +14,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {agencies, agenciesById, auditUnitIds} from '../agencies.ts'
@@ -183,7 +183,7 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {unit, filter} = await engagementsAsked(ctx, deps)
   const auditors = unit ? await visibleAuditors(deps.db, ability) : []
   const read = {filter, auditors, ownId: actor.officialId, fetched: isFetched(ctx)}
-  show(ctx, deps, 'filters', engagementFiltersPage(read, wordsFor(ctx)))
+  show(ctx, deps, 'filters', engagementFiltersPage(read, translatorFor(ctx)))
 }
 
 async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
@@ -211,7 +211,13 @@ async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()
-  show(ctx, deps, 'form', specialForm(await agencies(deps.db, ability), formState, wordsFor(ctx)), formState.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    specialForm(await agencies(deps.db, ability), formState, translatorFor(ctx)),
+    formState.status,
+  )
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -239,7 +245,7 @@ export async function showOwnForm(
 ): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
-  show(ctx, deps, 'form', ownForm(engagement, of(engagement), formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', ownForm(engagement, of(engagement), formState, translatorFor(ctx)), formState.status)
 }
 
 async function showObjectiveForm(ctx: Ctx, deps: Deps, of: typeof objectiveConclusionForm, formState: FormState) {
@@ -247,5 +253,5 @@ async function showObjectiveForm(ctx: Ctx, deps: Deps, of: typeof objectiveConcl
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const objective = (await objectivesOf(deps.db, engagement.id)).find(({id}) => id === ctx.params.objective)
   if (!objective) throw notFound()
-  show(ctx, deps, 'form', ownForm(engagement, of(objective), formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', ownForm(engagement, of(objective), formState, translatorFor(ctx)), formState.status)
 }

@@ -131,11 +131,11 @@ function itemsOf(rows: ListedEngagement[], {agencies, filter}: Read, {lang, t}: 
   }))
 }
 
-const keptWords = keptFor<Translate, ReturnType<typeof makeWords>>(1)
-const rowWords = (t: Translate) => keptWords(t, '', () => makeWords(t))
+const cachedLabels = keptFor<Translate, ReturnType<typeof makeLabels>>(1)
+const rowWords = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
 /** The words that every row needs, looked up once. */
-const makeWords = (t: Translate) => ({
+const makeLabels = (t: Translate) => ({
   badges: Object.fromEntries(states.map((state) => [state, engagementBadge({state}, t)])),
   kinds: Object.fromEntries(auditKinds.map((kind) => [kind, t(`audit.kind.${kind}`)])),
   steps: Object.fromEntries(engagementSteps.map((step) => [step, t(`engagement.fact.${step}`)])),

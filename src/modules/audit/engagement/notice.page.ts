@@ -9,7 +9,7 @@ import {engagementPath} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from './read-engagement.ts'
 
 /** Official letters are in Thai, whatever the reader's language. */
-const words = translator('th')
+const t = translator('th')
 
 type Names = Awaited<ReturnType<typeof officeNames>>
 
@@ -28,7 +28,7 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
     date: formatDay(day, 'th', 'long'),
     subject: 'แจ้งการเข้าตรวจสอบ',
     to,
-    opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${words(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${from && until ? ` ระหว่างวันที่ ${formatDay(from, 'th', 'long')} ถึงวันที่ ${formatDay(until, 'th', 'long')}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
+    opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${t(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${from && until ? ` ระหว่างวันที่ ${formatDay(from, 'th', 'long')} ถึงวันที่ ${formatDay(until, 'th', 'long')}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
     objectives,
     scope: engagement.scope,
     team: teamOf(small, day).map(({whoName, more}) => `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}`),

@@ -77,9 +77,9 @@ export async function readEngagementFile(
 
 /** Its papers for decision, the newest first. */
 export const papersIn = ({small}: Pick<EngagementFile, 'small'>): PaperRef[] =>
-  [...small.decision].reverse().map(({id, words, more, fromDay, toDay}) => ({
+  [...small.decision].reverse().map(({id, words: text, more, fromDay, toDay}) => ({
     href: decisionPath(id),
-    title: words ?? '',
+    title: text ?? '',
     state: more as PaperRef['state'],
     proposedOn: fromDay ?? '',
     closedOn: toDay,

@@ -28,14 +28,14 @@ export const findingsOfEngagement = (
     severity: severityBadge(row, severities),
     state: stateBadge(row, t),
     dueOn: row.dueOn === null ? null : formatDay(row.dueOn, lang, 'short'),
-    missing: row.state === 'draft' ? missingWords(row, t) : null,
-    heard: heardWords(row, t),
+    missing: row.state === 'draft' ? missingText(row, t) : null,
+    heard: heardText(row, t),
     /** The governor must be informed and has not been. */
     urgent: row.seriousNotedOn !== null && row.seriousReportedOn === null && row.state !== 'withdrawn',
   }))
 
 /** What became of it since it went to the agency, and what waits for the auditors. */
-const heardWords = (row: FindingTable & Heard, t: Translate): string | null =>
+const heardText = (row: FindingTable & Heard, t: Translate): string | null =>
   [
     editionOf(row) > 1 && row.state !== 'withdrawn' && t('edition.number', {edition: editionOf(row)}),
     row.stance && row.state !== 'issued' && t('answer.stance', {stance: row.stance}),
@@ -45,7 +45,7 @@ const heardWords = (row: FindingTable & Heard, t: Translate): string | null =>
     .filter(Boolean)
     .join(' · ') || null
 
-const missingWords = (row: FindingTable, t: Translate): string | null =>
+const missingText = (row: FindingTable, t: Translate): string | null =>
   missingParts(row)
     .map((part) => t(`finding.field.${part}`))
     .join(', ') || null

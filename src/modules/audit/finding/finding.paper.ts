@@ -5,8 +5,8 @@ import type {FindingRow} from './finding.store.ts'
 import {longParts, moneyParts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 
-const words = translator('th')
-const named = (part: string) => words(`finding.field.${part}`)
+const t = translator('th')
+const named = (part: string) => t(`finding.field.${part}`)
 
 export const longDay = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
@@ -48,7 +48,7 @@ export const findingSheet = (
         {label: 'ผู้รับผิดชอบ', value: row.owner ?? '-'},
         {label: 'กำหนดแล้วเสร็จ', value: longDay(row.dueOn)},
         {label: 'แจ้งหน่วยรับตรวจเมื่อ', value: longDay(row.issuedOn)},
-        ...(row.state === 'withdrawn' ? [{label: 'สถานะ', value: words('finding.state.withdrawn')}] : []),
+        ...(row.state === 'withdrawn' ? [{label: 'สถานะ', value: t('finding.state.withdrawn')}] : []),
         ...(row.edition === null ? [] : [{label: 'ฉบับที่', value: String(row.edition)}]),
         {label: 'กระดาษทำการอ้างอิง', value: papers.map(({reference}) => reference).join(', ') || '-'},
       ],

@@ -4,7 +4,7 @@ import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {readerOf} from '../reader.ts'
 import {heardBlocks} from './answer/answer.print.ts'
@@ -41,14 +41,14 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, engagementId} = row
   const today = deps.clock.today()
   const clock = row.seriousNotedOn === null ? null : await urgentClock(deps, db, today)
-  const files = await filesFor(deps, 'Finding', id, wordsFor(ctx))
+  const files = await filesFor(deps, 'Finding', id, translatorFor(ctx))
   // the scan of a letter is sent once, with one of its findings
   const siblings = engagementId === null && files.length === 0 ? await ofSameLetter(db, row) : []
   const ofSiblings = await filesForMany(
     deps,
     'Finding',
     siblings.map((each) => each.id),
-    wordsFor(ctx),
+    translatorFor(ctx),
   )
   const read = {
     row,

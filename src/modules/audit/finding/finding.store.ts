@@ -11,7 +11,7 @@ export const findings = entity('finding', {
   event: 'audit.finding',
   seenBy: 'inspect',
   name: 'title',
-  page: {label: 'finding.record', words: 'finding', table: 'finding', href: findingPath},
+  page: {label: 'finding.record', messages: 'finding', table: 'finding', href: findingPath},
   as: {
     damage: 'damageAmount',
     wronglyPaid: 'wronglyPaidAmount',

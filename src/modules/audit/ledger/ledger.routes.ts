@@ -4,7 +4,17 @@ import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiveTable, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {paperFileHeadOf, writtenFileOf} from '../paper/read-paper.ts'
@@ -32,7 +42,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
         ctx,
         deps,
         'form',
-        newLedgerPage(await writtenFileOf(ctx, deps, formState), formState, wordsFor(ctx)),
+        newLedgerPage(await writtenFileOf(ctx, deps, formState), formState, translatorFor(ctx)),
         formState.status,
       ),
     submit: (ctx) => submitFile(ctx, deps),
@@ -75,7 +85,7 @@ async function ledgerToWrite(ctx: Ctx, deps: Deps): Promise<LedgerTable> {
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const file = await paperFileHeadOf(ctx, deps)
   const all = ledgers.all(deps.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
-  show(ctx, deps, 'list', ledgersPage(file, await all.orderBy('id').execute(), wordsFor(ctx)))
+  show(ctx, deps, 'list', ledgersPage(file, await all.orderBy('id').execute(), translatorFor(ctx)))
 }
 
 async function submitFile(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -112,5 +122,5 @@ async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const ledger = await ledgerAt(ctx, deps)
   if (formState.values === null && ledger.state !== 'read')
     throw conflict(ledger.state === 'confirmed' ? 'ledger.problem.confirmed' : 'ledger.problem.notRead')
-  show(ctx, deps, 'form', tiePage(engagement, ledger, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', tiePage(engagement, ledger, formState, translatorFor(ctx)), formState.status)
 }

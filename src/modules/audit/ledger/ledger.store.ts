@@ -9,7 +9,7 @@ export const ledgers = entity('ledger', {
   name: 'title',
   page: {
     label: 'ledger.one',
-    words: 'ledger',
+    messages: 'ledger',
     table: 'ledger',
     href: (id) => `/audit/ledgers/${id}`,
     confidential: true,

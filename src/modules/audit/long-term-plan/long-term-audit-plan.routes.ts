@@ -3,7 +3,17 @@ import {forbidden, notFound} from '#lib'
 import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
 import {paperRefs, proposalForm, returnedNotice} from '../paper-refs.ts'
@@ -82,7 +92,7 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   requireReader(ctx)
   if (!canSome(ctx.state.caller.ability, 'draft', 'LongTermAuditPlan')) throw forbidden()
-  show(ctx, deps, 'form', longTermPlanForm(null, deps.clock.today(), formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', longTermPlanForm(null, deps.clock.today(), formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -104,7 +114,7 @@ async function planFor(ctx: Ctx, deps: Deps, action: Action<'LongTermAuditPlan'>
 
 async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await longTermDraftOf(ctx, deps, 'draft', formState)
-  show(ctx, deps, 'form', longTermPlanForm(row, deps.clock.today(), formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', longTermPlanForm(row, deps.clock.today(), formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -118,7 +128,7 @@ async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await longTermDraftOf(ctx, deps, 'propose', formState)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const back = longTermPlanPath(row.id)
   const name = longTermName(row, t)
   const above = [

@@ -1,6 +1,16 @@
 import {can, type Deps, type Tx, transact} from '#core'
 import {forbidden, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {agencies} from '../agencies.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {readWithSubject} from '../universe/subject-choice.routes.ts'
@@ -54,7 +64,7 @@ async function showItem(ctx: Ctx, deps: Deps, formState: FormState, id: string |
   const offered = await agencies(deps.db, ctx.state.caller.ability)
   const things = await subjectsFor(deps.db, plan, item ? [item] : [])
   const subject = subjectField(things, [item?.auditableId, formState.values?.auditableId], offered)
-  const page = longTermItemForm({plan, item, agencies: offered, subject}, formState, wordsFor(ctx))
+  const page = longTermItemForm({plan, item, agencies: offered, subject}, formState, translatorFor(ctx))
   show(ctx, deps, 'audit/long-term-plan/item', page, formState.status)
 }
 

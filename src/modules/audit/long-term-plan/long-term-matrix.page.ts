@@ -1,7 +1,7 @@
 // The plan as a table of items and years.
 import type {Translate} from '#core'
 import type {LongTermAuditPlanTable} from '../tables.ts'
-import {type TrackRecord, trackWords} from '../universe/track-record.ts'
+import {type TrackRecord, trackText} from '../universe/track-record.ts'
 import {itemPath, itemYears, yearsOf} from './long-term-audit-plan.ts'
 import type {LongTermItem} from './long-term-item.store.ts'
 
@@ -29,7 +29,7 @@ function lineOf(item: TrackedItem, years: readonly number[], drafts: boolean, t:
     closed: item.agencyClosedOn === null ? null : {tone: 'attention', label: t('audit.longTerm.closed')},
     kind: t(`audit.kind.${item.kind}`),
     why: item.why,
-    track: item.track && trackWords(item.track, t),
+    track: item.track && trackText(item.track, t),
     marks: years.map((year) => ({year, planned: planned.has(year)})),
     edit: drafts ? `${itemPath(item.planId, item.id)}/edit` : null,
   }

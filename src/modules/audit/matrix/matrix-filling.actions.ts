@@ -11,7 +11,7 @@ import {libraryOf} from './library/library.store.ts'
 import {appendRows, hangProcedures, matrixFor} from './matrix.actions.ts'
 import {matrixOf, rows} from './matrix.store.ts'
 import {clashes, lacksProcedure, sameRisk} from './matrix.ts'
-import type {RowWords} from './tables.ts'
+import type {RowTexts} from './tables.ts'
 
 /** @throws Refusal invalid at `ids`: one of them is not on offer */
 function chosen<T extends {id: string}>(offered: readonly T[], ids: readonly string[]): T[] {
@@ -21,7 +21,7 @@ function chosen<T extends {id: string}>(offered: readonly T[], ids: readonly str
 }
 
 /** Adds the rows whose risk the matrix does not have yet. @returns them, each with the id of its copy */
-async function take<T extends RowWords>(tx: Tx, engagement: EngagementTable, some: readonly T[]) {
+async function take<T extends RowTexts>(tx: Tx, engagement: EngagementTable, some: readonly T[]) {
   const held = await matrixOf(tx.db, engagement.id)
   const missing: T[] = []
   for (const each of some)

@@ -13,14 +13,14 @@ import {lacksProcedure, matrixPath, sameRisk} from './matrix.ts'
 import {matrixForm} from './matrix-form.page.ts'
 import {rowLink, standingBadge} from './matrix-words.ts'
 import {field} from './row-fields.ts'
-import type {RowWords} from './tables.ts'
+import type {RowTexts} from './tables.ts'
 
 const isNewTo =
   ({matrix}: EngagementFile) =>
-  (row: RowWords): boolean =>
+  (row: RowTexts): boolean =>
     !matrix.some((there) => sameRisk(there, row))
 
-const controlOf = ({control}: RowWords, t: Translate): string =>
+const controlOf = ({control}: RowTexts, t: Translate): string =>
   control === null ? t('matrix.standing.no-control') : t('matrix.controlIs', {control})
 
 /** A list in which every row can be read whole, without scrolling within it. */

@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, translatorFor} from '#web'
 import {flag, readForm, ticked} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {teamOf} from '../engagement/read-engagement.ts'
@@ -45,7 +45,7 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
 async function showTaking(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {engagement, file} = await workedOn(ctx, deps, formState)
   const {inUse} = await libraryOf(deps.db, ctx.state.caller.ability, engagement.unitId)
-  const page = takingPage({file, library: inUse, subject: queryOf(ctx).subject}, formState, wordsFor(ctx))
+  const page = takingPage({file, library: inUse, subject: queryOf(ctx).subject}, formState, translatorFor(ctx))
   show(ctx, deps, 'audit/matrix/taking', page, formState.status)
 }
 
@@ -58,7 +58,7 @@ async function showCopying(ctx: Ctx, deps: Deps, formState: FormState): Promise<
     ctx,
     deps,
     'audit/matrix/taking',
-    copyingPage({file, earlier, others, period}, formState, wordsFor(ctx)),
+    copyingPage({file, earlier, others, period}, formState, translatorFor(ctx)),
     formState.status,
   )
 }
@@ -73,5 +73,5 @@ async function showTests(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     self: ctx.state.caller.actor.officialId,
     period: await periodLeft(deps.db, engagement, today),
   }
-  show(ctx, deps, 'form', testsPage(asked, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', testsPage(asked, formState, translatorFor(ctx)), formState.status)
 }

@@ -35,7 +35,7 @@ export function matrixForm({engagement}: EngagementFile, form: Form, formState: 
 }
 
 function rowFields({matrix, small, procedures}: EngagementFile, subjects: readonly string[], t: Translate) {
-  const objectives = [...small.objective.map(({words}) => words ?? ''), ...matrix.map(({objective}) => objective)]
+  const objectives = [...small.objective.map(({words: text}) => text ?? ''), ...matrix.map(({objective}) => objective)]
   const options = procedures.map(({id, subject, what}, at) => ({
     value: id,
     label: t('matrix.procedureNumbered', {number: at + 1, subject}),

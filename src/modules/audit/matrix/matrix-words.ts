@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import {findingPath} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {levelOf, type MatrixRow, retractedOn, rowPath, type Standing, standingOf} from './matrix.ts'
-import type {RowWords} from './tables.ts'
+import type {RowTexts} from './tables.ts'
 
 const levelTones = {high: 'attention', medium: 'info', low: 'neutral'}
 
@@ -16,7 +16,7 @@ const standingTones: Record<Standing, string> = {
   open: 'neutral',
 }
 
-export function levelBadge(row: RowWords, t: Translate) {
+export function levelBadge(row: RowTexts, t: Translate) {
   const {level, score} = levelOf(row)
   return {label: t(`matrix.level.${level}`, {score}), tone: levelTones[level]}
 }
@@ -27,12 +27,12 @@ export const standingBadge = (row: MatrixRow, t: Translate) => ({
 })
 
 /** Who carries the control out, how often, and of which kind it is. */
-export const controlSaid = ({controlOwner, frequency, controlKind}: RowWords, t: Translate): string | null =>
+export const controlSaid = ({controlOwner, frequency, controlKind}: RowTexts, t: Translate): string | null =>
   [controlOwner, frequency && t(`matrix.frequency.${frequency}`), controlKind && t(`matrix.controlKind.${controlKind}`)]
     .filter(Boolean)
     .join(' · ') || null
 
-export const wordsShown = (row: RowWords, t: Translate) => ({
+export const wordsShown = (row: RowTexts, t: Translate) => ({
   subject: row.subject,
   objective: row.objective,
   risk: row.risk,

@@ -9,8 +9,8 @@ import type {EngagementTable} from '../engagement/tables.ts'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {links, linksWhere, matrixOf, rows} from './matrix.store.ts'
-import {clashes, handsOf, isRetracted, type MatrixRow, mostRows, type RowInput, wordsOf} from './matrix.ts'
-import type {MatrixRowTable, RowWords, TestResult} from './tables.ts'
+import {clashes, handsOf, isRetracted, labelsOf, type MatrixRow, mostRows, type RowInput} from './matrix.ts'
+import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
 
 /** The engagement, locked, while its matrix can change. @throws Refusal not-found: consulting; conflict: reported */
 export async function matrixFor(tx: Tx, id: string): Promise<EngagementTable> {
@@ -35,12 +35,12 @@ async function assertFits(tx: Tx, engagementId: string, input: RowInput, own: st
 }
 
 /** @returns their ids @throws Refusal invalid: more than a matrix holds */
-export async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly RowWords[]) {
+export async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly RowTexts[]) {
   const held = await matrixOf(tx.db, engagement.id)
   if (held.length + some.length > mostRows) throw invalidField('', 'matrix.problem.full', {most: mostRows})
   const next = Math.max(0, ...held.map(({position}) => position)) + 1
   const own = {engagementId: engagement.id, hands: withHand(tx, {hands: '[]'}), ...afterDraft(tx, engagement, true)}
-  const given = some.map((each, at) => ({...wordsOf(each), ...own, position: next + at}))
+  const given = some.map((each, at) => ({...labelsOf(each), ...own, position: next + at}))
   return rows.addAll(tx, given, 'row-added', {unitId: engagement.unitId})
 }
 
@@ -94,13 +94,13 @@ export async function changeRow(tx: Tx, engagementId: string, id: string, input:
   const engagement = await matrixFor(tx, engagementId)
   const before = await rows.locked(tx, id, input.version, {engagementId})
   await assertFits(tx, engagementId, input, id)
-  const words = wordsOf(input)
+  const labels = labelsOf(input)
   const relinked = await setProcedures(tx, engagement, {id, risk: input.risk}, input.procedures)
   const untested = before.result !== null && before.control !== input.control
-  const hands = relinked || differs(before, words) ? withHand(tx, before) : before.hands
-  const {risk, control, likelihood, impact} = words
+  const hands = relinked || differs(before, labels) ? withHand(tx, before) : before.hands
+  const {risk, control, likelihood, impact} = labels
   const late = afterDraft(tx, engagement, differs(before, {risk, control, likelihood, impact}))
-  const changes = {...words, hands, ...late, ...(untested && noResult)}
+  const changes = {...labels, hands, ...late, ...(untested && noResult)}
   await rows.change(tx, before, changes, 'row-changed', {unitId: engagement.unitId})
   await approveWhereFree(tx, engagement)
   return untested

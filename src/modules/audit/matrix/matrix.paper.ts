@@ -7,7 +7,7 @@ import type {FindingTable} from '../finding/tables.ts'
 import {gapsOf, levelOf, levelsFrom, type MatrixRow, type Standing, standingOf} from './matrix.ts'
 import {caveatsOf, controlSaid, findingsOn, levelBadge, noteOf} from './matrix-words.ts'
 
-const words = translator('th')
+const t = translator('th')
 
 type Read = Pick<EngagementFile, 'matrix'> & {findings: readonly FindingTable[]}
 
@@ -18,8 +18,8 @@ const listed = (label: string, numbers: readonly number[]) => numbers.length > 0
 
 function resultCell(row: MatrixRow, standing: Standing, findings: Read['findings']) {
   const numbers = findingsOn(row, findings).map(({number}) => number)
-  const said = [words(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
-  return stacked(said, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, words).map(beside))
+  const said = [t(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
+  return stacked(said, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, t).map(beside))
 }
 
 /** `results`: with what the tests showed, and the findings of these that hang on each row. Null for the plan. */
@@ -33,12 +33,12 @@ export function matrixBlocks(
     figure(String(row.number)),
     stacked(row.subject, `วัตถุประสงค์: ${row.objective}`),
     stacked(row.risk),
-    stacked(levelBadge(row, words).label, `${row.likelihood}×${row.impact}`),
-    stacked(row.control ?? words('matrix.standing.no-control'), beside(controlSaid(row, words))),
+    stacked(levelBadge(row, t).label, `${row.likelihood}×${row.impact}`),
+    stacked(row.control ?? t('matrix.standing.no-control'), beside(controlSaid(row, t))),
     stacked(row.test, listed('แนวการตรวจสอบข้อ', numbers(row))),
     ...(results ? [resultCell(row, standingOf(row), results.findings)] : []),
   ])
-  return [{kind: 'table', head: [figure('ที่'), ...head.map(cell)], rows}, text(words('matrix.levels', levelsFrom))]
+  return [{kind: 'table', head: [figure('ที่'), ...head.map(cell)], rows}, text(t('matrix.levels', levelsFrom))]
 }
 
 /** A control without a result was not tested, as far as a report can tell. */
@@ -54,7 +54,7 @@ export function summaryOf(matrix: readonly MatrixRow[]): string {
   const [bare, controls] = [count('no-control'), matrix.length - count('no-control')]
   const fared = (['effective', 'in-part', 'failed', 'not-tested'] as const)
     .filter((standing) => count(standing) > 0)
-    .map((standing) => `${words(`matrix.standing.${standing}`)} ${count(standing)} รายการ`)
+    .map((standing) => `${t(`matrix.standing.${standing}`)} ${count(standing)} รายการ`)
   const cleared = matrix.filter(({result, afterDraftOn}) => result === 'effective' && afterDraftOn !== null)
   return [
     `ได้ประเมินความเสี่ยง ${risks} ข้อ`,
@@ -74,7 +74,7 @@ export function summaryOf(matrix: readonly MatrixRow[]): string {
 export function gapBlocks({matrix, findings}: Read): PaperBlock[] {
   if (matrix.length === 0) return []
   const rows = gapsOf(matrix).map((row) => [
-    stacked(row.risk, `(ความเสี่ยง${words(`matrix.levelName.${levelOf(row).level}`)})`),
+    stacked(row.risk, `(ความเสี่ยง${t(`matrix.levelName.${levelOf(row).level}`)})`),
     stacked(row.control),
     resultCell(row, reportedStanding(row), findings),
   ])

@@ -11,7 +11,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath, hasReached} from '../engagement/engagement.ts'
@@ -42,7 +42,7 @@ type Ids = {engagementId: string; id: string}
 export function matrixRoutes(router: Routes, deps: Deps): void {
   const form = (make: (read: FileRead, ctx: Ctx, t: Translate, fresh: boolean) => Form | Promise<Form>) =>
     async function showForm(ctx: Ctx, formState: FormState) {
-      const [read, t] = [await workedOn(ctx, deps, formState), wordsFor(ctx)]
+      const [read, t] = [await workedOn(ctx, deps, formState), translatorFor(ctx)]
       const made = await make(read, ctx, t, formState.values === null)
       show(ctx, deps, 'form', forms.matrixForm(read.file, made, formState, t), formState.status)
     }

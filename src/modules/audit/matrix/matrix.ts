@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {alsoBetween, choice, optionalChoice, optionalText, problemAt, requiredText, ticked} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import type {MatrixRowTable, RowWords, TestResult} from './tables.ts'
+import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
 
 export const matrixPath = (engagementId: string): string => `${engagementPath(engagementId)}/matrix`
 export const rowPath = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
@@ -27,7 +27,7 @@ const someIds = z
   .nullish()
   .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))])
 
-const words = {
+const labels = {
   subject: requiredText(240),
   objective: requiredText(2000),
   risk: requiredText(2000),
@@ -40,36 +40,36 @@ const words = {
   test: optionalText(4000),
 }
 
-const controlProblems = ({control, controlOwner, frequency, controlKind}: Partial<RowWords>) =>
+const controlProblems = ({control, controlOwner, frequency, controlKind}: Partial<RowTexts>) =>
   control === null && (controlOwner || frequency || controlKind)
     ? [problemAt('control', 'matrix.problem.noControl')]
     : []
 
-export const templateForm = alsoBetween(z.object({...words, version}), controlProblems)
-export const rowForm = alsoBetween(z.object({...words, procedures: someIds, version}), controlProblems)
+export const templateForm = alsoBetween(z.object({...labels, version}), controlProblems)
+export const rowForm = alsoBetween(z.object({...labels, procedures: someIds, version}), controlProblems)
 export const resultForm = z.object({result: choice(results), resultNote: requiredText(2000), version})
 export const testsForm = z.object({ids: ticked(), officialId: optionalText(26)})
 export const linkForm = z.object({rowId: requiredText(26), findingId: requiredText(26)})
 export const draftForm = z.object({title: requiredText(240), severity: requiredText(60)})
 
-export type RowInput = RowWords & {procedures: string[]; version: number}
+export type RowInput = RowTexts & {procedures: string[]; version: number}
 
-const wordNames = Object.keys(words) as (keyof RowWords)[]
+const wordNames = Object.keys(labels) as (keyof RowTexts)[]
 
-export const wordsOf = (row: RowWords): RowWords =>
-  Object.fromEntries(wordNames.map((name) => [name, row[name]])) as RowWords
+export const labelsOf = (row: RowTexts): RowTexts =>
+  Object.fromEntries(wordNames.map((name) => [name, row[name]])) as RowTexts
 
-export const sameRisk = (one: RowWords, other: RowWords): boolean =>
+export const sameRisk = (one: RowTexts, other: RowTexts): boolean =>
   one.subject === other.subject && one.risk === other.risk
 
 /** A risk has a row for each of its controls, or a single one that says it has none. */
-export const clashes = (one: RowWords, other: RowWords): boolean =>
+export const clashes = (one: RowTexts, other: RowTexts): boolean =>
   sameRisk(one, other) && (one.control === other.control || one.control === null || other.control === null)
 
 /** The scores from which a risk is medium and high. The program's own convention, and said wherever levels are shown. */
 export const levelsFrom = {medium: 5, high: 10}
 
-export function levelOf({likelihood, impact}: Pick<RowWords, 'likelihood' | 'impact'>) {
+export function levelOf({likelihood, impact}: Pick<RowTexts, 'likelihood' | 'impact'>) {
   const score = likelihood * impact
   const level = score >= levelsFrom.high ? 'high' : score >= levelsFrom.medium ? 'medium' : 'low'
   return {score, level} as const
@@ -103,6 +103,6 @@ export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test
 
 /** What the signatures of the programme cover. Results and findings come later, and are no part of it. */
 export const plannedOf = (matrix: readonly MatrixRow[]) =>
-  matrix.map((row) => ({id: row.id, ...wordsOf(row), procedures: row.procedureIds.toSorted()}))
+  matrix.map((row) => ({id: row.id, ...labelsOf(row), procedures: row.procedureIds.toSorted()}))
 
 export const handsOf = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => JSON.parse(hands) as string[]

@@ -2,8 +2,8 @@
 
 import type {Translate} from '#core'
 import type {FieldDefinition, FieldKind, Option} from '#web'
-import {controlKinds, frequencies, scores, wordsOf} from './matrix.ts'
-import type {RowWords} from './tables.ts'
+import {controlKinds, frequencies, labelsOf, scores} from './matrix.ts'
+import type {RowTexts} from './tables.ts'
 
 export const field = (name: string, kind: FieldKind, more: Partial<FieldDefinition> = {}): FieldDefinition => ({
   name,
@@ -35,5 +35,5 @@ export function wordFields({subjects, objectives}: Known, t: Translate): FieldDe
   ]
 }
 
-export const valuesOf = (row: RowWords): Record<string, string> =>
-  Object.fromEntries(Object.entries(wordsOf(row)).map(([name, is]) => [name, String(is ?? '')]))
+export const valuesOf = (row: RowTexts): Record<string, string> =>
+  Object.fromEntries(Object.entries(labelsOf(row)).map(([name, is]) => [name, String(is ?? '')]))

@@ -10,7 +10,7 @@ declare module '#core' {
 }
 
 /** A risk with one control and its test, in a matrix as well as in the library. `control` is null where there is none. */
-export type RowWords = {
+export type RowTexts = {
   subject: string
   objective: string
   risk: string
@@ -26,7 +26,7 @@ export type RowWords = {
 export type TestResult = 'effective' | 'in-part' | 'failed' | 'not-tested'
 
 /** `hands`: the accounts that wrote part of it, as JSON. `resultNote` outlasts its result, for whoever records the next. */
-export type MatrixRowTable = RowWords & {
+export type MatrixRowTable = RowTexts & {
   id: string
   engagementId: string
   position: number
@@ -50,4 +50,4 @@ export type MatrixLinkTable = {
 }
 
 /** A row that the unit has added to the library. */
-export type MatrixTemplateTable = Recorded & RowWords & {id: string; unitId: string; withdrawn: number; version: number}
+export type MatrixTemplateTable = Recorded & RowTexts & {id: string; unitId: string; withdrawn: number; version: number}

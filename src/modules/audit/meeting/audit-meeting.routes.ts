@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
@@ -56,7 +56,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   if (row === undefined) throw notFound()
   // an audit has one opening meeting, so the next one is most likely the closing meeting
   const kind = file.small.meeting.some(({more}) => more === 'opening') ? 'closing' : 'opening'
-  show(ctx, deps, 'form', meetingPage({engagement, row, kind}, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', meetingPage({engagement, row, kind}, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -17,7 +17,7 @@ export const hrefOf = (end: ReferenceEnd, engagementId: string): string =>
     ? `/audit/findings/${end.id}`
     : `${paperPath({engagementId, id: end.paperId ?? end.id})}${end.kind === 'evidence' ? '#evidence' : ''}`
 
-export const endWords = ({kind, label, title}: ReferenceEnd, t: Translate): string =>
+export const endText = ({kind, label, title}: ReferenceEnd, t: Translate): string =>
   t(`paper.link.${kind}`, {label, title})
 
 type Of = {
@@ -38,7 +38,7 @@ export function referenceLines({references, ends}: Read, {id, writes}: Of, t: Tr
     if (!other) return []
     return {
       id: other.id,
-      label: endWords(other, t),
+      label: endText(other, t),
       href: hrefOf(other, engagementId),
       through: through ? through.title : null,
       replaced: other.replaced || through?.replaced ? t('paper.link.replaced') : null,
@@ -48,7 +48,7 @@ export function referenceLines({references, ends}: Read, {id, writes}: Of, t: Tr
               {
                 action: `${referencesPath(engagementId, id)}/${other.id}/removal`,
                 label: t('paper.link.remove'),
-                what: t('paper.link.removeWhat', {what: endWords(other, t)}),
+                what: t('paper.link.removeWhat', {what: endText(other, t)}),
               },
               t,
             )

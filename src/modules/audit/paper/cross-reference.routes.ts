@@ -10,11 +10,11 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {addReference, removeReference} from './cross-reference.actions.ts'
-import {endWords, hrefOf, referencesPath} from './cross-reference.page.ts'
+import {endText, hrefOf, referencesPath} from './cross-reference.page.ts'
 import {type ReferenceEnd, referenceEnds} from './cross-reference.store.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import {paperFileOf, writtenFileOf} from './read-paper.ts'
@@ -52,15 +52,15 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const engagement = await writtenFileOf(ctx, deps, formState)
   const end = await endOf(ctx, deps, engagement.id)
   const ends = await referenceEnds(deps.db, ctx.state.caller.ability, engagement.id)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const back = hrefOf(end, engagement.id)
   const options = ends
     .filter(({id, replaced}) => id !== end.id && !replaced)
-    .map((each) => ({value: each.id, label: endWords(each, t)}))
+    .map((each) => ({value: each.id, label: endText(each, t)}))
   const page = formPage(
     {
       title: t('paper.link.add'),
-      above: [...crumbsTo(engagement, t), {label: endWords(end, t), href: back}],
+      above: [...crumbsTo(engagement, t), {label: endText(end, t), href: back}],
       lead: t('paper.link.lead'),
       verb: t('paper.link.add'),
       action: referencesPath(engagement.id, end.id),

@@ -14,7 +14,7 @@ export const sentChosen = z.object({sent: many})
 export function originOf(file: SentFile, engagementId: string, lang: Lang): string {
   const t = translator(lang)
   const {origin, about, storedByName, storedAt, engagementTitle} = file
-  const words = t(`answer.evidence.origin.${origin}`, {about, name: storedByName, at: storedAt})
-  if (file.engagementId === engagementId || engagementTitle === null) return words
-  return `${words} ${t('answer.evidence.otherEngagement', {title: engagementTitle})}`
+  const text = t(`answer.evidence.origin.${origin}`, {about, name: storedByName, at: storedAt})
+  if (file.engagementId === engagementId || engagementTitle === null) return text
+  return `${text} ${t('answer.evidence.otherEngagement', {title: engagementTitle})}`
 }

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {invalidField, notFound} from '#lib'
 import {fileById, sendFile} from '#services/files'
-import {actionRoute, type Ctx, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
 import {sentFiles} from './evidence-sent.store.ts'
@@ -67,7 +67,7 @@ async function showSent(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     ctx,
     deps,
     'audit/paper/sent',
-    sentEvidenceForm({engagement, paper}, options, formState, wordsFor(ctx)),
+    sentEvidenceForm({engagement, paper}, options, formState, translatorFor(ctx)),
     formState.status,
   )
 }
@@ -84,5 +84,5 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const {evidenceId} = ctx.params
   const replaced = evidenceId ? (await evidenceOf(deps.db, paper.id)).find(({id}) => id === evidenceId) : null
   if (replaced === undefined) throw notFound()
-  show(ctx, deps, 'form', evidenceForm({engagement, paper}, replaced, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', evidenceForm({engagement, paper}, replaced, formState, translatorFor(ctx)), formState.status)
 }

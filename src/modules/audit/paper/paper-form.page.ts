@@ -122,7 +122,7 @@ const placeOf = ({engagement, paper}: Of, t: Translate) => ({
 
 export function sentEvidenceForm(of: Of, options: Option[], formState: FormState, t: Translate) {
   const place = placeOf(of, t)
-  const words = {
+  const labels = {
     title: t('answer.evidence.title'),
     lead: t(options.length < mostSent ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {count: mostSent}),
     verb: t('answer.evidence.submit'),
@@ -134,7 +134,7 @@ export function sentEvidenceForm(of: Of, options: Option[], formState: FormState
     action: {label: t('answer.evidence.back'), href: place.back},
   }
   return {
-    ...formPage({...place, ...words, action: `${place.back}/evidence/sent`}, fields, formState, t),
+    ...formPage({...place, ...labels, action: `${place.back}/evidence/sent`}, fields, formState, t),
     empty: options.length === 0 && formState.values === null ? nothing : null,
   }
 }

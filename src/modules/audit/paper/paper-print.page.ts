@@ -86,9 +86,9 @@ const sampleBlocks = (sample: Sample): PaperBlock[] => [
 const evidenceTable = (evidence: PaperRead['evidence']): PaperBlock => ({
   kind: 'table',
   head: [figure('ที่'), cell('หลักฐาน'), figure('ฉบับที่'), cell('รหัสตรวจสอบเนื้อหา')],
-  rows: evidence.map(({name, edition, sha256, originWords}, at) => [
+  rows: evidence.map(({name, edition, sha256, originWords: originText}, at) => [
     figure(String(at + 1)),
-    cell(originWords === null ? name : `${name} (${originWords})`),
+    cell(originText === null ? name : `${name} (${originText})`),
     figure(String(edition)),
     cell(shortHash(sha256)),
   ]),

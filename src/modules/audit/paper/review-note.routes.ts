@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {actionRoute, type Ctx, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {answerForm, noteForm} from './paper-form.page.ts'
 import {changePaper, paperRoute} from './paper-route.ts'
@@ -41,7 +41,7 @@ async function showNote(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const {engagement} = await paperFileOf(ctx, deps)
   const paper = await paperOf(ctx, deps, engagement.id)
   if (!can(ctx.state.caller.ability, 'review', 'WorkingPaper', paper)) throw forbidden('paper.problem.noWay')
-  show(ctx, deps, 'form', noteForm({engagement, paper}, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', noteForm({engagement, paper}, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -49,5 +49,5 @@ async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   const paper = await paperOf(ctx, deps, engagement.id)
   const note = (await notesOf(deps.db, paper.id)).find(({id}) => id === ctx.params.noteId)
   if (!note) throw notFound()
-  show(ctx, deps, 'form', answerForm({engagement, paper}, note, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', answerForm({engagement, paper}, note, formState, translatorFor(ctx)), formState.status)
 }

@@ -3,7 +3,7 @@ import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {receiveTable} from '#services/imports'
-import {type Ctx, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {samplePrint} from './paper-print.page.ts'
 import {changePaper, paperRoute, unitNameOf} from './paper-route.ts'
 import {paperFileOf, paperOf, readPaper, writtenFileOf} from './read-paper.ts'
@@ -27,7 +27,13 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const engagement = await writtenFileOf(ctx, deps, formState)
   const paper = await paperOf(ctx, deps, engagement.id)
-  show(ctx, deps, 'audit/paper/sample', sampleForm({engagement, paper}, formState, wordsFor(ctx)), formState.status)
+  show(
+    ctx,
+    deps,
+    'audit/paper/sample',
+    sampleForm({engagement, paper}, formState, translatorFor(ctx)),
+    formState.status,
+  )
 }
 
 async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -61,7 +67,7 @@ async function sendSample(ctx: Ctx, deps: Deps): Promise<void> {
   const paper = await paperOf(ctx, deps, engagement.id)
   const sample = sampleOf(paper.sample)
   if (!sample) throw notFound()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {count, size, method, seed} = sample
   const bytes = await writeWorkbook({
     sheet: paper.reference.replace('/', '-'),

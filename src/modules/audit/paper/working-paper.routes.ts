@@ -2,7 +2,17 @@ import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {resultsInPrint, resultsOfPage} from '../analysis/in-paper.page.ts'
 import {wayOf} from '../programme/review-way.ts'
@@ -127,7 +137,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const asked = String(ctx.query.procedure ?? '')
   const procedureId = procedures.find(({id}) => id === asked)?.id ?? null
   const reference = nextReference(await lastReference(deps.db, engagement.id))
-  const page = newPaperForm({engagement, procedures, reference, procedureId}, formState, wordsFor(ctx))
+  const page = newPaperForm({engagement, procedures, reference, procedureId}, formState, translatorFor(ctx))
   show(ctx, deps, 'audit/paper/edit', page, formState.status)
 }
 
@@ -161,7 +171,7 @@ async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const paper = await paperOf(ctx, deps, engagement.id)
   const procedures = await procedureChoices(deps.db, engagement.id)
   const {accountId} = ctx.state.caller.actor
-  const page = editPaperForm({engagement, paper, procedures, accountId}, formState, wordsFor(ctx))
+  const page = editPaperForm({engagement, paper, procedures, accountId}, formState, translatorFor(ctx))
   show(ctx, deps, 'audit/paper/edit', page, formState.status)
 }
 
@@ -174,7 +184,7 @@ async function showReview(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   const way = wayOf(asked, actor.accountId)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (way === null) throw forbidden('paper.problem.noWay')
-  show(ctx, deps, 'form', reviewForm({engagement, paper}, way, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', reviewForm({engagement, paper}, way, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -36,12 +36,12 @@ export const planPaper: PaperKind = {
 }
 
 /** Official papers are in Thai, whatever the reader's language. */
-const words = translator('th')
+const t = translator('th')
 
 /** Kept with a paper that tells of unscored things. One that went up without that row is drawn without it again. */
 const gapKey = 'unscored'
 
-const monthWord = (month: number): string => words(`audit.month.${month}`)
+const monthWord = (month: number): string => t(`audit.month.${month}`)
 
 /** The edition that is being written or decided, which is always the latest. */
 async function drawPlan(db: Reader, planId: string, frozen?: Paper['names']): Promise<Paper | null> {
@@ -79,7 +79,7 @@ async function blocksOf(
 ): Promise<PaperBlock[]> {
   const {unitId, fiscalYear: year} = plan
   const assessment = await assessmentOf(db, unitId, year)
-  const gap = tellsGap && notWhole(assessment, words)
+  const gap = tellsGap && notWhole(assessment, t)
   const basis = await basisOfYear(db, unitId, year)
   const {days} = workingDaysOf(year, await holidayCalendar(db))
   const capacity = capacityOf(edition, items, days)
@@ -120,7 +120,7 @@ const earlierRow = ({earlierOn, earlierBy, earlierLetter}: PlanEditionTable) =>
     ? [
         {
           label: 'ได้รับอนุมัติแล้วเมื่อ',
-          value: `${formatDay(earlierOn, 'th', 'long')} โดย${words(`audit.approver.${earlierBy}`)} หนังสือที่ ${earlierLetter ?? ''}`,
+          value: `${formatDay(earlierOn, 'th', 'long')} โดย${t(`audit.approver.${earlierBy}`)} หนังสือที่ ${earlierLetter ?? ''}`,
         },
       ]
     : []
@@ -142,7 +142,7 @@ const itemTable = (items: PlanItemRow[]): PaperBlock => ({
       figure(String(at + 1)),
       cell(item.what),
       cell(item.agencyName),
-      cell(words(`audit.kind.${item.kind}`)),
+      cell(t(`audit.kind.${item.kind}`)),
       cell((JSON.parse(item.months) as number[]).map(monthWord).join(' ')),
       figure(String(item.times)),
       figure(String(item.personDays)),

@@ -13,7 +13,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {publicationFields} from '../charter/audit-charter.page.ts'
@@ -123,7 +123,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const now = fiscalYearOf(deps.clock.today())
   const there = new Set((await visiblePlans(deps.db, ctx.state.caller.ability)).map(({fiscalYear}) => fiscalYear))
   const years = [now + 1, now, now - 1, now - 2, now - 3].filter((year) => !there.has(year))
-  show(ctx, deps, 'form', planYearForm(years, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', planYearForm(years, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -138,7 +138,7 @@ async function showFoundation(ctx: Ctx, deps: Deps, formState: FormState): Promi
   const plan = await draftedPlan(ctx, deps, formState)
   const [edition] = await editionsOfPlans(deps.db, [plan.id])
   if (!edition) throw notFound()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const longTerm = (await longTermPlansFor(deps.db, plan.unitId, plan.fiscalYear)).map(({id, fromYear, toYear}) => ({
     value: id,
     label: t('audit.plan.longTermOf', {from: fromYear, to: toYear}),
@@ -149,7 +149,7 @@ async function showFoundation(ctx: Ctx, deps: Deps, formState: FormState): Promi
 type OwnForm = (
   plan: AnnualAuditPlanTable,
   formState: FormState,
-  t: ReturnType<typeof wordsFor>,
+  t: ReturnType<typeof translatorFor>,
 ) => ReturnType<typeof formPage>
 
 /** Forms are shown only to those who may submit them. */
@@ -162,10 +162,10 @@ async function showOwnForm(
 ): Promise<void> {
   const plan = await planOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'AnnualAuditPlan', plan)) throw forbidden()
-  show(ctx, deps, 'form', form(plan, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', form(plan, formState, translatorFor(ctx)), formState.status)
 }
 
-const above = (plan: AnnualAuditPlanTable, t: ReturnType<typeof wordsFor>) => [
+const above = (plan: AnnualAuditPlanTable, t: ReturnType<typeof translatorFor>) => [
   {label: t('audit.plan.many'), href: plansPath},
   {label: t('audit.plan.ofYear', {year: plan.fiscalYear}), href: planPath(plan.id)},
 ]
@@ -177,7 +177,7 @@ async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise
   const read = await readPlan(deps, caller, plan, {lang, number: null})
   const isDraft = read.edition.state === 'draft'
   if (formState.values === null && !isDraft) throw conflict('audit.problem.notADraft')
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const name = t('audit.plan.ofYear', {year: plan.fiscalYear})
   const page = {
     ...proposalForm({name, back: planPath(plan.id), above: above(plan, t), routes: planPaper.routes}, formState, t),
@@ -190,13 +190,13 @@ async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise
 
 const publicationForm: OwnForm = (plan, formState, t) => {
   const back = planPath(plan.id)
-  const words = {
+  const labels = {
     title: t('audit.planForm.publication.title'),
     lead: t('audit.planForm.publication.lead', {year: plan.fiscalYear}),
     verb: t('audit.planForm.publication.submit'),
   }
   return formPage(
-    {...words, above: above(plan, t), action: `${back}/publication`, back},
+    {...labels, above: above(plan, t), action: `${back}/publication`, back},
     publicationFields,
     formState,
     t,

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {agencies} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
@@ -69,7 +69,7 @@ async function showItem(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     auditors: (await visibleAuditors(db, ability)).map((row) => ({value: row.id, label: fullName(row)})),
   }
   const thing = all.find(({id}) => id === asked) ?? null
-  show(ctx, deps, 'form', itemForm({plan, item, thing, choices}, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', itemForm({plan, item, thing, choices}, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showOmission(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -79,5 +79,11 @@ async function showOmission(ctx: Ctx, deps: Deps, formState: FormState): Promise
   const [edition] = await editionsOfPlans(deps.db, [plan.id])
   if (!thing || !edition) throw notFound()
   const before = (await omissionsOf(deps.db, edition.id)).find(({auditableId}) => auditableId === id)
-  show(ctx, deps, 'form', omissionForm(plan, thing, before?.reason ?? '', formState, wordsFor(ctx)), formState.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    omissionForm(plan, thing, before?.reason ?? '', formState, translatorFor(ctx)),
+    formState.status,
+  )
 }

@@ -15,9 +15,9 @@ type Same = (now: Matched, before: Matched) => boolean
 const copied: Same = ({thing: now}, {thing: before}) => now !== null && now.copiedFrom === before?.id
 const typedAnew: Same = ({thing: now}, {thing: before}) =>
   now !== null && before !== null && sameness(now) === sameness(before)
-const inWords: Same = (now, before) => wordsOf(now) === wordsOf(before)
+const inWords: Same = (now, before) => textOf(now) === textOf(before)
 
-const wordsOf = ({agencyId, what}: Matched): string => `${agencyId} ${what.replace(/\s/g, '')}`
+const textOf = ({agencyId, what}: Matched): string => `${agencyId} ${what.replace(/\s/g, '')}`
 
 /** The criteria, the most reliable first. If an item has several audits, the one with the same text matches. */
 const signs: readonly Same[] = [

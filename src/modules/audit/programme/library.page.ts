@@ -8,7 +8,7 @@ import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
 import {cursorOf, pathWith} from '../universe/auditable.ts'
 import type {Period} from './due-days.ts'
-import {programmePath, sameProcedure, type Words} from './procedure.ts'
+import {type ProcedureTexts, programmePath, sameProcedure} from './procedure.ts'
 import {periodSaid, programmeCrumbs} from './procedure-form.page.ts'
 import {pageSize} from './procedure-template.store.ts'
 import {filterFields, type LibraryFilter, libraryPath, templatePath} from './procedure-template.ts'
@@ -136,7 +136,7 @@ function turn({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
 /** How many procedures one page offers. Search or filter by subject to find the others. */
 export const mostOffered = 100
 
-type Taking = Found & {engagement: EngagementRow; period: Period | null; held: readonly Words[]}
+type Taking = Found & {engagement: EngagementRow; period: Period | null; held: readonly ProcedureTexts[]}
 
 export function takingPage(found: Taking, formState: FormState, t: Translate) {
   const {engagement, rows, held, total} = found

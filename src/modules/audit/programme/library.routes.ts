@@ -10,7 +10,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
@@ -71,7 +71,7 @@ async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'ProcedureTemplate')) throw forbidden()
-  show(ctx, deps, 'form', templatePage(null, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', templatePage(null, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -94,5 +94,5 @@ async function templateOf(ctx: Ctx, deps: Deps) {
 async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await templateOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', 'ProcedureTemplate', row)) throw forbidden()
-  show(ctx, deps, 'form', templatePage(row, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', templatePage(row, formState, translatorFor(ctx)), formState.status)
 }

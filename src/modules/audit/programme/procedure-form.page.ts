@@ -4,7 +4,7 @@ import {type Crumb, type FieldDefinition, type FormState, formPage, type Option}
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {AuditProcedureTable, ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {Period} from './due-days.ts'
-import {procedurePath, programmePath, type Words} from './procedure.ts'
+import {type ProcedureTexts, procedurePath, programmePath} from './procedure.ts'
 import {libraryPath, templatePath} from './procedure-template.ts'
 import {above} from './programme-reading.ts'
 
@@ -34,7 +34,7 @@ const wordFields = (populationHelp: 'populationHelp' | 'populationKindHelp'): Fi
   },
 ]
 
-const valuesOf = (row: Words) => ({
+const valuesOf = (row: ProcedureTexts) => ({
   subject: row.subject,
   purpose: row.purpose,
   what: row.what,

@@ -3,16 +3,16 @@ import {conflict, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {appendMissing, programmeFor} from './procedure.actions.ts'
 import {procedures} from './procedure.store.ts'
-import {type Words, wordsOf} from './procedure.ts'
+import {labelsOf, type ProcedureTexts} from './procedure.ts'
 import {library, sameTemplate, visibleTemplates} from './procedure-template.store.ts'
 import type {TemplateInput} from './procedure-template.ts'
 
 /** Adds a procedure to the library. @returns its id @throws Refusal forbidden; conflict: the library has it already */
-export async function addTemplate(tx: Tx, unitId: string, input: Words): Promise<string> {
+export async function addTemplate(tx: Tx, unitId: string, input: ProcedureTexts): Promise<string> {
   tx.require('keep', 'ProcedureTemplate', {unitId})
   if (await sameTemplate(tx.db, unitId, input)) throw conflict('programme.problem.inLibrary')
-  const words = wordsOf(input)
-  return library.add(tx, 'keep', {unitId, sortKey: sortKey(words.subject, ''), ...words, withdrawn: 0})
+  const labels = labelsOf(input)
+  return library.add(tx, 'keep', {unitId, sortKey: sortKey(labels.subject, ''), ...labels, withdrawn: 0})
 }
 
 /**

@@ -1,7 +1,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, entity, matches, type Reader, visible} from '#core'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
-import type {Words} from './procedure.ts'
+import type {ProcedureTexts} from './procedure.ts'
 import {type LibraryFilter, libraryPath} from './procedure-template.ts'
 
 /** Whoever may read the library may read the history of its procedures. */
@@ -88,7 +88,7 @@ export const visibleTemplates = (
   library.all(db, ability).where('id', 'in', ids).where('withdrawn', '=', 0).orderBy('sortKey').orderBy('id').execute()
 
 /** A procedure in use with the same subject and the same work. */
-export const sameTemplate = (db: Reader, unitId: string, {subject, what}: Words) =>
+export const sameTemplate = (db: Reader, unitId: string, {subject, what}: ProcedureTexts) =>
   db
     .selectFrom('procedureTemplate')
     .select('id')

@@ -1,12 +1,12 @@
 // The library of procedures by subject: programmes take procedures from it, and add new ones.
 import {z} from 'zod'
 import {idPattern} from '#lib'
-import {procedureWords} from './procedure.ts'
+import {procedureLabels} from './procedure.ts'
 
 export const libraryPath = '/audit/procedures'
 export const templatePath = (id: string): string => `${libraryPath}/${id}`
 
-export const templateForm = z.object({...procedureWords, version: z.coerce.number().int().catch(0)})
+export const templateForm = z.object({...procedureLabels, version: z.coerce.number().int().catch(0)})
 export type TemplateInput = z.output<typeof templateForm>
 
 /** The ids that were ticked. */

@@ -11,7 +11,7 @@ import {isMember} from '../team/team.store.ts'
 import {dueDays} from './due-days.ts'
 import {periodLeft} from './period.store.ts'
 import {earlierProgramme, papersOfProcedure, placeProcedure, procedures, tellOfProgramme} from './procedure.store.ts'
-import {draftersOf, type ProcedureInput, sameProcedure, type Words, wordsOf} from './procedure.ts'
+import {draftersOf, labelsOf, type ProcedureInput, type ProcedureTexts, sameProcedure} from './procedure.ts'
 import {approveWhereFree} from './programme-review.actions.ts'
 
 /** The engagement, locked, while its programme can still change. @throws Refusal conflict: the report has gone up */
@@ -62,9 +62,9 @@ export async function changeProcedure(
 }
 
 /** Records who changed the text. A new assignee or due date does not count. */
-function redrafted(tx: Tx, before: AuditProcedureTable, input: Words): Partial<AuditProcedureTable> {
+function redrafted(tx: Tx, before: AuditProcedureTable, input: ProcedureTexts): Partial<AuditProcedureTable> {
   const {accountId} = tx.actor
-  if (JSON.stringify(wordsOf(before)) === JSON.stringify(wordsOf(input))) return {}
+  if (JSON.stringify(labelsOf(before)) === JSON.stringify(labelsOf(input))) return {}
   const drafters = draftersOf(before)
   if (accountId === null || drafters.includes(accountId)) return {}
   const later = drafters.filter((each) => each !== before.draftedBy)
@@ -114,7 +114,7 @@ export async function leaveUndone(
 }
 
 /** A procedure from elsewhere, with the day it had there. */
-export type Brought = Words & Partial<Pick<AuditProcedureTable, 'dueOn'>>
+export type Brought = ProcedureTexts & Partial<Pick<AuditProcedureTable, 'dueOn'>>
 
 /** Adds those of `some` that the programme does not have yet, with days that fit this engagement. @returns how many */
 export async function appendProcedures(
@@ -132,7 +132,7 @@ export async function appendProcedures(
   const days = period ? dueDays(before, period) : []
   const next = (held.at(-1)?.position ?? 0) + 1
   const own = {engagementId: engagement.id, draftedBy: tx.actor.accountId, officialId}
-  const rows = missing.map((each, at) => ({...wordsOf(each), ...own, position: next + at, dueOn: days[at] ?? null}))
+  const rows = missing.map((each, at) => ({...labelsOf(each), ...own, position: next + at, dueOn: days[at] ?? null}))
   await procedures.addAll(tx, rows, 'procedure-added', {unitId: engagement.unitId})
   return missing.length
 }

@@ -13,7 +13,7 @@ export const procedurePath = (engagementId: string, id: string): string =>
 const version = z.coerce.number().int().catch(0)
 
 /** The text of a procedure, in a programme as well as in the library. */
-export const procedureWords = {
+export const procedureLabels = {
   subject: requiredText(240),
   purpose: requiredText(2000),
   what: requiredText(8000),
@@ -22,7 +22,7 @@ export const procedureWords = {
 }
 
 export const procedureForm = z.object({
-  ...procedureWords,
+  ...procedureLabels,
   officialId: optionalText(26),
   dueOn: optionalThaiDate(),
   version,
@@ -33,9 +33,9 @@ export type ProcedureInput = z.output<typeof procedureForm>
 export const notDone = z.object({reason: requiredText(2000), version})
 export const move = z.object({to: choice(['up', 'down'])})
 
-export type Words = Pick<AuditProcedureTable, 'subject' | 'purpose' | 'what' | 'population' | 'sample'>
+export type ProcedureTexts = Pick<AuditProcedureTable, 'subject' | 'purpose' | 'what' | 'population' | 'sample'>
 
-export const wordsOf = ({subject, purpose, what, population, sample}: Words): Words => ({
+export const labelsOf = ({subject, purpose, what, population, sample}: ProcedureTexts): ProcedureTexts => ({
   subject,
   purpose,
   what,
@@ -44,7 +44,7 @@ export const wordsOf = ({subject, purpose, what, population, sample}: Words): Wo
 })
 
 /** Procedures count as the same if subject and work are the same. */
-export const sameProcedure = (one: Words, other: Words): boolean =>
+export const sameProcedure = (one: ProcedureTexts, other: ProcedureTexts): boolean =>
   one.subject === other.subject && one.what === other.what
 
 /** The accounts that wrote part of its text. */

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath, hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
@@ -157,13 +157,13 @@ async function showProcedure(ctx: Ctx, deps: Deps, formState: FormState): Promis
   const before = small.member.find(({who}) => who === found?.officialId)
   const people = before && !on.some(({who}) => who === before.who) ? [...on, before] : on
   const team = people.map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
-  const page = procedurePage({engagement: read.engagement, row: found, team}, formState, wordsFor(ctx))
+  const page = procedurePage({engagement: read.engagement, row: found, team}, formState, translatorFor(ctx))
   show(ctx, deps, 'form', page, formState.status)
 }
 
 async function showNotDone(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await workedOn(ctx, deps)
-  const page = notDonePage(read.engagement, rowIn(ctx, read), formState, wordsFor(ctx))
+  const page = notDonePage(read.engagement, rowIn(ctx, read), formState, translatorFor(ctx))
   show(ctx, deps, 'form', page, formState.status)
 }
 
@@ -179,7 +179,7 @@ async function showTaking(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
     total: await countTemplates(deps.db, ability, filter),
   }
   const period = await periodLeft(deps.db, engagement, deps.clock.today())
-  const page = takingPage({...found, engagement, period, held: file.procedures}, formState, wordsFor(ctx))
+  const page = takingPage({...found, engagement, period, held: file.procedures}, formState, translatorFor(ctx))
   show(ctx, deps, 'audit/programme/library', page, formState.status)
 }
 
@@ -188,13 +188,13 @@ async function showReview(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   const page = reviewPage(
     {...reviewed, count: file.procedures.length, risks: file.matrix.length},
     formState,
-    wordsFor(ctx),
+    translatorFor(ctx),
   )
   show(ctx, deps, 'form', page, formState.status)
 }
 
 async function showReturn(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  show(ctx, deps, 'form', returnPage(await reviewedBy(ctx, deps), formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', returnPage(await reviewedBy(ctx, deps), formState, translatorFor(ctx)), formState.status)
 }
 
 /** For readers to whom a way of review is open. The programme's page tells the others why none is. */

@@ -113,7 +113,7 @@ export function distributionForm({engagement, paper, usual, given: had}: Asked, 
 
 /** The printed list, always in Thai. */
 export function distributionSheet({engagement, rows}: Pick<Read, 'engagement' | 'rows'>): PaperDocument {
-  const words = translator('th')
+  const t = translator('th')
   const head = [cell('ผู้รับ'), cell('หนังสือที่'), cell('วันที่ส่ง'), cell('วิธีส่ง')]
   return {
     opening: `งานตรวจสอบ: ${engagement.title} หน่วยรับตรวจ: ${engagement.agencyName}`,
@@ -124,10 +124,10 @@ export function distributionSheet({engagement, rows}: Pick<Read, 'engagement' | 
         cell(row.recipient),
         cell(row.letter),
         cell(formatDay(row.sentOn, 'th', 'long')),
-        cell(words(`distribution.way.${row.way}`)),
+        cell(t(`distribution.way.${row.way}`)),
       ])
       return [
-        {kind: 'heading' as const, text: words(`distribution.paper.${paper}`)},
+        {kind: 'heading' as const, text: t(`distribution.paper.${paper}`)},
         {kind: 'table' as const, head, rows: lines},
       ]
     }),

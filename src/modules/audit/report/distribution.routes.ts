@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {readerOf} from '../reader.ts'
@@ -70,7 +70,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     usual: await readSetting(deps.db, usualRecipients(paper), deps.clock.today()),
     given: rows.filter((row) => row.paper === paper).map(({recipient}) => recipient),
   }
-  show(ctx, deps, 'form', distributionForm(asked, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', distributionForm(asked, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submit(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -17,7 +17,7 @@ import {gapBlocks} from '../matrix/matrix.paper.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {type OrderRow, ordersOf} from './report.store.ts'
 
-const words = translator('th')
+const t = translator('th')
 const longDay = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
 type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
@@ -68,7 +68,7 @@ const adviceDocument = (engagement: EngagementTable, {summary}: Report): PaperDo
 })
 
 const factsOf = (engagement: EngagementTable, report: Report, findings: readonly FindingRow[]) => [
-  {label: 'ประเภทการตรวจสอบ', value: words(`audit.kind.${engagement.kind}`)},
+  {label: 'ประเภทการตรวจสอบ', value: t(`audit.kind.${engagement.kind}`)},
   {label: 'ปฏิบัติงาน', value: `${longDay(engagement.startedOn)} ถึง ${longDay(engagement.fieldworkEndedOn)}`},
   {label: 'แจ้งร่างรายงานเมื่อ', value: longDay(engagement.draftIssuedOn)},
   {label: 'ผลการประเมินโดยรวม', value: report.rating ?? '-'},

@@ -54,7 +54,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
     conclusion: engagement.conclusion,
     objectives: [...file.small.objective]
       .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
-      .map(({words, more}) => ({objective: words ?? '', conclusion: more})),
+      .map(({words: text, more}) => ({objective: text ?? '', conclusion: more})),
     disclosure: report?.disclosure ?? (draft ? disclosureOf(file) : null),
     facts: [
       fact('report.rating', report?.rating ?? null),

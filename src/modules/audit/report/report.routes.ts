@@ -14,7 +14,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {agencies, agenciesById, agencyOptions} from '../agencies.ts'
@@ -91,7 +91,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     severities: await severitiesOn(db, today),
     blocks: blocksBefore('final-report', file, today),
     papers: await paperRefs(db, 'Engagement', engagement.id),
-    since: await sinceReport(db, engagement, wordsFor(ctx)),
+    since: await sinceReport(db, engagement, translatorFor(ctx)),
   }
   show(ctx, deps, 'audit/report/show', reportPage(read, readerOf(ctx, deps)))
 }
@@ -106,7 +106,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const paper = papers.find(({id}) => id === earlier?.decisionId)
   if (!paper)
     return showIssued(ctx, deps, reportSheet, engagement.id, {
-      since: await sinceReport(deps.db, engagement, wordsFor(ctx)),
+      since: await sinceReport(deps.db, engagement, translatorFor(ctx)),
     })
   const content = {...paper, document: contentOf(paper)}
   const back = reportPath(engagement.id)
@@ -116,7 +116,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {id} = await inspectedEngagement(ctx, deps)
-  const since = (await editionsIssuedIn(deps.db, id)).map((each) => editionNote(each, wordsFor(ctx)))
+  const since = (await editionsIssuedIn(deps.db, id)).map((each) => editionNote(each, translatorFor(ctx)))
   await showIssued(ctx, deps, draftReportLetter, id, {since})
 }
 
@@ -135,7 +135,7 @@ async function drafted(ctx: Ctx, deps: Deps, formState: FormState) {
 async function showWriting(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const ratings = await readSetting(deps.db, 'audit.ratings', deps.clock.today())
   const asked = {...(await drafted(ctx, deps, formState)), ratings}
-  show(ctx, deps, 'audit/finding/form', reportForm(asked, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'audit/finding/form', reportForm(asked, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showOrder(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -144,13 +144,19 @@ async function showOrder(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   const order = ctx.params.order ? (await ordersOf(deps.db, report.id)).find(({id}) => id === ctx.params.order) : null
   if (order === undefined) throw notFound()
   const known = agencyOptions(await agencies(deps.db, ctx.state.caller.ability), order?.agencyId ?? null)
-  show(ctx, deps, 'form', orderForm({engagement, order, agencies: known}, formState, wordsFor(ctx)), formState.status)
+  show(
+    ctx,
+    deps,
+    'form',
+    orderForm({engagement, order, agencies: known}, formState, translatorFor(ctx)),
+    formState.status,
+  )
 }
 
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const engagement = await inspectedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'Engagement', engagement)) throw forbidden()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const back = reportPath(engagement.id)
   const above = [...crumbsTo(engagement, t), {label: t('report.one'), href: back}]
   const asked = {name: t('report.one'), back, above, routes: reportPaper.routes}

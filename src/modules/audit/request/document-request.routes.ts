@@ -2,7 +2,7 @@ import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
@@ -28,7 +28,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     path: `${one}/withdrawal`,
     show: async (ctx, formState) => {
       const place = await placeOf(ctx, deps, formState)
-      show(ctx, deps, 'form', withdrawalForm(place, formState, wordsFor(ctx)), formState.status)
+      show(ctx, deps, 'form', withdrawalForm(place, formState, translatorFor(ctx)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'auditee.said.withdrawn', (tx, id, request) =>
@@ -40,7 +40,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     show: async (ctx, formState) => {
       const place = await placeOf(ctx, deps, formState)
       const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
-      show(ctx, deps, 'form', handForm(place, formState, wordsFor(ctx), today), formState.status)
+      show(ctx, deps, 'form', handForm(place, formState, translatorFor(ctx), today), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'auditee.said.deliveryRecorded', (tx, id, request) =>
@@ -83,7 +83,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   if (!mayAsk(ctx, engagement)) throw forbidden()
   if (formState.values === null && engagement.notifiedOn === null) throw conflict('auditee.problem.notNotified')
   const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
-  show(ctx, deps, 'form', askForm(engagement, formState, wordsFor(ctx), today), formState.status)
+  show(ctx, deps, 'form', askForm(engagement, formState, translatorFor(ctx), today), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -11,13 +11,13 @@ import {assessmentOf} from './risk-assessment.store.ts'
 import {notWhole, sayRisk} from './risk-assessment.ts'
 
 /** Official papers are in Thai, whatever the reader's language. */
-const words = translator('th')
+const t = translator('th')
 
 export async function riskDocument(db: Reader, unit: {id: string}, year: number): Promise<PaperDocument> {
   const basis = await basisOfYear(db, unit.id, year)
   const assessment = await assessmentOf(db, unit.id, year)
   const rows = await rankedOfYear(db, unit.id, year)
-  const gap = notWhole(assessment, words)
+  const gap = notWhole(assessment, t)
   const unitName = (await auditUnitNames(db, [unit.id])).get(unit.id) ?? ''
   return {
     opening: `${unitName}ได้ประเมินความเสี่ยงของกิจกรรมที่ตรวจสอบได้ จำนวน ${rows.length} เรื่อง เพื่อวางแผนการตรวจสอบปีงบประมาณ พ.ศ. ${year} มีผลดังนี้`,
@@ -35,7 +35,7 @@ export async function riskDocument(db: Reader, unit: {id: string}, year: number)
           cell(row.name),
           cell(row.agencyName),
           figure(sayRisk(row.risk ?? 0)),
-          cell(words(`audit.level.${levelOf(row.risk ?? 0, basis)}`)),
+          cell(t(`audit.level.${levelOf(row.risk ?? 0, basis)}`)),
           figure(row.lastRisk === null ? '–' : sayRisk(row.lastRisk)),
         ]),
       },
@@ -60,6 +60,6 @@ const basisFacts = ({scale, highFrom, factors}: PlanningBasis, completedOn: stri
   rows: [
     {label: 'สรุปผลเมื่อ', value: completedOn ? formatDay(completedOn, 'th', 'long') : 'ยังไม่ได้สรุปผล'},
     {label: 'ระดับคะแนน', value: `1 ถึง ${scale} ความเสี่ยงสูงตั้งแต่ ${sayRisk(highFrom)}`},
-    ...factors.map(({key, weight}) => ({label: words(`audit.factor.${key}`), value: `ร้อยละ ${weight}`})),
+    ...factors.map(({key, weight}) => ({label: t(`audit.factor.${key}`), value: `ร้อยละ ${weight}`})),
   ],
 })

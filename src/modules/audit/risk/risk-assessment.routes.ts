@@ -13,7 +13,7 @@ import {
   panelsOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
@@ -119,7 +119,7 @@ async function showConclusion(ctx: Ctx, deps: Deps, formState: FormState): Promi
   const {unit, year} = await yearAsked(ctx, deps)
   if (!can(ctx.state.caller.ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
   const assessment = auditYearOf(await auditYears(deps.db, unit.id), unit.id, year)
-  show(ctx, deps, 'form', conclusionForm(assessment, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', conclusionForm(assessment, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitConclusion(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -146,7 +146,7 @@ async function showBasis(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   const {unit, year, basis} = await yearAsked(ctx, deps)
   if (!can(ctx.state.caller.ability, 'settle', 'PlanningBasis', {unitId: unit.id})) throw forbidden()
   const rows = await basesOf(deps.db, unit.id)
-  show(ctx, deps, 'form', basisForm({basis, year, rows}, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', basisForm({basis, year, rows}, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitBasis(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -171,7 +171,7 @@ async function showOpinion(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   if (!grounds) throw notFound()
   const officeId = (await agenciesById(deps.db, caller.ability)).get(row.agencyId)?.officeId ?? row.agencyId
   const panels = await riskPanels(ctx, deps, 'AuditedAgency', officeId)
-  const page = opinionForm({row, basis, own, grounds}, formState, wordsFor(ctx))
+  const page = opinionForm({row, basis, own, grounds}, formState, translatorFor(ctx))
   show(ctx, deps, 'audit/risk/opinion', {...page, panels}, formState.status)
 }
 

@@ -10,7 +10,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
@@ -18,7 +18,7 @@ import {ownAuditUnit} from '../own-unit.ts'
 import {assertYearOpen} from '../universe/auditable.routes.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
-import {trackWords} from '../universe/track-record.ts'
+import {trackText} from '../universe/track-record.ts'
 import {lastScores} from './last-score.store.ts'
 import {yearAsked} from './risk-assessment.routes.ts'
 import {assessmentOf} from './risk-assessment.store.ts'
@@ -44,7 +44,7 @@ async function showCarry(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, formState)
   if (!formState.values && (await assessmentOf(db, unit.id, year))?.completedOn)
     throw conflict('audit.problem.concluded')
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const unscored = (await auditablesOfYear(db, unit.id, year)).filter(({risk}) => risk === null)
   const [lastOf, trackOf] = [await lastScores(db, unit.id, year), await readTrackRecords(db, unit.id)]
   const agencies = await agenciesById(db, ability)
@@ -52,7 +52,7 @@ async function showCarry(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   const options = scoredOnce.slice(0, mostOffered).map(({thing, last}) => ({
     value: thing.id,
     label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,
-    help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: sayRisk(last.risk)})} · ${trackWords(trackOf(thing), t)}`,
+    help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: sayRisk(last.risk)})} · ${trackText(trackOf(thing), t)}`,
   }))
   const never = unscored.length - scoredOnce.length
   const back = `${riskPath}?year=${year}`

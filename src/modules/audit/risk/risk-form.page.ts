@@ -4,7 +4,7 @@ import {budgetSources, factorKeys, type PlanningBasis, scales} from '../plan/pla
 import type {PlanningBasisTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import type {AuditableRow} from '../universe/auditable.store.ts'
 import {auditablePath, universePath} from '../universe/auditable.ts'
-import {trackWords} from '../universe/track-record.ts'
+import {trackText} from '../universe/track-record.ts'
 import {carryPath, notWhole, riskPath} from './risk-assessment.ts'
 import {gridPathOf} from './risk-grid.ts'
 import type {Grounded} from './risk-grounds.store.ts'
@@ -61,7 +61,7 @@ export function opinionForm(
   return formPage(
     {
       title: t('audit.risk.scoreTitle'),
-      lead: `${t('audit.risk.scoreLead', {name: row.name, agency: row.agencyName, year: row.fiscalYear})} · ${trackWords(track, t)}`,
+      lead: `${t('audit.risk.scoreLead', {name: row.name, agency: row.agencyName, year: row.fiscalYear})} · ${trackText(track, t)}`,
       verb: t('audit.risk.scoreSubmit'),
       above: [
         {label: t('audit.universe.title'), href: `${universePath}?year=${row.fiscalYear}`},

@@ -7,7 +7,7 @@ import type {PageReader} from '../reader.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath, universePath} from '../universe/auditable.ts'
-import {trackWords} from '../universe/track-record.ts'
+import {trackText} from '../universe/track-record.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {changeOf} from './risk-assessment.page.ts'
 import {gridPath, riskPath, sayRisk, scoresOf} from './risk-assessment.ts'
@@ -124,7 +124,7 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
     agency: read.agencies.get(thing.agencyId)?.name ?? '',
     outside: thing.withinRemit === 1 ? null : t('audit.universe.outside'),
     budget: thing.budget === null ? null : t('audit.baht', {amount: formatBaht(thing.budget)}),
-    track: trackWords(track, t),
+    track: trackText(track, t),
     risk: riskBadge(thing.risk, read.basis, t),
     notes: [
       ...(thing.carriedFromYear ? [t('risk.carried', {year: thing.carriedFromYear})] : []),

@@ -1,7 +1,17 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import type {AuditorLeaveTable} from '../engagement/tables.ts'
@@ -25,7 +35,7 @@ export function leaveRoutes(router: Routes, deps: Deps): void {
     action: one,
     show: async (ctx, formState) => {
       const leave = await leaveOf(ctx, deps)
-      show(ctx, deps, 'form', leaveForm(leave, formState, wordsFor(ctx)), formState.status)
+      show(ctx, deps, 'form', leaveForm(leave, formState, translatorFor(ctx)), formState.status)
     },
     submit: (ctx) => submitChange(ctx, deps),
   })
@@ -48,7 +58,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   if (!canSome(ability, 'leave', 'Auditor')) throw forbidden()
   const all = await visibleAuditors(deps.db, ability)
   const own = all.filter((row) => can(ability, 'leave', 'Auditor', row))
-  show(ctx, deps, 'form', newLeaveForm(own, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', newLeaveForm(own, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -5,7 +5,7 @@ import {scheduleOf} from './slot.ts'
 import {monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
 
 /** Official papers are in Thai, whatever the reader's language. */
-const words = translator('th')
+const t = translator('th')
 
 const daysOf = ({fromDay, toDay}: Span): string => {
   const [from, to] = [Number(fromDay.slice(8)), Number(toDay.slice(8))]
@@ -16,13 +16,13 @@ export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: b
   const {year, calendar, unitName} = read
   const months = monthsOfYear(year)
   return {
-    title: words('schedule.sheet', {year}),
+    title: t('schedule.sheet', {year}),
     crumbs: [],
     back: scheduleOf(year),
     unit: unitName,
-    gap: hasGap ? words('engagement.gap') : null,
+    gap: hasGap ? t('engagement.gap') : null,
     months: months.map((month) => ({
-      label: words(`audit.month.${month.month}`),
+      label: t(`audit.month.${month.month}`),
       working: workingDaysIn(month, calendar),
     })),
     items: rowsOf(read, months).map(({name, months: own}) => ({
@@ -32,7 +32,7 @@ export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: b
         lines: [
           ...slots.map(({slot, span, days}) => `${daysOf(span)}: ${slot.title} (${days})`),
           // the sheet hangs on a wall, so it does not say why somebody is absent
-          ...leaves.map(({span}) => `${daysOf(span)}: ${words('schedule.away')}`),
+          ...leaves.map(({span}) => `${daysOf(span)}: ${t('schedule.away')}`),
         ],
         taken,
       })),

@@ -9,7 +9,7 @@ import {type LeaveKind, leaveKinds, leavePath, leavesPath} from './leave.ts'
 import type {SlotRow} from './slot.store.ts'
 import {schedulePath, slotPath, type Warning} from './slot.ts'
 
-const wordsOf = (key: string, t: Translate) => ({
+const labelsOf = (key: string, t: Translate) => ({
   title: t(`schedule.form.${key}.title`),
   lead: t(`schedule.form.${key}.lead`),
   verb: t(`schedule.form.${key}.submit`),
@@ -66,7 +66,7 @@ export function newSlotForm({placeables, chosen, auditors}: NewSlot, formState: 
     personDays: chosen ? String(chosen.personDays) : '',
   }
   return formPage(
-    {...wordsOf('place', t), above: above(t), action: `${schedulePath}/slots`, back: schedulePath},
+    {...labelsOf('place', t), above: above(t), action: `${schedulePath}/slots`, back: schedulePath},
     [what, auditorField(auditors), ...dayFields, ...warningFields(formState, t)],
     formState,
     t,
@@ -83,7 +83,7 @@ const ofSlot = (slot: SlotRow, t: Translate) => ({
 export function moveForm(slot: SlotRow, auditors: readonly AuditorRow[], formState: FormState, t: Translate) {
   const {officialId, fromDay, toDay, personDays, reason} = slot
   return formPage(
-    {...wordsOf('move', t), ...ofSlot(slot, t), action: slotPath(slot.id)},
+    {...labelsOf('move', t), ...ofSlot(slot, t), action: slotPath(slot.id)},
     [auditorField(auditors), ...dayFields, ...warningFields(formState, t)],
     formState,
     t,
@@ -99,7 +99,7 @@ export function moveForm(slot: SlotRow, auditors: readonly AuditorRow[], formSta
 
 export const splitForm = (slot: SlotRow, formState: FormState, t: Translate) =>
   formPage(
-    {...wordsOf('split', t), ...ofSlot(slot, t), action: `${slotPath(slot.id)}/split`},
+    {...labelsOf('split', t), ...ofSlot(slot, t), action: `${slotPath(slot.id)}/split`},
     [{...date('onDay', 'schedule.slot.splitDay'), help: 'schedule.slot.splitHelp'}],
     formState,
     t,
@@ -120,7 +120,7 @@ const leaveFields = (t: Translate): FieldDefinition[] => [
 /** `auditors`: those whose leave the reader may record. */
 export const newLeaveForm = (auditors: readonly AuditorRow[], formState: FormState, t: Translate) =>
   formPage(
-    {...wordsOf('leave', t), above: above(t), action: leavesPath, back: schedulePath},
+    {...labelsOf('leave', t), above: above(t), action: leavesPath, back: schedulePath},
     [auditorField(auditors), ...leaveFields(t)],
     formState,
     t,
@@ -130,7 +130,7 @@ export const newLeaveForm = (auditors: readonly AuditorRow[], formState: FormSta
 export const leaveForm = (leave: AuditorLeaveTable, formState: FormState, t: Translate) =>
   formPage(
     {
-      ...wordsOf('leaveChange', t),
+      ...labelsOf('leaveChange', t),
       above: above(t),
       action: leavePath(leave.id),
       back: schedulePath,

@@ -2,7 +2,17 @@ import {can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {isOver} from '../engagement/engagement.ts'
@@ -34,7 +44,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     show: async (ctx, formState) => {
       const slot = await slotToChange(ctx, deps, formState)
       const auditors = await auditorsOf(ctx, deps, slot.unitId)
-      show(ctx, deps, 'form', moveForm(slot, auditors, formState, wordsFor(ctx)), formState.status)
+      show(ctx, deps, 'form', moveForm(slot, auditors, formState, translatorFor(ctx)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'schedule.said.moved', (tx, id) => moveSlot(tx, id, readForm(slotChange, ctx.state.body))),
@@ -43,7 +53,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     path: `${one}/split`,
     show: async (ctx, formState) => {
       const slot = await slotToChange(ctx, deps, formState)
-      show(ctx, deps, 'form', splitForm(slot, formState, wordsFor(ctx)), formState.status)
+      show(ctx, deps, 'form', splitForm(slot, formState, translatorFor(ctx)), formState.status)
     },
     submit: (ctx) =>
       change(ctx, deps, 'schedule.said.split', (tx, id) => splitSlot(tx, id, readForm(slotSplit, ctx.state.body))),
@@ -89,10 +99,10 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const unopened = []
   for (const each of years)
     unopened.push(...(await unopenedItems(db, unit.id, each)).map((row) => ({...row, year: each})))
-  const placeables = placeablesOf(await engagementsToPlace(db, ability, unit.id, null), unopened, wordsFor(ctx))
+  const placeables = placeablesOf(await engagementsToPlace(db, ability, unit.id, null), unopened, translatorFor(ctx))
   const chosen = placeables.find(({value}) => value === `engagement.${engagement}` || value === `item.${item}`) ?? null
   const read = {placeables, chosen, auditors: await auditorsOf(ctx, deps, unit.id)}
-  show(ctx, deps, 'form', newSlotForm(read, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', newSlotForm(read, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

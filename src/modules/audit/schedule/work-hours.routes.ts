@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {assertWorks, engagementOf, engagementReaderOf, type FileRead, fileOf} from '../programme/programme-reading.ts'
@@ -51,7 +51,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   if (own !== null && !names.has(own)) names.set(own, actor.name)
   const leads = can(ability, 'lead', 'Engagement', engagement)
   const people = leads ? [...names].map(([value, label]) => ({value, label})) : []
-  const page = newHoursPage({engagement, people, own, today: deps.clock.today()}, formState, wordsFor(ctx))
+  const page = newHoursPage({engagement, people, own, today: deps.clock.today()}, formState, translatorFor(ctx))
   show(ctx, deps, 'form', page, formState.status)
 }
 
@@ -66,5 +66,5 @@ async function showRemoval(ctx: Ctx, deps: Deps, formState: FormState): Promise<
     minutes: Number(row.amount ?? 0),
     name: row.whoName ?? '',
   }
-  show(ctx, deps, 'form', hoursRemovalPage(taken, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', hoursRemovalPage(taken, formState, translatorFor(ctx)), formState.status)
 }

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, recordSeen, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {agencies} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
@@ -56,14 +56,14 @@ async function showKin(ctx: Ctx, deps: Deps): Promise<void> {
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await auditorOf(ctx, deps, 'keep')
   const all = await agencies(deps.db, ctx.state.caller.ability)
-  show(ctx, deps, 'form', newKinForm(row, all, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', newKinForm(row, all, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await auditorOf(ctx, deps, 'keep')
   const one = (await kinOf(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
   if (!one) throw notFound()
-  show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), formState, translatorFor(ctx)), formState.status)
 }
 
 async function change(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<void>): Promise<Done> {

@@ -81,7 +81,7 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
   const stays = new Set(member.filter((each) => isOnFrom(each, today)).map(({who}) => who))
   return sorted.map((each) => {
     const at = rank(each)
-    const {id, who, whoName, more, words, fromDay, toDay, version} = each
+    const {id, who, whoName, more, words: text, fromDay, toDay, version} = each
     const left = at === 2 && !stays.has(who) ? sayLeftOpen(leftOpenBy(read, who ?? '', today), t) : []
     return {
       id,
@@ -94,7 +94,7 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
         {label: t('team.state.toCome'), tone: 'info'},
         {label: t('team.state.left'), tone: 'neutral'},
       ][at],
-      reason: words,
+      reason: text,
       leftOpen: left.length > 0 ? t('team.leftOpen', {what: left.join(' · ')}) : null,
       lead:
         leads && at === 0 && more !== 'lead'
@@ -119,11 +119,11 @@ export const sayLeftOpen = (left: LeftOpen, t: Translate): string[] =>
     .map((kind) => t(`team.open.${kind}`, {count: left[kind]}))
 
 function peerLine(peer: SmallRecord, path: string | null, {today, t}: PageReader) {
-  const {id, whoName, words, more: reason, fromDay, toDay} = peer
+  const {id, whoName, words: text, more: reason, fromDay, toDay} = peer
   const at = reason !== null ? 'over' : isNow(peer, today) ? 'on' : isOnFrom(peer, today) ? 'toCome' : 'over'
   return {
     name: whoName ?? '',
-    office: words ?? '',
+    office: text ?? '',
     reason,
     fromDay,
     toDay,

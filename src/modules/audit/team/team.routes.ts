@@ -2,7 +2,17 @@ import {type Action, can, type Deps, type Subject, type Tx, transact} from '#cor
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementOf} from '../engagement/engagement.routes.ts'
@@ -116,7 +126,7 @@ async function showForm(ctx: Ctx, deps: Deps, of: Form, formState: FormState): P
   const engagement = await engagementOf(ctx, deps)
   const {officialId} = ctx.state.caller.actor
   const form = await of({ctx, deps, engagement, ownId: officialId, ...readerOf(ctx, deps)})
-  show(ctx, deps, 'form', teamForm(engagement, form, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', teamForm(engagement, form, formState, translatorFor(ctx)), formState.status)
 }
 
 function allowed<S extends Subject>(

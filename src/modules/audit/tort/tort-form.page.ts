@@ -16,10 +16,10 @@ type Form = {
   values?: FormState['values']
 }
 
-function formOf({finding, row}: TortRead, {end, fields, values, ...words}: Form, formState: FormState, t: Translate) {
+function formOf({finding, row}: TortRead, {end, fields, values, ...labels}: Form, formState: FormState, t: Translate) {
   const back = tortPath(finding.id)
   const above = [tortCrumb(t), {label: finding.title, href: back}]
-  const place = {...words, above, action: `${back}/${end}`, back, version: row?.version ?? 0}
+  const place = {...labels, above, action: `${back}/${end}`, back, version: row?.version ?? 0}
   return formPage(place, fields, formState, t, values)
 }
 
@@ -91,10 +91,10 @@ export function newStepPage(read: TortRead, kind: StepKind, formState: FormState
 
 export function stepCorrectionPage(read: TortRead, step: TortStepTable, formState: FormState, t: Translate) {
   const day = (of: string | null) => of && formatDay(of, 'th', 'numeric')
-  const {letter, outcome, persons, words} = step
+  const {letter, outcome, persons, words: text} = step
   const amount = step.amount === null ? null : formatBaht(step.amount)
   const days = {onDay: day(step.onDay), occurredOn: day(step.occurredOn), nextDueOn: day(step.nextDueOn)}
-  const stored = Object.entries({letter, outcome, persons, words, amount, ...days})
+  const stored = Object.entries({letter, outcome, persons, words: text, amount, ...days})
   const form = {
     title: t('tort.correction.title'),
     lead: t('tort.correction.lead', {what: t(`tort.kind.${step.kind}`)}),

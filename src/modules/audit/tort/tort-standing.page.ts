@@ -17,7 +17,7 @@ export const fact = (label: string, value: string | null, note: string | null = 
   href: null as string | null,
 })
 
-export function daysWords(day: Day, today: Day, t: Translate): string {
+export function daysText(day: Day, today: Day, t: Translate): string {
   const left = daysBetween(today, day)
   return t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)})
 }
@@ -31,7 +31,7 @@ export function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Da
 }
 
 /** A case goes on when its finding is withdrawn or loses its damage, because only the agency can end it. */
-export const groundlessWords = (finding: Pick<Tort, 'state' | 'damage'>, t: Translate): string | null =>
+export const groundlessText = (finding: Pick<Tort, 'state' | 'damage'>, t: Translate): string | null =>
   hasDamage(finding) ? null : t(`tort.groundless.${finding.state === 'withdrawn' ? 'withdrawn' : 'amended'}`)
 
 export function moneyFacts({amount, basis, recovered, outstanding}: Standing, t: Translate) {
@@ -74,7 +74,7 @@ export function tortsPage(
     .map((tort) => ({
       href: tortPath(tort.id),
       name: tort.title,
-      under: [agencies.get(tort.agencyId)?.name, groundlessWords(tort, t)].filter(Boolean).join(' · '),
+      under: [agencies.get(tort.agencyId)?.name, groundlessText(tort, t)].filter(Boolean).join(' · '),
       next: tort.next,
       day: tort.closedOn ?? tort.due?.on ?? null,
       amount: tort.amount,
@@ -113,14 +113,14 @@ export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id
         fact(
           t('tort.list.next'),
           t(`tort.next.${tort.next}`),
-          tort.due && t('tort.dueWords', {day: tort.due.on, left: daysWords(tort.due.on, today, t)}),
+          tort.due && t('tort.dueWords', {day: tort.due.on, left: daysText(tort.due.on, today, t)}),
         ),
       ]
     : []
   const model = {
     href: tortPath(id),
     badge: tortBadge(tort ?? {next: 'report', due: null, caseId: null}, today, t),
-    groundless: groundlessWords(finding, t),
+    groundless: groundlessText(finding, t),
     facts: tort ? [...next, ...moneyFacts(tort, t)] : [],
   }
   return [{view: 'audit/tort/_panel', model}]

@@ -19,7 +19,7 @@ import {
   tortPath,
   tortsPath,
 } from './tort.ts'
-import {daysWords, fact, groundlessWords, moneyFacts, tortBadge} from './tort-standing.page.ts'
+import {daysText, fact, groundlessText, moneyFacts, tortBadge} from './tort-standing.page.ts'
 
 /** `steps` includes those that were withdrawn. `of` is what abilities are asked about, also before the first step. */
 export type TortRead = {
@@ -56,7 +56,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const possible = may('keep') ? possibleSteps(finding, taken) : []
   const way = (kind: StepKind, label: string) => ({label: t(label), href: `${path}/steps/new/${kind}`})
   const confided = may('confide')
-  const groundless = groundlessWords(finding, t)
+  const groundless = groundlessText(finding, t)
   const returned = finding.returned ? t('audit.baht', {amount: formatBaht(finding.returned)}) : null
   return {
     title: finding.title,
@@ -117,7 +117,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
     limitations: standing.limitations.map(({limit, from, endsOn}) =>
       fact(
         t(`setting.known.audit.tort.${limit}.label`),
-        `${formatDay(endsOn, lang, 'long')} (${daysWords(endsOn, today, t)})`,
+        `${formatDay(endsOn, lang, 'long')} (${daysText(endsOn, today, t)})`,
         t('tort.limitationFrom', {limit: limitValue(limit, limits, t), day: from}),
       ),
     ),
@@ -135,7 +135,7 @@ function nextOf({next, due}: Standing, limits: Limits, {today, t}: PageReader) {
   return {
     ...said,
     tone: due.on < today ? 'attention' : 'info',
-    when: t('tort.dueWords', {day: due.on, left: daysWords(due.on, today, t)}),
+    when: t('tort.dueWords', {day: due.on, left: daysText(due.on, today, t)}),
     why: due.by === null ? t('tort.byLetter') : t(`tort.${kind}`, {limit: limitValue(due.by, limits, t)}),
   }
 }

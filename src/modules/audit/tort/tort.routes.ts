@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound} from '#lib'
 import {filesForMany, uploadsOf} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
@@ -51,7 +51,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/withdrawal`,
     show: async (ctx, formState) => {
-      const page = stepWithdrawalPage(await toChange(ctx, deps, 'keep'), formState, wordsFor(ctx))
+      const page = stepWithdrawalPage(await toChange(ctx, deps, 'keep'), formState, translatorFor(ctx))
       show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
@@ -148,7 +148,7 @@ async function showNewStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<
       throw forbidden('tort.problem.endsEarly')
     if (kind === 'order') await noteViewed(ctx, deps, read)
   }
-  show(ctx, deps, 'form', newStepPage(read, kind, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', newStepPage(read, kind, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -156,7 +156,7 @@ async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promi
   const step = (formState.values === null ? counting(read.steps) : read.steps).find(({id}) => id === ctx.params.step)
   if (!step) throw notFound()
   await noteViewed(ctx, deps, {...read, steps: [step]})
-  show(ctx, deps, 'form', stepCorrectionPage(read, step, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', stepCorrectionPage(read, step, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showHandover(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -164,5 +164,5 @@ async function showHandover(ctx: Ctx, deps: Deps, formState: FormState): Promise
   const auditors = (await visibleAuditors(deps.db, ctx.state.caller.ability))
     .filter(({unitId}) => unitId === read.of.unitId)
     .map((auditor) => ({value: auditor.id, label: fullName(auditor)}))
-  show(ctx, deps, 'form', handoverPage(read, auditors, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', handoverPage(read, auditors, formState, translatorFor(ctx)), formState.status)
 }

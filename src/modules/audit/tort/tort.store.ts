@@ -42,7 +42,7 @@ export const cases = entity('tortCase', {
   name: caseNames,
   page: {
     label: 'tort.one',
-    words: 'tort',
+    messages: 'tort',
     href: (id) => `${tortsPath}/${id}`,
     routine: ['audit.tort.viewed'],
     abilities({actor, allow, forbid, has, tied, units}) {

@@ -206,7 +206,7 @@ export function auditableForm(
     ...(row ? [{label: row.name, href: back}] : []),
   ]
   const key = row ? 'edit' : 'new'
-  const words = {
+  const labels = {
     title: t(`audit.auditable.${key}`),
     lead: t(`audit.auditable.${key}Lead`, {year}),
     verb: t(`audit.auditable.${key}Submit`),
@@ -229,5 +229,5 @@ export function auditableForm(
   const version = row ? {version: row.version} : {}
   const hidden = row ? [] : [{name: 'year', value: String(year)}]
   const fields = fieldsOf(agencies, row?.agencyId ?? null, t)
-  return formPage({...words, above, action, back, hidden, ...version}, fields, formState, t, values)
+  return formPage({...labels, above, action, back, hidden, ...version}, fields, formState, t, values)
 }

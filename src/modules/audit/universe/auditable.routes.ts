@@ -13,7 +13,7 @@ import {
   isFetched,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {agencies, agenciesById} from '../agencies.ts'
@@ -111,7 +111,7 @@ async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const {filter} = await universeAsked(ctx, deps)
-  const model = universeFiltersPage(filter, await agencies(deps.db, ability), isFetched(ctx), wordsFor(ctx))
+  const model = universeFiltersPage(filter, await agencies(deps.db, ability), isFetched(ctx), translatorFor(ctx))
   show(ctx, deps, 'filters', model)
 }
 
@@ -124,7 +124,7 @@ async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
     agencies: await agenciesById(deps.db, caller.ability),
     trackOf: await readTrackRecords(deps.db, unit.id),
   }
-  const sheet = universeSheet(filter.year, fetch, known, wordsFor(ctx))
+  const sheet = universeSheet(filter.year, fetch, known, translatorFor(ctx))
   const told = (count: number) => ({
     type: 'audit.universe.exported',
     subject: 'Unit',
@@ -185,7 +185,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const {year} = readUniverseFilter(asksFor, fiscalYearOf(deps.clock.today()))
   const unit = await ownAuditUnit(deps.db, ability, 'draft', 'Auditable')
   await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, formState)
-  const page = auditableForm(null, year, await agencies(deps.db, ability), formState, wordsFor(ctx))
+  const page = auditableForm(null, year, await agencies(deps.db, ability), formState, translatorFor(ctx))
   show(ctx, deps, 'form', page, formState.status)
 }
 
@@ -203,7 +203,7 @@ async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const row = await auditableOf(ctx, deps)
   if (!can(ability, 'draft', 'Auditable', row)) throw forbidden()
   await assertYearOpen(deps, row, formState)
-  const page = auditableForm(row, row.fiscalYear, await agencies(deps.db, ability), formState, wordsFor(ctx))
+  const page = auditableForm(row, row.fiscalYear, await agencies(deps.db, ability), formState, translatorFor(ctx))
   show(ctx, deps, 'form', page, formState.status)
 }
 

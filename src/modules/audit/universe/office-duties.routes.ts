@@ -10,7 +10,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {agencies} from '../agencies.ts'
@@ -38,7 +38,7 @@ export function officeDutyRoutes(router: Routes, deps: Deps): void {
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
   const {year} = readUniverseFilter(asks, fiscalYearOf(deps.clock.today()))
   const unit = await ownAuditUnit(db, ability, 'draft', 'Auditable')

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {auditableOf} from './auditable.routes.ts'
 import {auditablePath, universePath} from './auditable.ts'
 import {tieAudits} from './track-record.actions.ts'
@@ -28,5 +28,5 @@ async function showTies(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const tied = (await tiesOf(db, thing)).map(({engagementId}) => engagementId)
   const counted = (await readTrackRecords(db, thing.unitId))(thing).audits.map(({id}) => id)
   const offered = (await auditsAt(db, thing, tied)).filter(({id}) => tied.includes(id) || !counted.includes(id))
-  show(ctx, deps, 'form', tieForm({thing, offered, tied}, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', tieForm({thing, offered, tied}, formState, translatorFor(ctx)), formState.status)
 }

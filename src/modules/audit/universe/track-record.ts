@@ -60,18 +60,18 @@ const later = (one: Day | null, other: Day | null) => (one === null || (other !=
 
 export const moneyOf = (found: readonly FoundByOthers[]): number => found.reduce((sum, {money}) => sum + money, 0)
 
-const othersWords = (key: string, found: readonly FoundByOthers[], t: Translate): string => {
+const othersText = (key: string, found: readonly FoundByOthers[], t: Translate): string => {
   const [count, amount] = [found.length, moneyOf(found)]
   return [t(key, {count}), ...(amount > 0 ? [t('track.money', {amount})] : [])].join(' ')
 }
 
 /** In a few words, for a row of a table. */
-export function trackWords({lastAuditedOn, openFindings, others, othersAtAgency}: TrackRecord, t: Translate): string {
+export function trackText({lastAuditedOn, openFindings, others, othersAtAgency}: TrackRecord, t: Translate): string {
   const isMoreAtAgency = othersAtAgency.some(({id}) => !others.some((each) => each.id === id))
   return [
     lastAuditedOn === null ? t('audit.auditable.never') : t('track.auditedOn', {day: lastAuditedOn}),
     ...(openFindings > 0 ? [t('track.open', {count: openFindings})] : []),
-    ...(others.length > 0 ? [othersWords('track.others', others, t)] : []),
-    ...(isMoreAtAgency ? [othersWords('track.othersAtAgency', othersAtAgency, t)] : []),
+    ...(others.length > 0 ? [othersText('track.others', others, t)] : []),
+    ...(isMoreAtAgency ? [othersText('track.othersAtAgency', othersAtAgency, t)] : []),
   ].join(' · ')
 }

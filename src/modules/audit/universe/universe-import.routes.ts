@@ -14,7 +14,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
@@ -48,7 +48,7 @@ async function showUpload(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   if (!canSome(ability, 'draft', 'Auditable')) throw forbidden()
   const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
   const {year} = readUniverseFilter(asks, fiscalYearOf(deps.clock.today()))
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const back = `${universePath}?year=${year}`
   const page = formPage(
     {
@@ -79,7 +79,7 @@ async function sendExample(ctx: Ctx): Promise<void> {
     headings: universeColumns.map(({heading}) => heading),
     rows: [],
   })
-  ctx.attachment(`${wordsFor(ctx)('audit.import.exampleName')}.xlsx`)
+  ctx.attachment(`${translatorFor(ctx)('audit.import.exampleName')}.xlsx`)
   ctx.body = Buffer.from(bytes)
 }
 
@@ -94,7 +94,7 @@ const shownRows = 500
 
 async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await importOf(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const rows = rowsOf(row)
   const counts = countRows(rows)
   const order = {refused: 0, new: 1, same: 2}

@@ -1,7 +1,7 @@
 // The words of a table of the audit universe, and what becomes of each of its rows.
 
 import {translator} from '#core'
-import {cleanCell, listedWords, rowAt, type Table, type TableForm, type TableRow, type Words} from '#lib/tables'
+import {cleanCell, listedWords, rowAt, type Table, type TableForm, type TableRow, type Vocabulary} from '#lib/tables'
 import {type AtColumn, atColumns} from '#services/imports'
 import {zodProblems} from '#web/fields'
 import type {Agency} from '../agencies.ts'
@@ -18,7 +18,7 @@ export type UniverseRow = {row: number; sheet?: string; name: string; agency: st
 )
 
 /** In both languages in which they are exported. */
-const wordsUnder = (key: string, values: readonly string[]): Words =>
+const wordsUnder = (key: string, values: readonly string[]): Vocabulary =>
   listedWords(
     key,
     values.map((value) => ({
@@ -28,20 +28,20 @@ const wordsUnder = (key: string, values: readonly string[]): Words =>
     })),
   )
 
-export function universeForm(units: Words): TableForm<UniverseField> {
+export function universeForm(units: Vocabulary): TableForm<UniverseField> {
   /** This table has no column for groups: one that several offices have is written with its office. */
-  const read: Words['read'] = (name, within) => {
+  const read: Vocabulary['read'] = (name, within) => {
     const unit = units.read(name, within)
     const isSeveral = typeof unit !== 'string' && unit.problem.key === 'workbook.unit.several'
     return isSeveral ? {problem: {key: 'audit.import.agencySeveral', values: {name}}, hint: null} : unit
   }
-  const words: Partial<Record<UniverseField, Words>> = {
+  const labels: Partial<Record<UniverseField, Vocabulary>> = {
     agencyId: {...units, read},
     // lines between name agencies; a table without kinds is asked for its one kind
     kind: {...wordsUnder('audit.auditable.kind', auditableKinds), inLine: () => []},
     budgetSource: wordsUnder('audit.source', budgetSources),
   }
-  const columns = columnsRead.map((column) => ({...column, kind: words[column.field] ?? column.kind}))
+  const columns = columnsRead.map((column) => ({...column, kind: labels[column.field] ?? column.kind}))
   return {name: 'universe', mostRows, columns}
 }
 

@@ -150,22 +150,22 @@ function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, 
   })
 }
 
-const keptWords = keptFor<Translate, ReturnType<typeof makeWords>>(1)
-const rowWords = (t: Translate) => keptWords(t, '', () => makeWords(t))
+const cachedLabels = keptFor<Translate, ReturnType<typeof makeLabels>>(1)
+const rowWords = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
 /** The words that every row needs, looked up once. */
-const makeWords = (t: Translate) => ({
-  kinds: wordsOf(auditableKinds, 'audit.auditable.kind', t),
-  sources: wordsOf(budgetSources, 'audit.source', t),
+const makeLabels = (t: Translate) => ({
+  kinds: labelsOf(auditableKinds, 'audit.auditable.kind', t),
+  sources: labelsOf(budgetSources, 'audit.source', t),
   outside: t('audit.universe.outside'),
   closed: t('audit.agencyClosed'),
   never: t('audit.auditable.never'),
 })
 
-const wordsOf = (values: readonly string[], key: string, t: Translate): Record<string, string> =>
+const labelsOf = (values: readonly string[], key: string, t: Translate): Record<string, string> =>
   Object.fromEntries(values.map((value) => [value, t(`${key}.${value}`)]))
 
-const chipWords = {kind: 'audit.auditable.kind', source: 'audit.source', level: 'audit.level'} as const
+const chipLabels = {kind: 'audit.auditable.kind', source: 'audit.source', level: 'audit.level'} as const
 
 function chipsOf(filter: UniverseFilter, agencies: ReadonlyMap<string, Agency>, t: Translate) {
   const chip = (key: keyof UniverseFilter, label: string) => ({
@@ -177,7 +177,7 @@ function chipsOf(filter: UniverseFilter, agencies: ReadonlyMap<string, Agency>, 
     ...(agency ? [chip('agency', agencies.get(agency)?.name ?? agency)] : []),
     ...(['kind', 'source', 'level'] as const).flatMap((key) => {
       const value = filter[key]
-      return value ? [chip(key, t(`${chipWords[key]}.${value}`))] : []
+      return value ? [chip(key, t(`${chipLabels[key]}.${value}`))] : []
     }),
   ]
 }

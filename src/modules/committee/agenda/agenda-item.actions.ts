@@ -87,9 +87,9 @@ export async function addItem(tx: Tx, meetingId: string, input: ItemInput): Prom
   const meeting = await agendaOf(tx, meetingId)
   const committee = await committeeOf(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
-  const {parties, version: _version, part, ...words} = input
+  const {parties, version: _version, part, ...labels} = input
   const people = await readParties(tx, meeting.unitId, parties)
-  return putOnAgenda(tx, meeting, {...words, part: Number(part)}, people)
+  return putOnAgenda(tx, meeting, {...labels, part: Number(part)}, people)
 }
 
 type NewItem = Pick<AgendaItemTable, 'part' | 'title'> & Partial<AgendaItemTable>
@@ -137,18 +137,18 @@ export async function changeItem(tx: Tx, meetingId: string, id: string, input: I
   const row = await waitingItem(tx, meetingId, id, input.version)
   const committee = await committeeOf(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
-  const {parties, version: _version, part, ...words} = input
+  const {parties, version: _version, part, ...labels} = input
   if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(input)
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')
   const people = await readParties(tx, meeting.unitId, parties)
   const [before, after] = [namesOf(await partiesOf(tx.db, [id])), namesOf(people)]
-  const changes = {...words, ...(moved && {part: Number(part), place: await lastPlace(tx, meeting, Number(part))})}
+  const changes = {...labels, ...(moved && {part: Number(part), place: await lastPlace(tx, meeting, Number(part))})}
   const concerned = before === after ? {} : {before: {parties: before}, after: {parties: after}}
   await items.change(tx, row, changes, 'changed', concerned)
   await setParties(tx.db, id, people)
-  const kind = row.title === words.title ? 'reworded' : 'changed'
-  if (row.toldOn !== null) await tellChange(tx, row, {kind, titleBefore: row.title, titleAfter: words.title})
+  const kind = row.title === labels.title ? 'reworded' : 'changed'
+  if (row.toldOn !== null) await tellChange(tx, row, {kind, titleBefore: row.title, titleAfter: labels.title})
   await findRecusals(tx, row, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
 }
 

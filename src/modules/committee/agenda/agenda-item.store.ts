@@ -15,7 +15,7 @@ export const items = entity('agendaItem', {
   name: 'title',
   page: {
     label: 'agenda.one',
-    words: 'agenda',
+    messages: 'agenda',
     table: 'agenda_item',
     confidential: true,
     fields: (ability, {subjectId, unitId}) => {

@@ -13,7 +13,7 @@ import {
   panelsOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
@@ -30,7 +30,7 @@ export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,
   today: deps.clock.today(),
-  t: wordsFor(ctx),
+  t: translatorFor(ctx),
 })
 
 const one = `${committeesPath}/:id`

@@ -2,7 +2,7 @@
 import {type Ability, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Day, Lang} from '#thai'
-import {type Ctx, changing, type FormState, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, translatorFor} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
@@ -13,7 +13,7 @@ export const meetingReader = (ctx: Ctx, deps: Deps): MeetingReader => ({
   accountId: ctx.state.caller.actor.accountId,
   lang: ctx.state.lang,
   today: deps.clock.today(),
-  t: wordsFor(ctx),
+  t: translatorFor(ctx),
 })
 
 /** The meeting of the address, if the reader may see it. */

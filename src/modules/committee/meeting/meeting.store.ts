@@ -12,7 +12,7 @@ export const meetings = entity('meeting', {
   name: meetingNames,
   page: {
     label: 'meeting.one',
-    words: 'meeting',
+    messages: 'meeting',
     table: 'meeting',
     href: meetingPath,
     routine: ['committee.meeting.arrived', 'committee.meeting.left'],

@@ -11,7 +11,7 @@ export const allMinutes = entity('minutes', {
   subject: minutesSubject,
   event,
   name: minutesNames,
-  page: {label: 'minutes.one', words: 'minutes', table: 'minutes'},
+  page: {label: 'minutes.one', messages: 'minutes', table: 'minutes'},
   as: {sentOn: 'day', documentHash: 'contentHash'},
   // the event's type tells the state, and the document is the whole of the minutes
   untold: ['meetingId', 'committeeId', 'state', 'document'],

@@ -7,7 +7,7 @@ export const projects = entity('oversightProject', {
   subject: projectSubject,
   event: 'committee.oversight',
   name: 'name',
-  page: {label: 'oversight.project.one', words: 'oversight', table: 'oversight_project', href: projectPath},
+  page: {label: 'oversight.project.one', messages: 'oversight', table: 'oversight_project', href: projectPath},
   // its committee never changes, and it is removed on the day of the event
   untold: ['committeeId', 'removedOn'],
 })

@@ -1,7 +1,7 @@
 import {type FormState, formPage} from '#web'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import type {Citable} from './citation.store.ts'
-import {citedWords} from './citation.ts'
+import {citedText} from './citation.ts'
 import {citationPath} from './register.ts'
 
 type Read = {
@@ -27,7 +27,7 @@ export function citationPage({order, found, text, searches}: Read, formState: Fo
   const options = [
     ...found.map((row) => ({
       value: row.id,
-      label: citedWords(row),
+      label: citedText(row),
       help: row.secrecy === 'open' ? `${row.title}: ${row.text}` : row.title,
     })),
     {value: '', label: t('resolutions.cite.none')},

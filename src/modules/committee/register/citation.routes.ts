@@ -8,7 +8,7 @@ import {readForm} from '#web/fields'
 import {meetingReader} from '../meeting/meeting-reading.ts'
 import {citationPage} from './citation.page.ts'
 import {citableResolutions} from './citation.store.ts'
-import {citationForm, citedWords} from './citation.ts'
+import {citationForm, citedText} from './citation.ts'
 import {citationPath} from './register.ts'
 
 const atOnce = 20
@@ -50,7 +50,7 @@ async function submitCitation(ctx: Ctx, deps: Deps): Promise<Done> {
     const wanted = {orderId: id, id: resolutionId ?? '', most: 1}
     const [row] = resolutionId === null ? [] : await citableResolutions(tx.db, tx.ability, wanted)
     if (resolutionId !== null && !row) throw invalidField('resolutionId', 'form.choiceUnknown')
-    await citeResolution(tx, id, {version, cited: row ? {id: row.id, words: citedWords(row)} : null})
+    await citeResolution(tx, id, {version, cited: row ? {id: row.id, words: citedText(row)} : null})
     return `/personnel/orders/${id}`
   })
   return {location, said: {key: 'resolutions.cite.said'}}

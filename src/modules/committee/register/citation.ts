@@ -11,5 +11,5 @@ export const citationForm = z.object({
 type Cited = {committeeName: string; number: number; year: number; resolvedOn: Day}
 
 /** The resolution as official papers name it. */
-export const citedWords = ({committeeName, number, year, resolvedOn}: Cited): string =>
+export const citedText = ({committeeName, number, year, resolvedOn}: Cited): string =>
   `มติ${afterWord(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`

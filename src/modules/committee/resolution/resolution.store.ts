@@ -8,7 +8,7 @@ export const resolutions = entity('resolution', {
   subject: resolutionSubject,
   event,
   name: resolutionNames,
-  page: {label: 'resolution.one', words: 'resolution', table: 'resolution', href: resolutionPath},
+  page: {label: 'resolution.one', messages: 'resolution', table: 'resolution', href: resolutionPath},
   own: ['recordedAt', 'recordedByName'],
   as: {text: 'what'},
   untold: [

@@ -4,7 +4,7 @@ import {showDocument} from '#services/documents'
 import {takeSheet} from '#services/exports'
 import {unrecordedOf} from '#services/settings'
 import {buddhistOffset, dayFrom} from '#thai'
-import {type Ctx, type Routes, sendWorkbook, show, wordsFor} from '#web'
+import {type Ctx, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {committeeOf, readerOf} from '../committee/committee.routes.ts'
 import {seatedOn, seatsOf} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
@@ -39,7 +39,7 @@ export const follows = (
   {ability}: Pick<Ctx['state']['caller'], 'ability'>,
 ) => can(ability, 'read', meetingSubject, {committeeId, unitId, state: 'ended'})
 
-async function readStatistics(ctx: Ctx, deps: Deps, t = wordsFor(ctx)): Promise<StatisticsRead> {
+async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<StatisticsRead> {
   const committee = await committeeOf(ctx, deps)
   const {ability} = ctx.state.caller
   if (!follows(committee, ctx.state.caller)) throw notFound()

@@ -88,11 +88,11 @@ export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: 
   await collectAnew(tx, report)
 }
 
-export async function returnAssessment(tx: Tx, id: string, returnedWords: string, version: number) {
+export async function returnAssessment(tx: Tx, id: string, returnedText: string, version: number) {
   const {report, assessment} = await held(tx, id, 'return')
   if (assessment.state !== 'submitted') throw conflict('control.problem.notSubmitted')
   assertUnchanged(assessment, version)
-  const undone = {state: 'returned', submittedOn: null, signature: null, returnedWords} as const
+  const undone = {state: 'returned', submittedOn: null, signature: null, returnedWords: returnedText} as const
   await assessments.change(tx, assessment, undone, 'returned')
   await collectAnew(tx, report)
 }

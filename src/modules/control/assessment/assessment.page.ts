@@ -11,11 +11,30 @@ import {assessmentById, findingsOffered, wholeOf} from './assessment.store.ts'
 import {gapsOf, isLate, uncopied} from './assessment.ts'
 
 function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageReader): Entry {
-  const {process, risk, control, evaluation, remaining, improvement, owner, earlierImprovement, progressWords} = row
+  const {
+    process,
+    risk,
+    control,
+    evaluation,
+    remaining,
+    improvement,
+    owner,
+    earlierImprovement,
+    progressWords: progressText,
+  } = row
   const href = `${assessmentPath(row.assessmentId)}/rows/${row.id}`
   const progress = row.progress && t(`control.progress.${row.progress}`)
   const dueOn = row.dueOn && formatDay(row.dueOn, lang, 'short')
-  const said = {risk, earlierImprovement, progress, progressWords, control, evaluation, remaining, improvement}
+  const said = {
+    risk,
+    earlierImprovement,
+    progress,
+    progressWords: progressText,
+    control,
+    evaluation,
+    remaining,
+    improvement,
+  }
   return {
     name: `${at + 1}. ${process}`,
     badge: evaluation === null && {tone: 'attention', label: t('control.unevaluated')},
@@ -28,7 +47,7 @@ function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageRea
 
 export async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: PageReader): Promise<View> {
   const {ability, today, t} = reader
-  const {id, state, fiscalYear, returnedWords, submittedOn} = assessment
+  const {id, state, fiscalYear, returnedWords: returnedText, submittedOn} = assessment
   const [named, report, whole, findings] = await Promise.all([
     assessmentById(db, id),
     reportById(db, assessment.reportId),
@@ -50,7 +69,7 @@ export async function assessmentPage(db: Reader, assessment: AssessmentTable, re
     badge: badgeOf(state, t),
     lead: submittedOn ? t('control.submittedOn', {day: submittedOn}) : t('control.agencyDue', {day: report.dueOn}),
     notices: [
-      state === 'returned' && {tone: 'attention', title: t('control.field.returnedWords'), text: returnedWords},
+      state === 'returned' && {tone: 'attention', title: t('control.field.returnedWords'), text: returnedText},
       isOpen(report) && isLate(assessment, report.dueOn, today) && {tone: 'attention', title: t('control.late')},
       !isOpen(report) && !submittedOn && {tone: 'info', title: t('control.problem.goneUp')},
       gaps.length > 0 && {tone: 'info', title: t('control.gaps'), items: gaps},

@@ -3,7 +3,7 @@ import type {Action, Translate} from '#core'
 import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {showIssued} from '#services/documents'
-import {type Ctx, type DefinePages, wordsFor} from '#web'
+import {type Ctx, type DefinePages, translatorFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {assessmentPath, assessmentSubject, components, progresses} from '../control.ts'
 import {showRecord} from '../page.ts'
@@ -45,7 +45,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
   })
   router.get(`${one}/print`, async (ctx) => {
     const {id, state} = await found('read')(ctx as Ctx)
-    const since = [recalled(wordsFor(ctx as Ctx))]
+    const since = [recalled(translatorFor(ctx as Ctx))]
     await showIssued(ctx as Ctx, deps, assessmentSheet, id, {drafting: state !== 'submitted', since})
   })
   stepRoute(router, deps, {
@@ -97,8 +97,8 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
       words: await warning(it, t),
     }),
     async act(tx, {id}, body, version) {
-      const {returnedWords} = readForm(z.object({returnedWords: requiredText(2000)}), body)
-      await act.returnAssessment(tx, id, returnedWords, version)
+      const {returnedWords: returnedText} = readForm(z.object({returnedWords: requiredText(2000)}), body)
+      await act.returnAssessment(tx, id, returnedText, version)
       return assessmentPath(id)
     },
   })

@@ -23,7 +23,7 @@ export const assessments = entity('controlAssessment', {
   },
   lists: ['signature'],
   untold: ['reportId'],
-  page: {label: 'control.assessment', words: 'control', href: assessmentPath},
+  page: {label: 'control.assessment', messages: 'control', href: assessmentPath},
 })
 
 export const controlRows = withEvents('controlRow', {

@@ -4,7 +4,7 @@ import {formatDay} from '#thai'
 import {planPath, planSubject} from '../control.ts'
 import {badgeOf, type Entry, factsOf, stepLink, type View} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
-import {isAhead, levelWords} from './plan.paper.ts'
+import {isAhead, levelText} from './plan.paper.ts'
 import {hasBegun} from './plan.ts'
 
 const tones = {high: 'attention', medium: 'info', low: 'neutral'}
@@ -16,9 +16,9 @@ export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, to
   const follows = revises && hasBegun(plan, today)
   const link = (name: string, path: string) => stepLink(name, `${planPath(id)}/${path}`, t)
   const short = (day: string | null) => day && formatDay(day, lang, 'short')
-  const entry = ({process, measure, owner, progressWords, ...it}: RiskTable): Entry => ({
+  const entry = ({process, measure, owner, progressWords: progressText, ...it}: RiskTable): Entry => ({
     name: it.risk,
-    badge: {tone: tones[levelOf(it).level], label: levelWords(it.likelihood, it.impact, t) ?? ''},
+    badge: {tone: tones[levelOf(it).level], label: levelText(it.likelihood, it.impact, t) ?? ''},
     facts: factsOf(
       {
         ...{kind: t(`control.kind.${it.kind}`), process, response: t(`control.response.${it.response}`), measure},
@@ -26,9 +26,9 @@ export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, to
           owner,
           dueOn: short(it.dueOn),
           progress: it.progress && t(`control.progress.${it.progress}`),
-          progressWords,
+          progressWords: progressText,
         },
-        levelAfter: levelWords(it.likelihoodAfter, it.impactAfter, t),
+        levelAfter: levelText(it.likelihoodAfter, it.impactAfter, t),
       },
       t,
     ),

@@ -12,7 +12,7 @@ import {ofYear} from '../year.store.ts'
 import {planById, plans, risksOf} from './plan.store.ts'
 import {risksIn} from './plan.ts'
 
-export function levelWords(likelihood: number | null, impact: number | null, t = translator('th')): string | null {
+export function levelText(likelihood: number | null, impact: number | null, t = translator('th')): string | null {
   if (likelihood === null || impact === null) return null
   const {level, score} = levelOf({likelihood, impact})
   return `${t(`matrix.levelName.${level}`)} (${likelihood} × ${impact} = ${score})`
@@ -24,7 +24,7 @@ const common: Column[] = [
   ['ประเภท', ({kind}) => thai(`kind.${kind}`)],
   ['ภารกิจ/ขั้นตอน', ({process}) => process],
   ['ความเสี่ยง', ({risk}) => risk],
-  ['ระดับ (โอกาส × ผลกระทบ)', ({likelihood, impact}) => levelWords(likelihood, impact)],
+  ['ระดับ (โอกาส × ผลกระทบ)', ({likelihood, impact}) => levelText(likelihood, impact)],
   ['มาตรการ', ({response, measure}) => `${thai(`response.${response}`)}: ${measure}`],
 ]
 
@@ -44,7 +44,7 @@ const forms = {
     columns: [
       ...common,
       ['ผลการดำเนินการ', (risk) => stacked(risk.progress && thai(`progress.${risk.progress}`), risk.progressWords)],
-      ['ระดับที่เหลืออยู่', (risk) => levelWords(risk.likelihoodAfter, risk.impactAfter)],
+      ['ระดับที่เหลืออยู่', (risk) => levelText(risk.likelihoodAfter, risk.impactAfter)],
     ] as Column[],
     up: 'reporting',
     kept: 'figures',

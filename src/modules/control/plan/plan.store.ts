@@ -8,7 +8,7 @@ export const plans = entity('riskPlan', {
   name: namesFrom('riskPlan', ({fiscalYear}) => translator('th')('control.name.plan', {fiscalYear})),
   lists: ['signature'],
   untold: ['content', 'figures'],
-  page: {label: 'control.plan', words: 'control', href: planPath},
+  page: {label: 'control.plan', messages: 'control', href: planPath},
 })
 
 export const risks = withEvents('plannedRisk', {

@@ -58,8 +58,8 @@ function formSix({fiscalYear}: ReportTable, merged: Merged, {opinion, risksSeen,
     ['การควบคุมภายในและหรือการปรับปรุงการควบคุมภายใน', observations],
   ]
   const observed = parts
-    .filter(([, words]) => words !== null)
-    .flatMap(([title, words], at) => [heading(`${at + 1}. ${title}`), ...lines(words)])
+    .filter(([, text]) => text !== null)
+    .flatMap(([title, text], at) => [heading(`${at + 1}. ${title}`), ...lines(text)])
   const verdict = opinion === 'inadequate' ? notAdequate : adequate
   const opening = `${opinion === 'inadequate' ? 'โดย' : 'อย่างไรก็ดี '}มีข้อตรวจพบและหรือข้อสังเกตเกี่ยวกับความเสี่ยง การควบคุมภายในและหรือการปรับปรุงการควบคุมภายใน สรุปได้ดังนี้`
   return {

@@ -4,7 +4,7 @@ import {readerOf} from '#modules/audit'
 import {decisionPath, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {type Ctx, type DefinePages, queryOf, wordsFor} from '#web'
+import {type Ctx, type DefinePages, queryOf, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {components, controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
@@ -110,7 +110,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     if (!sheet) throw notFound()
     const state = sheet === reportSheets[6] ? (await reviewOf(db, report.id))?.state : null
     if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
-    const t = wordsFor(ctx)
+    const t = translatorFor(ctx)
     const since = [...(state === 'void' ? [{text: t('control.voided'), href: null}] : []), recalled(t)]
     await showIssued(ctx, deps, sheet, report.id, {drafting: state === 'draft', since})
   })

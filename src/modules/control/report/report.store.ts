@@ -8,7 +8,7 @@ export const reports = entity('controlReport', {
   lists: ['signature'],
   as: {dueOn: 'agenciesDueOn'},
   untold: ['content'],
-  page: {label: 'control.report', words: 'control', href: reportPath},
+  page: {label: 'control.report', messages: 'control', href: reportPath},
 })
 
 /** Its drafts and their history are the auditors' own. Others read it as it was signed. */
@@ -18,7 +18,7 @@ export const reviews = entity('controlReview', {
   name: null,
   lists: ['signature'],
   untold: ['reportId'],
-  page: {label: 'control.review', words: 'control'},
+  page: {label: 'control.review', messages: 'control'},
 })
 
 export const reportById = (db: Reader, id: string) =>

@@ -1,5 +1,15 @@
 import type {Deps} from '#core'
-import {type Ctx, type Done, type FormState, fieldsIn, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  type Done,
+  type FormState,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {matters} from '../matter/matter.store.ts'
 import {mattersPath} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
@@ -30,7 +40,7 @@ export async function unlessShutOut(ctx: Ctx, deps: Deps, done: Done): Promise<D
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const matter = await openMatter(ctx, deps, 'keep')
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const field = fieldsIn('concern')
   const bars = await barsOf(deps.db, matter.id)
   const {named, ...others} = await concernFields({db: deps.db, provinceId: matter.unitId, day: deps.clock.today()}, t)

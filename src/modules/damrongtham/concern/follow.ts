@@ -58,7 +58,7 @@ export const barStored: JobRunner = async (deps, {caller, signal}) => {
     const added = Map.groupBy(await additionsTo(deps.db, ids), ({matterId}) => matterId)
     for (const {id, title, what} of rows) {
       if (signal.aborted) return null
-      const text = [title, what, ...(added.get(id) ?? []).map(({words}) => words)].join('\n')
+      const text = [title, what, ...(added.get(id) ?? []).map(({words: text}) => text)].join('\n')
       if (mentionedIn(text, holders).length > 0)
         await transact(deps, caller, async (tx) => barMentioned(tx, await matters.locked(tx, id, null), text))
     }

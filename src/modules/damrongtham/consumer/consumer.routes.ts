@@ -1,7 +1,7 @@
 import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {filledIn, showDocument, showIssued} from '#services/documents'
-import {type Ctx, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, formRoute, queryOf, type Routes, show, translatorFor} from '#web'
 import {blank, paperView} from '../counter/paper.ts'
 import {named, stepPage} from '../counter/step.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
@@ -19,7 +19,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     path: `${disputePath(':id')}/:step`,
     async show(ctx, formState) {
       const matter = await openMatter(ctx, deps, 'keep')
-      const [name, t, it] = [String(ctx.params.step), wordsFor(ctx), await caseOf(deps, deps.db, matter)]
+      const [name, t, it] = [String(ctx.params.step), translatorFor(ctx), await caseOf(deps, deps.db, matter)]
       const place = {
         words: 'consumer',
         name,

@@ -35,7 +35,7 @@ const reached = (ability: Ability, action: Action<'Matter'>) => visible(ability,
 export const disputeRecords: Record<string, RecordKind> = {
   [disputeSubject]: {
     label: 'consumer.one',
-    words: 'consumer',
+    messages: 'consumer',
     href: matterPath,
     names: namesFrom('matter', matterNumber),
     readable: (db, ability) =>

@@ -17,9 +17,9 @@ import {lastDay, mayMeet} from './mediation.steps.ts'
 import {field, inHand, long, sheetOf} from './sheet.steps.ts'
 
 /** The matter now waits to be told and closed. */
-async function finish(tx: Tx, deps: Deps, {matter}: Case, words: string, onDay: Day): Promise<void> {
+async function finish(tx: Tx, deps: Deps, {matter}: Case, text: string, onDay: Day): Promise<void> {
   if (matter.state !== 'ours') return
-  await addNote(tx, deps, matter, {kind: 'note', words, onDay})
+  await addNote(tx, deps, matter, {kind: 'note', words: text, onDay})
   await matters.change(tx, matter, {state: 'checked'})
 }
 

@@ -34,11 +34,11 @@ export async function takeStep<Case>(tx: Tx, deps: Deps, step: Step<Case>, it: C
 }
 
 /** The steps that can be taken now. Their words are `<words>.step.<name>`. */
-export const waysOf = <Case>(steps: Steps<Case>, it: Case, words: string, under: string, t: Translate) =>
+export const waysOf = <Case>(steps: Steps<Case>, it: Case, keyPrefix: string, under: string, t: Translate) =>
   Object.entries(steps).flatMap(([name, step]) => {
     const offered = step.offered(it)
-    const label = t(`${words}.step.${name}.title`)
-    return offered ? [{name: `${words}-${name}`, label, href: `${under}/${name}`, next: offered === 'next'}] : []
+    const label = t(`${keyPrefix}.step.${name}.title`)
+    return offered ? [{name: `${keyPrefix}-${name}`, label, href: `${under}/${name}`, next: offered === 'next'}] : []
   })
 
 type Place = {words: string; name: string; above: Crumb[]; action: string; back: string; version: number}
@@ -47,12 +47,12 @@ type Place = {words: string; name: string; above: Crumb[]; action: string; back:
 export function stepPage<Case>(
   step: Step<Case>,
   it: Case,
-  {words, name, ...place}: Place,
+  {words: keyPrefix, name, ...place}: Place,
   formState: FormState,
   t: Translate,
 ) {
   if (formState.values === null && !step.offered(it)) throw conflict('counter.notNow')
-  const say = (part: string) => t(`${words}.step.${name}.${part}`)
+  const say = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
   const said = {title: say('title'), lead: say('lead'), verb: say('verb')}
   return formPage({...place, ...said}, step.fields(it, t), formState, t, step.values(it))
 }

@@ -2,7 +2,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
-import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {entryPath} from '../entry/entry.ts'
 import {followAt} from '../entry/receipt.page.ts'
 import {itemOf} from '../list/list.page.ts'
@@ -16,7 +16,7 @@ export function deskRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
   const {counts, first} = await waiting(deps.db, ability)
   const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)

@@ -1,7 +1,7 @@
 // A form about one matter, at an address below its page.
 
 import type {Deps} from '#core'
-import {type Ctx, type FieldDefinition, type FormState, type FormValues, formPage, show, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, type FormValues, formPage, show, translatorFor} from '#web'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
@@ -19,7 +19,7 @@ type Form = {name: string; fields: FieldDefinition[]; values?: FormValues; versi
 
 /** Its words are `desk.<name>.title` and `.lead`. */
 export function showMatterForm(ctx: Ctx, deps: Deps, matter: MatterTable, formState: FormState, form: Form): void {
-  const [t, {name, fields, values = {}, ...more}] = [wordsFor(ctx), form]
+  const [t, {name, fields, values = {}, ...more}] = [translatorFor(ctx), form]
   const place = {
     title: t(`desk.${name}.title`),
     above: matterCrumbs(matter, t),

@@ -15,7 +15,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {concernFields} from '../concern/concern.form.ts'
 import {below, showMatterForm} from '../desk/matter-form.ts'
@@ -77,7 +77,7 @@ const files: FieldDefinition = {
 
 async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const provinceId = await ownProvince(ctx, deps)
-  const [t, choices] = [wordsFor(ctx), choicesOf(await listsOn(deps.db, deps.clock.today()))]
+  const [t, choices] = [translatorFor(ctx), choicesOf(await listsOn(deps.db, deps.clock.today()))]
   const asked = formState.values ?? queryOf(ctx)
   const mobile = typeof asked.mobile === 'string' && idPattern.test(asked.mobile) ? asked.mobile : ''
   const mobileChannel = choices.channel.find((name) => name.includes('เคลื่อนที่')) ?? choices.channel[0]
@@ -127,7 +127,7 @@ async function sendAlike(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
+  const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
   const fields = matterFields(choicesOf(await listsOn(deps.db, deps.clock.today()), matter), t)
   const {version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
   const values = {

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
-import {type Ctx, doorsOf, wordsFor} from '#web'
+import {type Ctx, doorsOf, translatorFor} from '#web'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {entryPath} from './entry.ts'
@@ -30,6 +30,6 @@ export async function showReceipt(ctx: Ctx, deps: Deps, matter: MatterTable, cod
     code,
     follow: await followAt(ctx, deps),
   }
-  const note = {text: wordsFor(ctx)(code ? 'desk.receipt.once' : 'desk.receipt.again'), href: null}
+  const note = {text: translatorFor(ctx)(code ? 'desk.receipt.once' : 'desk.receipt.again'), href: null}
   await showDocument(ctx, deps, 'damrongtham/entry/receipt', page, [note])
 }

@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
-import {type Ctx, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {isOpen} from '../matter/matter.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {correctVisit, recordVisit} from './visit.actions.ts'
@@ -36,13 +36,13 @@ async function visitOf(ctx: Ctx, deps: Deps, matterId: string) {
   const all = await visitsOf(deps.db, matterId)
   const visit = all.find(({id}) => id === ctx.params.visit)
   if (!visit) throw notFound()
-  return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(deps, visitSubject, visit.id, wordsFor(ctx))}
+  return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(deps, visitSubject, visit.id, translatorFor(ctx))}
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const matter = await openMatter(ctx, deps, 'keep')
   const there = ctx.params.visit === undefined ? null : await visitOf(ctx, deps, matter.id)
   if (!there && !isOpen(matter) && formState.values === null) throw conflict('siteVisit.problem.ended')
-  const reader = {today: deps.clock.today(), name: ctx.state.caller.actor.name, t: wordsFor(ctx)}
+  const reader = {today: deps.clock.today(), name: ctx.state.caller.actor.name, t: translatorFor(ctx)}
   show(ctx, deps, 'damrongtham/field/form', visitForm(matter, there, formState, reader), formState.status)
 }

@@ -63,8 +63,8 @@ async function takeFromDocket(tx: Tx, deps: Deps, docketId: string, ties: Handov
     first ??= matter
   }
   if (!first || isWithheld) return
-  const words = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
-  await addNote(tx, deps, first, {kind: 'note', words})
+  const text = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
+  await addNote(tx, deps, first, {kind: 'note', words: text})
   const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: deps.keys}
   for await (const file of uploadsFrom({db: tx.db, keys: deps.keys}, part.files)) await attachAll(tx, [file], owner)
 }

@@ -84,12 +84,12 @@ async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
     title: row.title,
     what: row.what,
     whenWhere: placeOf(row) || null,
-    added: written.flatMap(({kind, words}) => (kind === 'added' ? words : [])),
+    added: written.flatMap(({kind, words: text}) => (kind === 'added' ? text : [])),
     noted: written
       .filter(({kind}) => kind !== 'added')
-      .map(({kind, onDay, words}) => {
+      .map(({kind, onDay, words: text}) => {
         const values = {kind: thai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
-        return `${thai('handover.noted', values)}\n${words}`
+        return `${thai('handover.noted', values)}\n${text}`
       })
       .concat((await visitsOf(db, row.id)).map(visitInWords), await gatheredIn(db, row.id)),
     identity: identity && {...identity, nationalId: null},
@@ -105,9 +105,9 @@ async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
 async function gatheredIn(db: Reader, id: string): Promise<string[]> {
   const said: string[] = []
   for (const link of await linksOf(db, id))
-    for (const {kind, onDay, words} of (await entriesOf(db, [link.id])).reverse())
+    for (const {kind, onDay, words: text} of (await entriesOf(db, [link.id])).reverse())
       if (['progress', 'answer', 'not-ours'].includes(kind))
-        said.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${words}`)
+        said.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${text}`)
   const dispute = await disputeOf(db, id)
   const sheet = (['firmName', 'goods', 'damage', 'wish', 'evidence'] as const).flatMap((name) =>
     dispute?.[name] ? `${thai(`consumer.field.${name}`)}: ${dispute[name]}` : [],

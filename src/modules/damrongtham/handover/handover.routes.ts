@@ -3,7 +3,16 @@ import {notFound} from '#lib'
 import {categories, desks} from '#modules/integrity'
 import {showDocument} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, type FieldDefinition, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  type FieldDefinition,
+  type FormState,
+  formPage,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {barsOf} from '../concern/concern.store.ts'
 import {matterCrumbs, matterNumber, matterPath, matterSubject, stateBadge} from '../matter/matter.ts'
@@ -27,7 +36,7 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
+  const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
   const fields: FieldDefinition[] = [
     {name: 'against', kind: 'textarea', label: 'handover.against', help: 'handover.againstHelp', max: 1000, rows: 2},
     {
@@ -57,7 +66,7 @@ async function known({state: {caller}, params}: Ctx, {db}: Deps) {
 
 /** In place of the matter's page. @returns false unless it was handed over */
 export async function showHandedOver(ctx: Ctx, deps: Deps): Promise<boolean> {
-  const [matter, t] = [await known(ctx, deps), wordsFor(ctx)]
+  const [matter, t] = [await known(ctx, deps), translatorFor(ctx)]
   if (!matter) return false
   const {id, receivedOn, toldOn} = matter
   const [number, state] = [matterNumber(matter), 'handed-over' as const]

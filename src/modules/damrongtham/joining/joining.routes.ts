@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, type FieldDefinition, type FormState, formRoute, type Routes, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formRoute, type Routes, translatorFor} from '#web'
 import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {similarTo} from '../list/alike.ts'
 import {briefly} from '../list/list.page.ts'
@@ -30,7 +30,7 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
 
 /** Offers the same person's matters and similar ones; those that are both are ticked. */
 async function showJoining(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx), deps, ctx.state]
+  const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx), deps, ctx.state]
   const his =
     matter.petitionerKind === 'secret'
       ? []

@@ -13,7 +13,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {matterPath} from '../matter/matter.ts'
@@ -42,12 +42,12 @@ async function linkFor(ctx: Ctx, deps: Deps, name: ActName): Promise<LinkTable> 
 }
 
 async function fieldsOf({db, clock}: Deps, name: ActName, link: LinkTable, onPaper: boolean) {
-  const {by, words} = acts[name]
+  const {by, words: text} = acts[name]
   const fields: FieldDefinition[] = []
   if (name === 'receipt') fields.push({name: 'onDay', kind: 'date', label: 'link.field.receivedOn'})
   else if (onPaper) fields.push({name: 'onDay', kind: 'date', label: 'link.form.paperOn'})
-  if (words) {
-    const optional = words === 'optional'
+  if (text) {
+    const optional = text === 'optional'
     fields.push({name: 'words', kind: 'textarea', label: `link.act.${name}.words`, max: mostEntered, optional})
   }
   if (name === 'not-ours') {
@@ -55,14 +55,14 @@ async function fieldsOf({db, clock}: Deps, name: ActName, link: LinkTable, onPap
     fields.push(...bodyFields(others, 'link.act.not-ours').map((field) => ({...field, optional: true})))
   }
   if (name === 'more') fields.push({name: 'dueOn', kind: 'date', label: 'link.field.dueOn'})
-  if (by === 'answer' && (words || onPaper))
+  if (by === 'answer' && (text || onPaper))
     fields.push({name: 'files', kind: 'file', label: 'link.form.files', multiple: true, optional: true})
   return fields
 }
 
 async function showForm(ctx: Ctx, deps: Deps, name: ActName, formState: FormState): Promise<void> {
   const link = await linkFor(ctx, deps, name)
-  const [t, today, back] = [wordsFor(ctx), deps.clock.today(), linkPath(link.id)]
+  const [t, today, back] = [translatorFor(ctx), deps.clock.today(), linkPath(link.id)]
   if (formState.values === null && !acts[name].when(link, await originOf(deps.db, link)))
     return done(ctx, back, {key: 'link.problem.notNow'})
   const onPaper = isOnPaper(ctx.state.caller.ability, acts[name], link)

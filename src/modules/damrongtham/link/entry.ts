@@ -60,10 +60,15 @@ export const entryInput = z.object({
 })
 export type Entered = z.output<typeof entryInput>
 
-export function entryProblems(name: ActName, link: LinkTable, {onDay, dueOn, words}: Entered, today: Day): Problem[] {
+export function entryProblems(
+  name: ActName,
+  link: LinkTable,
+  {onDay, dueOn, words: text}: Entered,
+  today: Day,
+): Problem[] {
   const earliest = link.receivedOn ?? link.sentOn ?? today
   const found: [string, boolean, string, Day?][] = [
-    ['words', acts[name].words === 'required' && words === null, 'form.required'],
+    ['words', acts[name].words === 'required' && text === null, 'form.required'],
     ['onDay', onDay !== null && onDay > today, 'link.problem.notYet'],
     ['onDay', onDay !== null && onDay < earliest, 'link.problem.tooEarly', earliest],
     ['dueOn', dueOn !== null && dueOn <= today, 'link.problem.passed'],

@@ -10,7 +10,7 @@ import {linkSubject} from './link.ts'
 export async function hideInLinks(tx: Tx, matterId: string, hide: (text: string) => string): Promise<void> {
   for (const link of await linksOf(tx.db, matterId)) {
     const text = {title: hide(link.title).slice(0, 240), what: hide(link.what), spot: link.spot && hide(link.spot)}
-    const touched = (await entriesOf(tx.db, [link.id])).filter(({words}) => words !== null && hide(words) !== words)
+    const touched = (await entriesOf(tx.db, [link.id])).filter(({words: text}) => text !== null && hide(text) !== text)
     for (const entry of touched) await entries.update(tx, entry, {words: hide(entry.words ?? '')})
     if (touched.length === 0 && !differs(link, text)) continue
     if (differs(link, text)) await stopDispatches(tx.db, link.id)

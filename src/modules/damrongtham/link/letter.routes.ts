@@ -12,7 +12,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {placeOf} from '../matter/matter.page.ts'
@@ -20,7 +20,7 @@ import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {correctLetter, examine, passOn, proposeLetter} from './letter.actions.ts'
-import {agenciesOf, bodyFields, type Letter, letterInput, mostWords, soFars} from './letter.ts'
+import {agenciesOf, bodyFields, type Letter, letterInput, maxTextLength, soFars} from './letter.ts'
 import {entriesOf, linksOf, originOf} from './link.store.ts'
 import {isDraft, isSendable, linkPath, linkSubject, mayBeNamed, newLinkPath} from './link.ts'
 import {linkCrumbs, openLink, versionOf} from './opened.ts'
@@ -58,7 +58,7 @@ async function first(ctx: Ctx, deps: Deps): Promise<Occasion> {
     name: 'new',
     origin,
     isPossible: isSendable(origin),
-    above: matterCrumbs(origin, wordsFor(ctx)),
+    above: matterCrumbs(origin, translatorFor(ctx)),
     back: matterPath(origin.id),
     values: last ? textOf(last) : {title: origin.title, what: origin.what, spot: placeOf(origin), soFar: 'not-yet'},
     write: (tx, letter) => proposeLetter(tx, deps, origin.id, letter),
@@ -75,7 +75,7 @@ async function ofLink(ctx: Ctx, deps: Deps) {
   return {
     link,
     origin: await originOf(deps.db, link),
-    above: linkCrumbs(link, wordsFor(ctx)),
+    above: linkCrumbs(link, translatorFor(ctx)),
     back: linkPath(link.id),
   }
 }
@@ -109,7 +109,7 @@ async function onward(ctx: Ctx, deps: Deps): Promise<Occasion> {
 async function showForm(ctx: Ctx, deps: Deps, occasion: Occasion, formState: FormState): Promise<void> {
   const {name, origin, link, above, back, values} = occasion
   if (!occasion.isPossible && formState.values === null) return done(ctx, back, {key: 'link.problem.notNow'})
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const informant = !mayBeNamed(origin) ? 'never' : origin.mayShare === 1 ? 'agreed' : 'blank'
   const isHead = can(ctx.state.caller.ability, 'settle', linkSubject, {unitId: origin.unitId, hidden: 0})
   const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition>) => ({
@@ -124,7 +124,7 @@ async function showForm(ctx: Ctx, deps: Deps, occasion: Occasion, formState: For
     field('asked', 'checkbox', {help: 'link.form.askedHelp'}),
     field('title', 'text', {max: 240}),
     field('spot', 'text', {max: 500, optional: true}),
-    field('what', 'textarea', {help: 'link.form.whatHelp', max: mostWords, rows: 8}),
+    field('what', 'textarea', {help: 'link.form.whatHelp', max: maxTextLength, rows: 8}),
     ...(formState.values
       ? [field('namesake', 'checkbox', {label: 'link.form.namesake', help: 'link.form.namesakeHelp'})]
       : []),

@@ -9,7 +9,7 @@ import type {FieldDefinition} from '#web'
 import {choice, flag, optionalText, requiredText} from '#web/fields'
 
 export const soFars = ['not-yet', 'told', 'advised'] as const
-export const mostWords = 20_000
+export const maxTextLength = 20_000
 
 export const bodyInput = {agencyId: optionalText(26), outside: optionalText(200)}
 
@@ -18,7 +18,7 @@ export const letterInput = z.object({
   addressee: optionalText(240),
   asked: flag(),
   title: requiredText(240),
-  what: requiredText(mostWords),
+  what: requiredText(maxTextLength),
   spot: optionalText(500),
   /** A part of a petitioner's name in the text means somebody else, or is an everyday word. */
   namesake: flag().optional(),
@@ -45,11 +45,11 @@ export async function headOf(deps: Deps, db: Reader, agencyId: string): Promise<
   return district ? `นาย${district}` : postOf('unit-head', names)
 }
 
-export const bodyFields = (agencies: readonly Agency[], words: string): FieldDefinition[] => [
+export const bodyFields = (agencies: readonly Agency[], keyPrefix: string): FieldDefinition[] => [
   {
     name: 'agencyId',
     kind: 'select',
-    label: `${words}.agencyId`,
+    label: `${keyPrefix}.agencyId`,
     options: agencies.map(({id, name}) => ({value: id, label: name})),
   },
   {name: 'outside', kind: 'text', label: 'link.form.outside', help: 'link.form.outsideHelp', max: 200, optional: true},

@@ -5,7 +5,7 @@ import {showIssued} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {linePath} from '#services/notifications'
-import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {identityOf} from '../matter/petitioner.ts'
@@ -43,7 +43,7 @@ async function tellsAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: Matter
 
 async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const link = await openLink(ctx, deps)
-  const [{caller, lang}, t, {db}, {id}] = [ctx.state, wordsFor(ctx), deps, link]
+  const [{caller, lang}, t, {db}, {id}] = [ctx.state, translatorFor(ctx), deps, link]
   const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: deps.clock.today(), lang, t}
   const isInside = can(caller.ability, 'read', linkSubject, link)
   const [origin, matter, all, [paper], clock, panels, history] = await Promise.all([
@@ -104,7 +104,7 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
     namesInformant(link, origin) &&
     entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === deps.clock.today())
   const may = isRevealed || (await tellsAgency(ctx, deps, link, origin))
-  const since = link.state === 'ended' ? [{text: wordsFor(ctx)('link.notice.ended'), href: null}] : []
+  const since = link.state === 'ended' ? [{text: translatorFor(ctx)('link.notice.ended'), href: null}] : []
   const identity = may ? identityOf(deps.keys, await petitionerOf(deps.db, origin.id)) : null
   const informant = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
   const fill = {...informant, title: link.title, what: link.what, spot: link.spot ?? ''}
@@ -116,6 +116,6 @@ async function showReminder(ctx: Ctx, deps: Deps): Promise<void> {
   const entries = await entriesOf(deps.db, [link.id])
   const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
   if (!reminder) throw notFound()
-  const since = reminder.letter === null ? [{text: wordsFor(ctx)('link.unnumbered'), href: null}] : []
+  const since = reminder.letter === null ? [{text: translatorFor(ctx)('link.unnumbered'), href: null}] : []
   await showIssued(ctx, deps, reminderForm, reminder.id, {fill: {title: link.title}, since})
 }

@@ -37,7 +37,7 @@ export const links = entity('link', {
   say: {exempt: yes, asked: yes, past: yes, hidden: yes},
   page: {
     label: 'link.one',
-    words: 'link',
+    messages: 'link',
     table: 'link',
     href: linkPath,
     routine: [`${told.event}.viewed`],

@@ -3,7 +3,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, formModel, queryOf, show, wordsFor} from '#web'
+import {type Ctx, formModel, queryOf, show, translatorFor} from '#web'
 import {agencyKinds} from './letter.ts'
 import {linksOn, type Shelf, shelves} from './link.store.ts'
 import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
@@ -12,7 +12,7 @@ const perPage = 50
 const forAgencies: readonly Shelf[] = ['sent', 'overdue', 'all']
 
 export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t, today, query] = [ctx.state.caller, wordsFor(ctx), deps.clock.today(), queryOf(ctx)]
+  const [{ability}, t, today, query] = [ctx.state.caller, translatorFor(ctx), deps.clock.today(), queryOf(ctx)]
   if (!canSome(ability, 'open', linkSubject)) throw notFound()
   const isInside = canSome(ability, 'read', linkSubject)
   const offered = isInside ? shelves : forAgencies

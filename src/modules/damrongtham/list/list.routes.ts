@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {cleanText, fiscalYearOf} from '#thai'
-import {type Ctx, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
 import {entryPath} from '../entry/entry.ts'
 import {listsOn} from '../lists.ts'
@@ -22,7 +22,7 @@ export function listRoutes(router: Routes, deps: Deps): void {
 const mostOfPerson = 200
 
 async function showList(ctx: Ctx, deps: Deps, person: string | null): Promise<void> {
-  const [{caller}, t, today] = [ctx.state, wordsFor(ctx), deps.clock.today()]
+  const [{caller}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
   const keeps = canSome(caller.ability, 'keep', matterSubject)
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : keeps)) throw notFound()
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')

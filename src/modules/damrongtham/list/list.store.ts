@@ -35,12 +35,12 @@ export const mattersFor = (db: Reader, ability: Ability, action: Action<'Matter'
 
 type Values = Record<string, string | number | undefined>
 
-const mostWords = 5
+const maxTextLength = 5
 
 /** All that varies between two lists of one shape. */
 export function valuesOf({q = '', year, state, district, ...same}: Asked): Values {
   const number = readNumber(q)
-  const words = number ? [] : q.split(' ').filter(Boolean).slice(0, mostWords)
+  const words = number ? [] : q.split(' ').filter(Boolean).slice(0, maxTextLength)
   return {
     ...same,
     ...(year && {year: Number(year)}),

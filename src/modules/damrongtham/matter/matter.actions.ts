@@ -75,9 +75,9 @@ export async function addNote(
   {id, unitId}: MatterTable,
   note: Note,
 ): Promise<string> {
-  const {kind, words, onDay = tx.today, uploads = []} = note
-  const subjectId = await notes.add(tx, {matterId: id, kind, onDay, words}, 'noted', {unitId})
-  if (kind === 'added') await barMentioned(tx, {id, unitId}, words)
+  const {kind, words: text, onDay = tx.today, uploads = []} = note
+  const subjectId = await notes.add(tx, {matterId: id, kind, onDay, words: text}, 'noted', {unitId})
+  if (kind === 'added') await barMentioned(tx, {id, unitId}, text)
   await attachAll(tx, uploads, {subject: noteSubject, subjectId, unitId, sealWith: keys})
   return subjectId
 }

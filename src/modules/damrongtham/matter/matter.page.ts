@@ -46,11 +46,11 @@ export function matterPage({matter, lang, t}: Reading, {added, notes, files, not
     sections: {top: panels('top'), main: panels('main'), aside: panels('aside')},
     notes: notes
       .toSorted((one, other) => (one.id < other.id ? 1 : -1))
-      .map(({id, kind, onDay, words, recordedByName, from}) => ({
+      .map(({id, kind, onDay, words: text, recordedByName, from}) => ({
         kind,
         what: from ? t('matter.addedIn', {number: from}) : t(`matter.kind.${kind}`),
         onDay,
-        words,
+        words: text,
         by: recordedByName,
         files: noteFiles.get(id) ?? [],
       })),

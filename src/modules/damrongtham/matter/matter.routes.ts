@@ -2,7 +2,7 @@ import {type Action, can, type Deps} from '#core'
 import {showDestroyed} from '#services/disposal'
 import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {showHandedOver} from '../handover/handover.routes.ts'
 import {additionsOfJoined} from '../joining/joining.store.ts'
 import {sections} from '../sections.ts'
@@ -17,7 +17,7 @@ export function matterRoutes(router: Routes, deps: Deps): void {
 
 async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
   const matter = await openMatter(ctx, deps)
-  const [{caller, lang}, t, {id}] = [ctx.state, wordsFor(ctx), matter]
+  const [{caller, lang}, t, {id}] = [ctx.state, translatorFor(ctx), matter]
   if (matter.destroyedOn) {
     const [title, above] = [
       t('matter.title', {number: matterNumber(matter)}),

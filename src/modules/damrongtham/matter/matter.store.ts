@@ -24,7 +24,7 @@ export const matters = entity('matter', {
   say: {urgent: (is) => is === 1, mayShare: (is) => is === 1, centreOnly: (is) => is === 1},
   page: {
     label: 'matter.one',
-    words: 'matter',
+    messages: 'matter',
     table: 'matter',
     href: matterPath,
     routine: ['damrongtham.matter.found-by-person'],

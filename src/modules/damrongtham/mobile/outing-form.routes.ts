@@ -14,7 +14,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {pictureFields} from '../field/pictures.ts'
 import {listsOn} from '../lists.ts'
@@ -79,7 +79,7 @@ async function reportShown(outing: OutingTable, ctx: Ctx, deps: Deps): Promise<S
       {name: 'people', kind: 'number', label: 'outing.field.people', help: 'outing.help.people'},
       ...services.map((service) => ({...count, name: serviceField(service), values: {service}})),
       {...worded('remarks'), kind: 'textarea', help: 'outing.help.remarks', optional: true},
-      ...pictureFields(await filesFor(deps, outingSubject, outing.id, wordsFor(ctx))),
+      ...pictureFields(await filesFor(deps, outingSubject, outing.id, translatorFor(ctx))),
     ],
     values: {...Object.fromEntries(counted), people: String(outing.people ?? ''), remarks: outing.remarks ?? ''},
   }
@@ -110,7 +110,7 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${outingPath(':id')}/${name}`,
       async show(ctx, formState) {
-        const [outing, t] = [await openOuting(ctx, deps), wordsFor(ctx)]
+        const [outing, t] = [await openOuting(ctx, deps), translatorFor(ctx)]
         const {fields, values} = await form.shown(outing, ctx, deps)
         const [title, back, {version}] = [t(`outing.way.${name}`), outingPath(outing.id), outing]
         const above = [...outingCrumbs(outing, t), {label: outing.villages, href: back}]
@@ -129,7 +129,7 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
 
 async function showPlanning(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   await ownProvince(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const [title, above] = [t('outing.way.new'), [{label: t('outing.many'), href: mobilePath}]]
   const at = {title, above, lead: t('outing.planLead'), verb: title, action: outingPath('new'), back: mobilePath}
   show(ctx, deps, 'form', formPage(at, (await planShown(null, ctx, deps)).fields, formState, t), formState.status)
@@ -138,7 +138,7 @@ async function showPlanning(ctx: Ctx, deps: Deps, formState: FormState): Promise
 const daysAround = 90
 
 async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
+  const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
   const [from, to] = [addDays(receivedOn, -daysAround), addDays(receivedOn, daysAround)]
   const there = await takenAt(deps.db, id)
   const near = await outingsBetween(deps.db, ctx.state.caller.ability, from, to)

@@ -4,7 +4,7 @@ import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf, type Lang} from '#thai'
-import {type Ctx, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
 import {outingPage, yearPage, yearPath} from './outing.page.ts'
 import {mattersTaken, outingsOfYear} from './outing.store.ts'
@@ -39,7 +39,7 @@ async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  const [{caller, lang}, t] = [ctx.state, translatorFor(ctx)]
   const page = await readYear(ctx, deps, lang)
   show(ctx, deps, 'damrongtham/mobile/index', {
     ...page,
@@ -55,7 +55,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {
   const [outing, {ability}] = [await openOuting(ctx, deps, 'read'), ctx.state.caller]
   const taken = await mattersTaken(deps.db, ability, [outing.id])
-  const files = await filesFor(deps, outingSubject, outing.id, wordsFor(ctx))
+  const files = await filesFor(deps, outingSubject, outing.id, translatorFor(ctx))
   const keeps = can(ability, 'keep', outingSubject, outing)
   return outingPage(outing, taken, files, {today: deps.clock.today(), lang, keeps})
 }

@@ -16,7 +16,7 @@ export const outings = entity('outing', {
   say: {served: (served) => servedIn({served}).map((each) => each.join(' '))},
   page: {
     label: 'outing.one',
-    words: 'outing',
+    messages: 'outing',
     href: outingPath,
     abilities({allow, provinces}) {
       const keepers = provinces('centre-head', 'centre-officer')

@@ -17,7 +17,7 @@ import {
   type Routes,
   sendWorkbook,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {flag, readForm} from '#web/fields'
 import {barredAmong} from '../concern/concern.store.ts'
@@ -75,8 +75,8 @@ async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     listWaiting(deps.db, ability, outside, after, pageSize + 1),
     countWaiting(deps.db, ability, outside),
   ])
-  const page = waitingPage({...names, rows, total, after}, formState, wordsFor(ctx))
-  const tabs = centreTabs(ability, outsidePath, wordsFor(ctx))
+  const page = waitingPage({...names, rows, total, after}, formState, translatorFor(ctx))
+  const tabs = centreTabs(ability, outsidePath, translatorFor(ctx))
   show(ctx, deps, 'damrongtham/outside/list', {...page, tabs}, formState.status)
 }
 
@@ -108,7 +108,7 @@ const version = z.coerce.number().int().min(0).catch(0)
 const numberInput = z.object({reference: referenceField, keyed: flag(), seen: version, version})
 
 async function showNumber(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, {system}, t] = [await openMatter(ctx, deps, 'keep'), await asked(ctx, deps), wordsFor(ctx)]
+  const [matter, {system}, t] = [await openMatter(ctx, deps, 'keep'), await asked(ctx, deps), translatorFor(ctx)]
   const there = await numberIn(deps.db, matter.id, system)
   const place = {
     title: t('outside.one', {system}),
@@ -137,7 +137,7 @@ async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showColumns(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{system, outside}, t] = [await asked(ctx, deps), wordsFor(ctx)]
+  const [{system, outside}, t] = [await asked(ctx, deps), translatorFor(ctx)]
   const layout = await layoutOf(deps.db, outside)
   const place = {
     title: t('outside.layout.title'),
@@ -167,7 +167,7 @@ async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{system}, t] = [await asked(ctx, deps), wordsFor(ctx)]
+  const [{system}, t] = [await asked(ctx, deps), translatorFor(ctx)]
   const place = {
     title: t('outside.import.title'),
     above: outsideCrumbs(system, t),

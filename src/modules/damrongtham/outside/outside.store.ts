@@ -25,7 +25,7 @@ export const layouts = entity('outsideLayout', {
   say: {headings: (json) => Object.values(JSON.parse(json)).filter(Boolean).join(', ')},
   page: {
     label: 'outside.layout.one',
-    words: 'outside',
+    messages: 'outside',
     abilities({allow, provinces, actor}) {
       const centre = {unitId: {$in: provinces('centre-head', 'centre-officer')}}
       allow(['read', 'keep'], 'OutsideLayout', centre)

@@ -15,7 +15,7 @@ import {
   listPage,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {publishManual, reviseManual, withdrawManual} from './manual.actions.ts'
 import {feeOf, manualModel, tabsOf, topCrumb} from './permission.page.ts'
@@ -67,14 +67,14 @@ export function manualRoutes(router: Routes, deps: Deps): void {
 /** Behind the centre's door. */
 export function publicManualRoutes(router: Routes, deps: Deps): void {
   router.get(publicManualsPath, async (ctx) => {
-    const t = wordsFor(ctx as Ctx)
+    const t = translatorFor(ctx as Ctx)
     const all = (await currentManuals(deps.db)).sort(byTitle).map((manual) => manualModel(manual, t))
     show(ctx as Ctx, deps, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
   })
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
   if (!canSome(ability, 'read', manualSubject)) throw notFound()
   const rows = await manuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
   const items = rows.sort(byTitle).map((row) => ({
@@ -108,7 +108,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
   if (!canSome(ability, 'keep', manualSubject)) throw notFound()
   const old = ctx.params.id === undefined ? null : await openManual(ctx, deps, 'keep')
   const agencies = [...(await directoryFor(deps.db, ability)).values()].map(({label}) => label)
@@ -140,7 +140,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 }
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
-  const [manual, t] = [await openManual(ctx, deps), wordsFor(ctx)]
+  const [manual, t] = [await openManual(ctx, deps), translatorFor(ctx)]
   const [path, keeps] = [manualPath(manual.id), can(ctx.state.caller.ability, 'keep', manualSubject, manual)]
   const takes = keeps && manual.state === 'current'
   const withdrawal = {action: `${path}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}

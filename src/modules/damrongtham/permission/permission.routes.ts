@@ -16,7 +16,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {named, stepPage, typedDay} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -60,7 +60,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     path: `${one}/:step`,
     async show(ctx, formState) {
       const request = await openRequest(ctx, deps, 'keep')
-      const [name, t, back] = [String(ctx.params.step), wordsFor(ctx), requestPath(request.id)]
+      const [name, t, back] = [String(ctx.params.step), translatorFor(ctx), requestPath(request.id)]
       const above = [topCrumb(t), {label: matterNumber(request), href: back}]
       const place = {words: 'permission', name, above, action: `${back}/${name}`, back, version: request.version}
       const it = await caseOf(deps, deps.db, request)
@@ -76,7 +76,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t, query, today] = [ctx.state, wordsFor(ctx), queryOf(ctx), deps.clock.today()]
+  const [{caller, lang}, t, query, today] = [ctx.state, translatorFor(ctx), queryOf(ctx), deps.clock.today()]
   if (!canSome(caller.ability, 'read', requestSubject)) throw notFound()
   const tab = query.ended === 'yes' ? 'ended' : 'open'
   const before = idPattern.test(query.before ?? '') ? String(query.before) : null
@@ -116,7 +116,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showCounter(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [manual, t] = [await openManual(ctx, deps, 'keep'), wordsFor(ctx)]
+  const [manual, t] = [await openManual(ctx, deps, 'keep'), translatorFor(ctx)]
   if (manual.state !== 'current' && formState.values === null) throw conflict('manual.notCurrent')
   const back = manualPath(manual.id)
   const place = {
@@ -147,7 +147,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
   const [request, {caller, lang}] = [await openRequest(ctx, deps), ctx.state]
   const {id, destroyedOn} = request
   if (destroyedOn) {
-    const [title, above] = [matterNumber(request), [topCrumb(wordsFor(ctx))]]
+    const [title, above] = [matterNumber(request), [topCrumb(translatorFor(ctx))]]
     return showDestroyed(ctx, deps, {subject: requestSubject, id, title, above, destroyedOn})
   }
   const [it, panels, history] = await Promise.all([
@@ -156,7 +156,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
     timelineFor(deps, caller, requestSubject, request.id, lang, 20),
   ])
   const keeps = can(caller.ability, 'keep', requestSubject, request)
-  const page = requestPage(it, {keys: caller.actor.token ? null : deps.keys, keeps, lang, t: wordsFor(ctx)})
+  const page = requestPage(it, {keys: caller.actor.token ? null : deps.keys, keeps, lang, t: translatorFor(ctx)})
   show(ctx, deps, 'damrongtham/permission/show', {...page, panels, history: history.events})
 }
 

@@ -23,7 +23,7 @@ export const manuals = entity('permissionManual', {
   name: 'title',
   lists: ['steps', 'papers'],
   as: {firstId: 'permissionManualId', fee: 'feeAmount'},
-  page: {label: 'manual.one', words: 'manual', href: manualPath, abilities: atTheCentre(manualSubject)},
+  page: {label: 'manual.one', messages: 'manual', href: manualPath, abilities: atTheCentre(manualSubject)},
 })
 
 const told = {subject: requestSubject, event: 'damrongtham.permission'} as const
@@ -34,7 +34,7 @@ export const requests = entity('permissionRequest', {
   lists: ['gaps', 'lacking'],
   as: {manualId: 'permissionManualId'},
   untold: ['contactSealed'],
-  page: {label: 'permission.one', words: 'permission', href: requestPath, abilities: atTheCentre(requestSubject)},
+  page: {label: 'permission.one', messages: 'permission', href: requestPath, abilities: atTheCentre(requestSubject)},
 })
 
 export const delays = withEvents('permissionDelay', {...told, of: 'requestId', own: ['recordedAt', 'recordedByName']})

@@ -31,8 +31,8 @@ export function namingProblems(
       ...mentionsIn(text, petitioners).filter(({isCertain}) => isCertain || !isNamesake),
       ...secret.flatMap(({identity}) => bareFirstNames(text, identity?.name ?? '')),
     ]
-    const words = [...new Set(found.map((mention) => mention.words))].join(', ').slice(0, 200)
-    return found.length > 0 ? [problemAt(field, 'link.problem.named', {words})] : []
+    const wording = [...new Set(found.map((mention) => mention.words))].join(', ').slice(0, 200)
+    return found.length > 0 ? [problemAt(field, 'link.problem.named', {words: wording})] : []
   })
 }
 
@@ -40,9 +40,9 @@ export const withoutUnknown = (text: string, petitioners: readonly Petitioner[])
   withoutMentions(text, mentionsIn(text, petitioners.filter(isUnknown)))
 
 /** Gives words as the petitioner of a matter may read them: without the others who are joined with him. */
-export function wordsForEach(words: string, petitioners: readonly Petitioner[]): (matterId: string) => string {
+export function wordsForEach(text: string, petitioners: readonly Petitioner[]): (matterId: string) => string {
   const readBy = withoutOthers(
-    words,
+    text,
     petitioners.map(({identity}) => identity),
   )
   return (matterId) => readBy(petitioners.find((each) => each.matterId === matterId)?.identity ?? null)

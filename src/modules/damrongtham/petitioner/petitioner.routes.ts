@@ -1,7 +1,7 @@
 import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, filesFor, sendFile} from '#services/files'
-import {type Ctx, callerOf, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {petitionerFields} from '../entry/entry.ts'
 import {showReceipt} from '../entry/receipt.page.ts'
@@ -68,7 +68,7 @@ async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {
 type Revealed = Awaited<ReturnType<typeof revealPetitioner>>
 
 async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity, hasFiles}: Revealed): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const files = hasFiles ? await filesFor(deps, petitionerSubject, matter.id, t) : []
   const title = t('matter.field.petitionerKind')
   show(ctx, deps, 'damrongtham/desk/identity', {
@@ -90,7 +90,7 @@ async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity
 }
 
 async function showContact(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
+  const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
   const {name, phone, address, email, ...rest} = petitionerFields(t)
   const options = identityParts.map((value) => ({value, label: t(`desk.field.${value}`)}))
   const erase = {name: 'erase', kind: 'checkboxes', label: 'desk.field.erase', optional: true, options} as const

@@ -20,7 +20,7 @@ async function separate(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: st
   const {db} = tx
   const petitioners = await petitionersWith(db, deps.keys, lead)
   const notes = new Map(
-    (await notesOfKind(db, [lead.id], ['told'])).map(({id, words}) => [id, wordsForEach(words, petitioners)]),
+    (await notesOfKind(db, [lead.id], ['told'])).map(({id, words: text}) => [id, wordsForEach(text, petitioners)]),
   )
   const tellings = (await tellingsOf(db, [lead.id])).filter(({id}) => id <= lastTellingId)
   const closedAt = lead.state === 'closed' ? await lastEventOf(db, lead.id, ['closed']) : null

@@ -43,7 +43,7 @@ export function reportPaper(kind: PaperName, read: Read, office: string, day: Da
     opening:
       `${isMemo ? centre : province}ขอรายงานผลการดำเนินงาน${isMemo ? '' : `ของ${centre} `}` +
       `ประจำ${periodName(read.period, 'th', t)} ${sent?.reason ? `แทนรายงานฉบับก่อน เนื่องจาก${sent.reason} ` : ''}รายละเอียดตามตารางที่แนบ สรุปได้ดังนี้`,
-    blocks: summaryOf(read).map((words) => text(words)),
+    blocks: summaryOf(read).map((wording) => text(wording)),
     closing: 'จึงเรียนมาเพื่อโปรดทราบ',
   }
   const head = isMemo

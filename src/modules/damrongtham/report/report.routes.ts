@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument, showIssued} from '#services/documents'
 import {readSetting} from '#services/settings'
-import {type Ctx, queryOf, type Routes, sendWorkbook, show, wordsFor} from '#web'
+import {type Ctx, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
 import {listsOn} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -31,7 +31,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
  * before it sends a correction.
  * @throws Refusal not-found
  */
-async function readReport(ctx: Ctx, {db, clock}: Deps, t = wordsFor(ctx)) {
+async function readReport(ctx: Ctx, {db, clock}: Deps, t = translatorFor(ctx)) {
   const [{ability}, today] = [ctx.state.caller, clock.today()]
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
   const period = periodOf(queryOf(ctx), today)
@@ -49,7 +49,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readReport(ctx, deps)
   const least = await readSetting(deps.db, 'centre.smallestShown', read.today)
   const origins = originsOf(await countPlaces(deps.db, ctx.state.caller.ability, read.period), read.lists.places, least)
-  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  const [{caller, lang}, t] = [ctx.state, translatorFor(ctx)]
   const tabs = centreTabs(caller.ability, reportsPath, t)
   show(ctx, deps, 'damrongtham/report/show', {
     ...reportPage({...read, origins, least}, lang, t),
@@ -62,7 +62,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showPaper(ctx: Ctx, deps: Deps, kind: PaperName): Promise<void> {
   const read = await readReport(ctx, deps, translator('th'))
-  const since = sendingLines({...read, isToday: false}, wordsFor(ctx)).map((text) => ({text, href: null}))
+  const since = sendingLines({...read, isToday: false}, translatorFor(ctx)).map((text) => ({text, href: null}))
   // the lines are about the latest edition
   if (read.report) return showIssued(ctx, deps, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
   const office = await readSetting(deps.db, 'office.name', read.today)
@@ -70,13 +70,13 @@ async function showPaper(ctx: Ctx, deps: Deps, kind: PaperName): Promise<void> {
 }
 
 async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {
-  const [read, t, {lang}] = [await readReport(ctx, deps), wordsFor(ctx), ctx.state]
+  const [read, t, {lang}] = [await readReport(ctx, deps), translatorFor(ctx), ctx.state]
   const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...sheetOf(read, sendingLines(read, t), lang, t)})
   sendWorkbook(ctx, titleOf(read.period, lang, t), bytes)
 }
 
 async function showAgencies(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, today, t] = [ctx.state.caller, deps.clock.today(), wordsFor(ctx)]
+  const [{ability}, today, t] = [ctx.state.caller, deps.clock.today(), translatorFor(ctx)]
   if (!canSome(ability, 'count', matterSubject)) throw notFound()
   const {year} = periodOf(queryOf(ctx), today)
   const agencies = await readAgencies(deps.db, ability, yearPeriod(year, today), t)

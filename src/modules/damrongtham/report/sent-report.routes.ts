@@ -11,7 +11,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {optionalText, readForm} from '#web/fields'
 import {periodName} from './report.page.ts'
@@ -62,7 +62,7 @@ export function sendingRoutes(router: Routes, deps: Deps): void {
 
 async function showForm(ctx: Ctx, deps: Deps, form: FormState): Promise<void> {
   const {unitId, period} = sendingOf(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const today = deps.clock.today()
   const earlier = await sentReportOf(deps.db, ctx.state.caller.ability, period)
   const counts = await countProvince(deps.db, unitId, period, today)

@@ -16,7 +16,7 @@ export const sentReports = entity('centreReport', {
   untold: ['counts'],
   page: {
     label: 'centreReport.one',
-    words: 'centreReport',
+    messages: 'centreReport',
     href: () => reportsPath,
     abilities({allow, provinces}) {
       allow(['read', 'keep'], sentReportSubject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})

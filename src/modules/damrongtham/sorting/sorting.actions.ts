@@ -14,24 +14,24 @@ const unanswered: Concern = {bars: null, problems: []}
 
 /** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
 export async function sortMatter(tx: Tx, deps: Deps, id: string, input: Sorting, concern = unanswered) {
-  const {end, nature, topic, importance, urgent, words, elsewhere, version} = input
+  const {end, nature, topic, importance, urgent, words: text, elsewhere, version} = input
   const matter = await matters.held(tx, id, 'keep', version)
-  const ending = end === 'advised' || end === 'referred' ? {outcome: end, words, elsewhere} : null
+  const ending = end === 'advised' || end === 'referred' ? {outcome: end, words: text, elsewhere} : null
   if (!maySort(matter) || (ending && matter.state !== 'new')) throw conflict('sorting.problem.sorted')
   const way = input.way === 'later' ? null : input.way
   const isForHr = (await readSetting(tx.db, 'centre.hrTopics', tx.today)).includes(topic ?? '')
   const problems = [
     ...concern.problems,
     ...problemIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
-    ...problemIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && words === null),
+    ...problemIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && text === null),
     ...(ending ? endingProblems(ending, false) : []),
     ...problemIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
   ]
   if (ending && way && !(await waysTo(deps, tx.db, matter)).includes(way))
     problems.push({field: 'way', message: {key: 'telling.problem.way'}})
   if (problems.length > 0) throw invalid(problems)
-  if (end === 'ours') await addNote(tx, deps, matter, {kind: 'sorted', words: words ?? thai('sorting.end.ours')})
-  if (end === 'hr' && words !== null) await addNote(tx, deps, matter, {kind: 'note', words})
+  if (end === 'ours') await addNote(tx, deps, matter, {kind: 'sorted', words: text ?? thai('sorting.end.ours')})
+  if (end === 'hr' && text !== null) await addNote(tx, deps, matter, {kind: 'note', words: text})
   const kind = {nature, topic, importance, urgent: Number(urgent)}
   if (concern.bars) await answerConcern(tx, matter, concern.bars)
   // one for the HR group waits for its hand-over out of sight

@@ -9,7 +9,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {problemAt, readForm} from '#web/fields'
 import {isSettled} from '../concern/concern.actions.ts'
@@ -23,7 +23,7 @@ import {matterPath, natures} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {waysTo} from '../telling/telling.actions.ts'
-import {elsewhereField, placeAt, wayOptions, worded, wordsField} from '../telling/telling.form.ts'
+import {elsewhereField, placeAt, textField, wayOptions, worded} from '../telling/telling.form.ts'
 import {sortMatter} from './sorting.actions.ts'
 import {endsFor, maySort, sortingInput, sortingPath, withOwn} from './sorting.ts'
 
@@ -63,7 +63,7 @@ async function concernIn({state: {body}}: Ctx, {db, clock}: Deps, matter: Matter
 const asTheyAre = (values: string[]) => values.map((value) => ({value, label: value}))
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t, {db}, today] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx), deps, deps.clock.today()]
+  const [matter, t, {db}, today] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx), deps, deps.clock.today()]
   if (!maySort(matter) && !formState.values) return ctx.redirect(matterPath(matter.id))
   const [lists, forHr, ways] = await Promise.all([
     listsOn(db, today),
@@ -97,7 +97,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     select('nature', worded('matter.nature', natures, t)),
     select('importance', asTheyAre(withOwn(lists.importances, importance)), true),
     {name: 'urgent', kind: 'checkbox', label: 'matter.field.urgent', optional: true},
-    wordsField('sorting', {optional: true}),
+    textField('sorting', {optional: true}),
     ...(state === 'ours' && !formState.values?.elsewhere ? [] : atOnce),
   ]
   const way = ways.find((each) => each === matter.replyWay) ?? 'later'

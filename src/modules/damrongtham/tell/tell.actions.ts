@@ -52,11 +52,11 @@ export async function mattersOnWay(db: Reader, own: MatterTable): Promise<Matter
 }
 
 /** It is stored with his own matter, also while that is joined. @throws Refusal conflict: it has ended, or is HR's */
-export async function addToMatter(tx: Tx, deps: Deps, id: string, words: string, files: readonly CleanedUpload[] = []) {
+export async function addToMatter(tx: Tx, deps: Deps, id: string, text: string, files: readonly CleanedUpload[] = []) {
   const matter = await matters.locked(tx, id, null)
   if (!isOpen((await mattersOnWay(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
   const uploads = isUnknown(matter) ? await sealUnclean(tx, deps.keys, id, files) : files
-  await addNote(tx, deps, matter, {kind: 'added', words, uploads, onDay: await receivedNow(tx.db, deps.clock)})
+  await addNote(tx, deps, matter, {kind: 'added', words: text, uploads, onDay: await receivedNow(tx.db, deps.clock)})
 }
 
 /** Unless all is well, his answer waits for the centre as anything else that he adds. @throws Refusal conflict */
@@ -64,6 +64,6 @@ export async function answer(tx: Tx, deps: Deps, id: string, {helped, comment}: 
   const matter = await matters.locked(tx, id, null)
   await writeHelped(tx, matter, helped)
   if (helped === 'yes' && comment === null) return
-  const words = [thai(`matter.helped.${helped}`), comment].filter(Boolean).join('\n')
-  await addNote(tx, deps, matter, {kind: 'added', words})
+  const text = [thai(`matter.helped.${helped}`), comment].filter(Boolean).join('\n')
+  await addNote(tx, deps, matter, {kind: 'added', words: text})
 }

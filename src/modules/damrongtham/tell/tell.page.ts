@@ -23,7 +23,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {wordsForEach} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {worded} from '../telling/telling.form.ts'
-import {closingWords} from '../telling/telling.page.ts'
+import {closingText} from '../telling/telling.page.ts'
 import {notesOfKind, resultOf} from '../telling/telling.store.ts'
 import {helpedAnswers, longest, tellingRule} from '../telling/telling.ts'
 import {mattersOnWay} from './tell.actions.ts'
@@ -50,7 +50,7 @@ async function standing(deps: Deps, own: MatterTable, now: MatterTable) {
   const isUntold = isOpen(now) && answerClock(own).toldOn === null && own.replyWay !== 'none'
   const [told, closedWith, result, days, names] = await Promise.all([
     notesOfKind(db, [own.id], ['told']),
-    closingWords(deps, now),
+    closingText(deps, now),
     resultOf(db, own.id),
     isUntold ? numberInForce(deps, db, tellingRule, answerClock(own).from) : null,
     now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(deps, db, now.agencyId) : null,
@@ -60,8 +60,8 @@ async function standing(deps: Deps, own: MatterTable, now: MatterTable) {
     agency: names?.unit ?? null,
     dueOn: days === null ? null : addDays(answerClock(own).from, days),
     closedOn: now.closedOn,
-    told: told.map(({onDay, words}) => ({onDay, words})),
-    closing: told.some(({words}) => words === closing) ? null : closing,
+    told: told.map(({onDay, words: text}) => ({onDay, words: text})),
+    closing: told.some(({words: text}) => text === closing) ? null : closing,
     isAsked: result !== undefined && (result.helped === null || result.helped === 'unreached'),
   }
 }

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {doorRoutes, secretFiles} from '#services/portal'
-import {type Routes, show, wordsFor} from '#web'
+import {type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {listsOn} from '../lists.ts'
 import {isUnknown} from '../matter/petitioner.ts'
@@ -10,7 +10,7 @@ import {addToMatter, answer, sendMatter} from './tell.actions.ts'
 import {tellDoor} from './tell.door.ts'
 import {progressPage, tellPage} from './tell.page.ts'
 import {matterByReceipt} from './tell.store.ts'
-import {answerInput, petitionerProblems, tellInput, wordsInput} from './tell.ts'
+import {answerInput, petitionerProblems, tellInput, textInput} from './tell.ts'
 
 export function tellRoutes(router: Routes, deps: Deps): void {
   // these are read also while the door is closed
@@ -19,7 +19,13 @@ export function tellRoutes(router: Routes, deps: Deps): void {
     door: tellDoor,
     area: 'tell',
     async showForm(ctx, formState, ticket) {
-      show(ctx, deps, 'damrongtham/tell/form', await tellPage(deps, ticket, formState, wordsFor(ctx)), formState.status)
+      show(
+        ctx,
+        deps,
+        'damrongtham/tell/form',
+        await tellPage(deps, ticket, formState, translatorFor(ctx)),
+        formState.status,
+      )
     },
     async readLetter({state: {body}}) {
       const told = readForm(tellInput(await listsOn(deps.db, deps.clock.today())), body, petitionerProblems(body))
@@ -27,13 +33,13 @@ export function tellRoutes(router: Routes, deps: Deps): void {
     },
     senderOf: matterByReceipt,
     async showProgress(ctx, following, sent) {
-      const page = await progressPage(deps, following, sent, wordsFor(ctx))
+      const page = await progressPage(deps, following, sent, translatorFor(ctx))
       show(ctx, deps, 'damrongtham/tell/progress', page, sent.formState.status)
     },
     forms: {
       words({state}, {id}) {
-        const {words} = readForm(wordsInput, state.body)
-        return {keep: (tx) => addToMatter(tx, deps, id, words), said: {key: 'door.said.words'}}
+        const {words: text} = readForm(textInput, state.body)
+        return {keep: (tx) => addToMatter(tx, deps, id, text), said: {key: 'door.said.words'}}
       },
       helped({state}, {id}) {
         const input = readForm(answerInput, state.body)

@@ -43,7 +43,7 @@ export const tellInput = (lists: Lists) =>
 
 export type Told = z.output<ReturnType<typeof tellInput>>
 
-export const wordsInput = z.object({words: requiredText(longest)})
+export const textInput = z.object({words: requiredText(longest)})
 export const answerInput = z.object({helped: choice(helpedAnswers), comment: optionalText(longest)})
 
 /** What was typed is never dropped or kept against what was chosen. */

@@ -20,8 +20,8 @@ export type Ending = {outcome: Outcome; words: string | null; elsewhere: string 
 const needsNoWords = (outcome: Outcome, hasResult: boolean) =>
   outcome === 'withdrawn' || (hasResult && (outcome === 'solved' || outcome === 'advised'))
 
-export const endingProblems = ({outcome, words, elsewhere}: Ending, hasResult: boolean): Problem[] => [
-  ...problemIf('words', 'closing.problem.why', words === null && !needsNoWords(outcome, hasResult)),
+export const endingProblems = ({outcome, words: text, elsewhere}: Ending, hasResult: boolean): Problem[] => [
+  ...problemIf('words', 'closing.problem.why', text === null && !needsNoWords(outcome, hasResult)),
   ...problemIf(
     'elsewhere',
     'closing.problem.where',
@@ -52,19 +52,19 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: z.outpu
 /** Closes a locked matter. `way`: he is told now. */
 export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Ending, way: Way | null) {
   const {outcome, elsewhere} = ending
-  const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
-  const own = await wordsTo(tx, deps, matter, words)
+  const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
+  const own = await wordsTo(tx, deps, matter, text)
   // it leaves its group, but is still about the same people
   if (matter.state === 'joined') await addBars(tx, matter, await barsOf(tx.db, matter.id))
   if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(tx, deps.keys, matter)
   await matters.change(tx, matter, {state: 'closed', outcome, closedOn: tx.today, joinedToId: null}, 'closed')
   if (drops.includes(outcome)) await takeFromCommittees(tx, matter.id)
-  if (words === '') return
+  if (text === '') return
   const result = await resultOf(tx.db, matter.id)
   if (result && (await wasTold(tx.db, matter.id, own))) return
   const isNews = !needsNoWords(outcome, result !== undefined)
   if (result && isNews) await lapseResultsOf(tx, matter.id)
-  if (way && isNews) await writeTelling(tx, deps, matter, {what: 'result', way, onDay: tx.today, words})
+  if (way && isNews) await writeTelling(tx, deps, matter, {what: 'result', way, onDay: tx.today, words: text})
   else await addNote(tx, deps, matter, {kind: 'closed', words: own})
 }
 

@@ -3,7 +3,7 @@
 import {type Action, type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
-import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, translatorFor} from '#web'
 import {reasonField} from '../desk/matter-form.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {openMatter} from '../matter/opened.ts'
@@ -42,7 +42,7 @@ async function letterAt(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
 
 async function showCopy(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db, keys, clock} = deps
-  const [{matter, id}, t] = [await letterAt(ctx, deps, 'keep'), wordsFor(ctx)]
+  const [{matter, id}, t] = [await letterAt(ctx, deps, 'keep'), translatorFor(ctx)]
   const since = revealedSince(clock.now())
   const isRevealed = !formState.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
   const identity = isRevealed ? identityOf(keys, await petitionerOf(db, matter.id)) : null

@@ -28,12 +28,12 @@ export async function waysTo({keys, clock}: Deps, db: Reader, matter: MatterTabl
 }
 
 /** Whether he has heard these words. */
-export const wasTold = async (db: Reader, matterId: string, words: string): Promise<boolean> =>
-  (await notesOfKind(db, [matterId], ['told'])).some((note) => searchText(note.words) === searchText(words))
+export const wasTold = async (db: Reader, matterId: string, text: string): Promise<boolean> =>
+  (await notesOfKind(db, [matterId], ['told'])).some((note) => searchText(note.words) === searchText(text))
 
 /** Words as the petitioner of a matter may read them. */
-export const wordsTo = async ({db}: Tx, {keys}: Deps, matter: MatterTable, words: string): Promise<string> =>
-  wordsForEach(words, await petitionersWith(db, keys, matter))(matter.id)
+export const wordsTo = async ({db}: Tx, {keys}: Deps, matter: MatterTable, text: string): Promise<string> =>
+  wordsForEach(text, await petitionersWith(db, keys, matter))(matter.id)
 
 export const problemIf = (field: string, key: string, isSo: boolean): Problem[] =>
   isSo ? [{field, message: {key}}] : []
@@ -46,26 +46,32 @@ export async function tell(tx: Tx, deps: Deps, id: string, input: z.output<typeo
   if (!tellable(matter, hasResult).includes(what))
     throw conflict(`telling.problem.${matter.state === 'joined' ? 'joined' : hasResult ? 'hasResult' : 'unchecked'}`)
   // free words could give away the answer that waits for its check
-  const words = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
+  const text = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
   const onDay = way === 'page' ? tx.today : input.onDay
   const problems = [
     ...problemIf('way', 'telling.problem.way', !(await waysTo(deps, tx.db, matter)).includes(way)),
     ...problemIf('onDay', 'telling.problem.day', onDay > tx.today || (onDay < matter.receivedOn && onDay < tx.today)),
-    ...problemIf('words', 'form.required', words === ''),
+    ...problemIf('words', 'form.required', text === ''),
     ...problemIf('alone', 'telling.problem.alone', alone && what === 'result'),
   ]
   if (problems.length > 0) throw invalid(problems)
-  if (await wasTold(tx.db, id, await wordsTo(tx, deps, matter, words))) throw conflict('telling.problem.twice')
-  await writeTelling(tx, deps, matter, {what, way, onDay, words, letter: way === 'letter' ? letter : null}, alone)
+  if (await wasTold(tx.db, id, await wordsTo(tx, deps, matter, text))) throw conflict('telling.problem.twice')
+  await writeTelling(tx, deps, matter, {what, way, onDay, words: text, letter: way === 'letter' ? letter : null}, alone)
 }
 
 type Told = Pick<TellingTable, 'what' | 'way' | 'onDay'> & {words: string; letter?: string | null}
 
 /** Of a locked matter. Unless it is for him `alone`, all that are joined to it get it too. Nobody reads another's name. */
-export async function writeTelling(tx: Tx, deps: Deps, matter: MatterTable, {words, ...told}: Told, alone = false) {
+export async function writeTelling(
+  tx: Tx,
+  deps: Deps,
+  matter: MatterTable,
+  {words: text, ...told}: Told,
+  alone = false,
+) {
   const {id: matterId, unitId} = matter
-  const wordsOf = wordsForEach(words, await petitionersWith(tx.db, deps.keys, matter))
-  const noteId = await addNote(tx, deps, matter, {kind: 'told', words: wordsOf(matterId), onDay: told.onDay})
+  const textOf = wordsForEach(text, await petitionersWith(tx.db, deps.keys, matter))
+  const noteId = await addNote(tx, deps, matter, {kind: 'told', words: textOf(matterId), onDay: told.onDay})
   const stands = Number(told.what === 'result')
   const id = await tellings.add(tx, {...told, matterId, noteId, stands}, 'told', {unitId})
   if (told.way === 'letter') await keepIssued(tx, deps, tellingLetter, id, {on: told.onDay})
@@ -73,17 +79,17 @@ export async function writeTelling(tx: Tx, deps: Deps, matter: MatterTable, {wor
   // its version moves on in any case, so that a second tab is told
   await matters.update(tx, await matters.locked(tx, matterId, null), {toldOn: first(matter.toldOn)})
   for (const joined of alone ? [] : await joinedTo(tx.db, matterId))
-    await passOn(tx, deps, joined.id, {what: told.what, onDay: told.onDay, stands, words: wordsOf(joined.id)})
+    await passOn(tx, deps, joined.id, {what: told.what, onDay: told.onDay, stands, words: textOf(joined.id)})
 }
 
 type Passed = Pick<TellingTable, 'what' | 'onDay' | 'stands'> & {words: string}
 
 /** Puts a telling of the leading matter on the page of a joined one, where it stays when that is parted. */
-export async function passOn(tx: Tx, deps: Deps, matterId: string, {what, onDay, stands, words}: Passed) {
+export async function passOn(tx: Tx, deps: Deps, matterId: string, {what, onDay, stands, words: text}: Passed) {
   const matter = await matters.locked(tx, matterId, null)
   const isOpenResult = stands === 1 && (await resultOf(tx.db, matterId)) === undefined
-  if (!isOpenResult && (await wasTold(tx.db, matterId, words))) return
-  const noteId = await addNote(tx, deps, matter, {kind: 'told', words, onDay})
+  if (!isOpenResult && (await wasTold(tx.db, matterId, text))) return
+  const noteId = await addNote(tx, deps, matter, {kind: 'told', words: text, onDay})
   const row = {matterId, noteId, what, way: 'page' as const, onDay, stands: Number(isOpenResult)}
   await tellings.add(tx, row, 'told', {unitId: matter.unitId})
   if (matter.toldOn === null) await matters.change(tx, matter, {toldOn: onDay}, 'told')
@@ -103,8 +109,8 @@ export async function noteHelped(tx: Tx, deps: Deps, id: string, input: {helped:
   if (input.words !== null) await addNote(tx, deps, matter, {kind: 'note', words: input.words})
 }
 
-export async function note(tx: Tx, deps: Deps, id: string, words: string, uploads: readonly Upload[]) {
-  await addNote(tx, deps, await matters.held(tx, id, 'keep', null), {kind: 'note', words, uploads})
+export async function note(tx: Tx, deps: Deps, id: string, text: string, uploads: readonly Upload[]) {
+  await addNote(tx, deps, await matters.held(tx, id, 'keep', null), {kind: 'note', words: text, uploads})
 }
 
 /** The result of a matter no longer stands, nor that of those joined to it. */

@@ -6,8 +6,8 @@ import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {longest, type Way} from './telling.ts'
 
-export const worded = (words: string, values: readonly string[], t: Translate): Option[] =>
-  values.map((value) => ({value, label: t(`${words}.${value}`)}))
+export const worded = (keyPrefix: string, values: readonly string[], t: Translate): Option[] =>
+  values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
 /** `area`: the messages `title`, `lead` and `verb`. */
 export const placeAt = (matter: MatterTable, area: string, action: string, t: Translate): FormPlace => ({
@@ -20,7 +20,7 @@ export const placeAt = (matter: MatterTable, area: string, action: string, t: Tr
   version: matter.version,
 })
 
-export const wordsField = (area: string, more: Partial<FieldDefinition> = {}): FieldDefinition => ({
+export const textField = (area: string, more: Partial<FieldDefinition> = {}): FieldDefinition => ({
   name: 'words',
   kind: 'textarea',
   label: `${area}.words`,

@@ -13,7 +13,7 @@ import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
 import {closedBy, copyPath, endsOf, letterPath, type TellingTable, tellable, tellingRule, thai} from './telling.ts'
 
 /** Why it was closed, where that has not been told yet. */
-export async function closingWords({db}: Pick<Deps, 'db'>, {id, state}: MatterTable): Promise<string | null> {
+export async function closingText({db}: Pick<Deps, 'db'>, {id, state}: MatterTable): Promise<string | null> {
   const last = state === 'closed' ? (await notesOfKind(db, [id], ['closed', 'reopened'])).at(-1) : undefined
   return last?.kind === 'closed' ? last.words : null
 }
@@ -23,13 +23,13 @@ async function checkedAnswers(db: Reader, matterId: string): Promise<string> {
   const ids = (await linksOf(db, matterId)).flatMap(({id, state, past}) => (state === 'checked' && !past ? id : []))
   const answers = ids.length > 0 ? (await entriesOf(db, ids)).filter(({kind}) => kind === 'answer') : []
   const inOrder = answers.toSorted((one, other) => (one.id < other.id ? -1 : 1))
-  return [...new Map(inOrder.map(({linkId, words}) => [linkId, words])).values()].join('\n')
+  return [...new Map(inOrder.map(({linkId, words: text}) => [linkId, text])).values()].join('\n')
 }
 
 /** What there is to tell, for the officer to begin from. */
-export async function usualWords(deps: Deps, matter: MatterTable): Promise<string> {
+export async function usualText(deps: Deps, matter: MatterTable): Promise<string> {
   const {state, agencyId} = matter
-  if (state === 'closed') return (await closingWords(deps, matter)) ?? ''
+  if (state === 'closed') return (await closingText(deps, matter)) ?? ''
   if (state === 'checked') return checkedAnswers(deps.db, matter.id)
   const agency = state === 'sent' && agencyId ? (await officeNames(deps, deps.db, agencyId)).unit : ''
   return thai(`telling.usual.${state === 'new' || state === 'joined' ? 'ours' : state}`, {agency})

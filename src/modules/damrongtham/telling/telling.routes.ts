@@ -3,7 +3,7 @@ import {forbidden} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, type FieldDefinition, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, formPage, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {below} from '../desk/matter-form.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -12,8 +12,8 @@ import type {MatterTable} from '../matter/tables.ts'
 import {closeMatter, reopenMatter} from './closing.actions.ts'
 import {letterRoutes} from './letter.routes.ts'
 import {note, noteHelped, tell, waysTo} from './telling.actions.ts'
-import {elsewhereField, placeAt, wayOptions, worded, wordsField} from './telling.form.ts'
-import {usualWords} from './telling.page.ts'
+import {elsewhereField, placeAt, textField, wayOptions, worded} from './telling.form.ts'
+import {usualText} from './telling.page.ts'
 import {joinedTo, resultOf} from './telling.store.ts'
 import {
   closedBy,
@@ -43,13 +43,13 @@ function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): vo
   formRoute(router, {
     path: below(':id', area),
     async show(ctx, formState) {
-      const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
+      const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
       if (by && !can(ctx.state.caller.ability, by(matter), matterSubject, matter)) throw forbidden()
       const place = placeAt(matter, area, below(matter.id, area), t)
       const asked = await asks(matter, t)
       if (!asked && !formState.values) return ctx.redirect(place.back)
       // what he typed comes back even when somebody else has done it meanwhile
-      const {fields, values} = asked ?? {fields: [wordsField(area)]}
+      const {fields, values} = asked ?? {fields: [textField(area)]}
       show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
     },
     submit: (ctx) => changeMatter(ctx, deps, `${area}.said`, (tx, id) => act(tx, id, ctx.state)),
@@ -68,7 +68,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
       asks: (_, t) => {
         const options = worded('matter.helped', [...helpedAnswers, 'unreached'], t)
         const helped: FieldDefinition = {name: 'helped', kind: 'radios', label: 'matter.field.helped', options}
-        return {fields: [helped, wordsField('asking', {optional: true})]}
+        return {fields: [helped, textField('asking', {optional: true})]}
       },
       act: (tx, id, {body}) => noteHelped(tx, deps, id, readForm(helpedInput, body)),
     },
@@ -81,14 +81,14 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     {
       area: 'reopening',
       by: () => 'settle',
-      asks: ({state}) => (state === 'closed' ? {fields: [wordsField('reopening')]} : null),
+      asks: ({state}) => (state === 'closed' ? {fields: [textField('reopening')]} : null),
       act: (tx, id, {body}) => reopenMatter(tx, deps, id, readForm(reopeningInput, body)),
     },
     {
       area: 'noting',
       asks: () => {
         const files = {multiple: true, optional: true, accept: acceptedFiles()}
-        return {fields: [wordsField('noting'), {name: 'files', kind: 'file', label: 'door.files', ...files}]}
+        return {fields: [textField('noting'), {name: 'files', kind: 'file', label: 'door.files', ...files}]}
       },
       act: (tx, id, {body, uploads}) => note(tx, deps, id, readForm(noteInput, body).words, uploadsOf(uploads)),
     },
@@ -110,19 +110,24 @@ async function tellingFields(deps: Deps, matter: MatterTable, t: Translate): Pro
     optional: true,
   } as const
   const isFixed = matter.state === 'answered'
-  const [words, what] = [await usualWords(deps, matter), matter.state === 'ours' ? whats[0] : whats.at(-1)]
-  const told = worded('matter.told', whats, t).map((option) => (isFixed ? {...option, help: words} : option))
+  const [text, what] = [await usualText(deps, matter), matter.state === 'ours' ? whats[0] : whats.at(-1)]
+  const told = worded('matter.told', whats, t).map((option) => (isFixed ? {...option, help: text} : option))
   const letter = {name: 'letter', kind: 'text', label: 'matter.field.toldLetter', help: 'telling.letterHelp'} as const
   return {
     fields: [
       {name: 'what', kind: 'radios', label: 'matter.field.told', options: told},
-      ...(isFixed ? [] : [wordsField('telling', {max: 10_000})]),
+      ...(isFixed ? [] : [textField('telling', {max: 10_000})]),
       ...(hasJoined && whats.includes('progress') ? [alone] : []),
       {name: 'way', kind: 'radios', label: 'matter.field.replyWay', options: wayOptions(matter, ways, t)},
       {name: 'onDay', kind: 'date', label: 'telling.onDay'},
       ...(ways.includes('letter') ? [{...letter, max: 120, optional: true}] : []),
     ],
-    values: {what: what ?? '', words, way: matter.replyWay, onDay: formatDay(deps.clock.today(), 'th', 'numeric')},
+    values: {
+      what: what ?? '',
+      words: text,
+      way: matter.replyWay,
+      onDay: formatDay(deps.clock.today(), 'th', 'numeric'),
+    },
   }
 }
 
@@ -140,7 +145,7 @@ function closingFields(matter: MatterTable, t: Translate): Asked | null {
         options,
         ...(isSent && {help: `closing.problem.${whyOnlyWithdrawn(matter)}`}),
       },
-      wordsField('closing', {optional: true}),
+      textField('closing', {optional: true}),
       ...(isSent ? [] : [elsewhereField]),
     ],
   }

@@ -15,7 +15,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {type Body, typedPeriod, yearAsked, yearCrumbs} from '../asked.ts'
 import {needsOf, type Year} from '../year/year.store.ts'
@@ -39,7 +39,7 @@ const line = (name: string, more = {}) => of(name, 'text', {max: 240, optional: 
 const reason = (more = {}) => of('reason', 'textarea', {max: 2000, rows: 2, ...more})
 
 async function courseFields(year: Year, ctx: Ctx, {db, clock}: Deps): Promise<FieldDefinition[]> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {all} = await needsOf(db, ctx.state.caller.ability, year, clock.today())
   return [
     line('title', {optional: false}),
@@ -77,7 +77,7 @@ async function namingShown(course: it.Course, ctx: Ctx, {db}: Deps): Promise<Sho
 
 async function resultsShown(course: it.Course, ctx: Ctx, {db}: Deps): Promise<Shown> {
   const people = await participantsFor(db, ctx.state.caller.ability, 'judge', course.id)
-  const options = optionsOf(it.results, 'course.result', wordsFor(ctx))
+  const options = optionsOf(it.results, 'course.result', translatorFor(ctx))
   const own = people.flatMap((person): FieldDefinition[] => {
     const values = {name: fullName(person)}
     return [
@@ -115,7 +115,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: it.coursePath('new'),
     async show(ctx, formState) {
-      const [year, t] = [await yearAsked(ctx, deps, 'keep'), wordsFor(ctx)]
+      const [year, t] = [await yearAsked(ctx, deps, 'keep'), translatorFor(ctx)]
       const place = {
         title: t('course.add'),
         above: yearCrumbs(year.fiscalYear, t),
@@ -143,7 +143,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${it.coursePath(':id')}/${name}`,
       async show(ctx, formState) {
-        const [course, t, {ability}] = [await openCourse(ctx, deps), wordsFor(ctx), ctx.state.caller]
+        const [course, t, {ability}] = [await openCourse(ctx, deps), translatorFor(ctx), ctx.state.caller]
         const names = name === 'participants'
         if (!(names ? canSome(ability, 'name', it.participantSubject) : can(ability, 'keep', it.courseSubject, course)))
           throw forbidden()

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {timelineFor} from '#services/history'
 import {formatBaht, fullName, type Lang} from '#thai'
-import {type Ctx, confirmButton, type Routes, show, wordsFor} from '#web'
+import {type Ctx, confirmButton, type Routes, show, translatorFor} from '#web'
 import {periodOf, yearCrumbs} from '../asked.ts'
 import {isClosed} from '../year/year.ts'
 import {takesPlace} from './course.actions.ts'
@@ -38,7 +38,7 @@ function factsOf(course: Course, lang: Lang, t: Translate) {
 }
 
 async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
-  const [course, t, today] = [await openCourse(ctx, deps), wordsFor(ctx), deps.clock.today()]
+  const [course, t, today] = [await openCourse(ctx, deps), translatorFor(ctx), deps.clock.today()]
   const {caller, lang} = ctx.state
   const {ability} = caller
   const keeps = can(ability, 'keep', courseSubject, course)
@@ -53,8 +53,8 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
   const free = Math.max(0, course.places - all.filter(takesPlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
   const isJudged = course.state === 'held' && all.every(({result}) => result !== 'named')
-  const way = (name: string, icon: string, may: boolean, words = name) =>
-    may ? [{label: t(`course.way.${words}`), href: `${path}/${name}`, icon}] : []
+  const way = (name: string, icon: string, may: boolean, text = name) =>
+    may ? [{label: t(`course.way.${text}`), href: `${path}/${name}`, icon}] : []
   const [next = null, ...more] = [
     ...way(
       'results',

@@ -69,7 +69,7 @@ export const courses = entity('course', {
   name: 'title',
   page: {
     label: 'course.one',
-    words: 'course',
+    messages: 'course',
     href: coursePath,
     fields: (ability) => (field) => field !== 'participant' || canSome(ability, 'keep', courseSubject),
   },
@@ -84,7 +84,7 @@ export const participants = entity('courseParticipant', {
   untold: ['officialId'],
   page: {
     label: 'course.participant',
-    words: 'course',
+    messages: 'course',
     abilities({allow, forbid, units, actor: {officialId}}) {
       allow('read', participantSubject, {unitId: {$in: units('governor', 'deputy-governor', 'head-of-office')}})
       allow(['read', 'name'], participantSubject, {unitId: {$in: units(...keepers, 'agency-hr-clerk', 'unit-head')}})

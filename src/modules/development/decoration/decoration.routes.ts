@@ -15,7 +15,7 @@ import {
   show,
   tickPage,
   ticksShown,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {advance, mayActOn} from './decoration.actions.ts'
 import {certaintyOf, fieldsOf, heads, listedRow, tableOf} from './decoration.page.ts'
@@ -57,7 +57,7 @@ async function askedOf(ctx: Ctx, {db, clock}: Deps) {
 
 async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {year, view, unit, directory, today, within, unitOf, address} = await askedOf(ctx, deps)
-  const [{caller, lang}, t, before] = [ctx.state, wordsFor(ctx), rowsBefore(ctx)]
+  const [{caller, lang}, t, before] = [ctx.state, translatorFor(ctx), rowsBefore(ctx)]
   const listed = Map.groupBy((await listOf(deps.db, caller.ability, year, today)).filter(within), (row) => row.view)
   const rows = listed.get(view) ?? []
   const terms = isJudged(year, today) ? termsOf(year) : null
@@ -104,7 +104,7 @@ const exported = {type: 'development.decoration.exported', subject: 'Unit'}
 
 async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const {year, view, unit, today, within, unitOf} = await askedOf(ctx, deps)
-  const [{caller, lang}, t, isByTable] = [ctx.state, wordsFor(ctx), view === 'reach' || view === 'not']
+  const [{caller, lang}, t, isByTable] = [ctx.state, translatorFor(ctx), view === 'reach' || view === 'not']
   const listed = (await listOf(deps.db, caller.ability, year, today)).filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {

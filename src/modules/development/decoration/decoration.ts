@@ -49,7 +49,7 @@ export const proposals = entity('decorationProposal', {
   known: ['officialId'],
   page: {
     label: 'decoration.one',
-    words: 'decoration',
+    messages: 'decoration',
     // the reasons name pay and penalties, so only those read them who keep whole files
     abilities({allow, has, units}) {
       const hr = ['hr-head', 'hr-officer'] as const

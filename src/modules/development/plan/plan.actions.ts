@@ -136,13 +136,13 @@ export function hindranceOf(all: readonly Activity[]): string | null {
   return all.some(({way}) => way === null) ? 'individualPlan.problem.noWay' : null
 }
 
-async function agreed(tx: Tx, plan: Plan, words: Partial<Plan>, verb: string): Promise<void> {
+async function agreed(tx: Tx, plan: Plan, labels: Partial<Plan>, verb: string): Promise<void> {
   const all = await activitiesOf(tx.db, plan.id)
   const hindrance = isAgreed(plan) ? 'individualPlan.problem.agreed' : hindranceOf(all)
   if (hindrance) throw conflict(hindrance)
-  const {officialAgreedOn, superiorAgreedOn} = {...plan, ...words}
+  const {officialAgreedOn, superiorAgreedOn} = {...plan, ...labels}
   const state = officialAgreedOn && superiorAgreedOn ? stateOf(all) : 'proposed'
-  await plans.change(tx, plan, {...words, state}, verb)
+  await plans.change(tx, plan, {...labels, state}, verb)
 }
 
 const stateOf = (all: readonly Activity[]) => (all.every(isSettled) ? 'done' : 'agreed')
@@ -160,12 +160,12 @@ export async function agreeOnPaper(tx: Tx, id: string, body: Body): Promise<void
   const plan = await held(tx, id, 'transcribe', body)
   const {signedOn} = readForm(z.object({signedOn: thaiDate()}), body)
   if (signedOn > tx.today) throw invalidField('signedOn', 'individualPlan.problem.future')
-  const words = {
+  const labels = {
     officialAgreedOn: plan.officialAgreedOn ?? signedOn,
     superiorAgreedOn: plan.superiorAgreedOn ?? signedOn,
     superiorAgreedBy: plan.superiorAgreedBy ?? plan.superiorName,
   }
-  await agreed(tx, plan, words, 'transcribed')
+  await agreed(tx, plan, labels, 'transcribed')
 }
 
 const followForm = z.object({

@@ -20,7 +20,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {typedPeriod, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
 import {officialsOf} from '../names.store.ts'
@@ -39,7 +39,7 @@ async function openPlan(ctx: Ctx, {db}: Deps): Promise<it.Plan> {
 const readingOf = (ctx: Ctx, {clock}: Deps): Reading => ({
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,
-  t: wordsFor(ctx),
+  t: translatorFor(ctx),
   today: clock.today(),
 })
 
@@ -116,7 +116,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
   router.get(one, async (ctx) => {
     const {caller, lang} = (ctx as Ctx).state
     const plan = await it.plans.one(deps.db, caller.ability, String(ctx.params.id))
-    const above = {label: wordsFor(ctx as Ctx)('individualPlan.one'), href: it.plansPath}
+    const above = {label: translatorFor(ctx as Ctx)('individualPlan.one'), href: it.plansPath}
     if (!plan) return showDeleted(ctx as Ctx, deps, it.planSubject, above)
     const [page, {events, all}] = await Promise.all([
       planPage(deps.db, plan, readingOf(ctx as Ctx, deps)),

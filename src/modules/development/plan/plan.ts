@@ -84,7 +84,7 @@ export const plans = entity('individualPlan', {
   event,
   name: namedAfterOfficial('individualPlan'),
   untold: ['officialId', 'appraisalId', 'superiorId', 'upperId'],
-  page: {label: 'individualPlan.one', words: 'individualPlan', href: planPath, abilities},
+  page: {label: 'individualPlan.one', messages: 'individualPlan', href: planPath, abilities},
 })
 
 export const activities = withEvents('planActivity', {subject: planSubject, of: 'planId', event, known: ['need']})

@@ -13,7 +13,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {periodOf, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
@@ -81,7 +81,7 @@ function tilesOf(figures: Figures, t: Translate) {
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const year = await yearAsked(ctx, deps)
   const {caller, lang} = ctx.state
-  const [{db}, {unitId, fiscalYear}, t, today] = [deps, year, wordsFor(ctx), deps.clock.today()]
+  const [{db}, {unitId, fiscalYear}, t, today] = [deps, year, translatorFor(ctx), deps.clock.today()]
   const keeps = can(caller.ability, 'keep', yearSubject, year)
   const [figures, duty, needs] = await Promise.all([
     figuresOf(db, year, today),
@@ -154,7 +154,7 @@ const fields: FieldDefinition[] = [
 ]
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [year, t] = [await yearAsked(ctx, deps, 'keep'), wordsFor(ctx)]
+  const [year, t] = [await yearAsked(ctx, deps, 'keep'), translatorFor(ctx)]
   const {fiscalYear} = year
   const plan = await yearPlanOf(deps.db, year)
   const from = plan ?? (await yearPlanOf(deps.db, {...year, fiscalYear: fiscalYear - 1}))

@@ -37,7 +37,7 @@ export const years = entity('developmentYear', {
   name: namesFrom('developmentYear', ({fiscalYear: year}) => translator('th')('development.title', {year})),
   page: {
     label: 'development.one',
-    words: 'development',
+    messages: 'development',
     abilities({allow, provinces, actor}) {
       for (const subject of [yearSubject, 'Course'] as const) {
         if (actor.officialId !== null) allow('read', subject)

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
-import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {dutyName} from '../duty.store.ts'
 import {dutyPath, itemPath} from '../duty.ts'
 import {dueBetween, type Standing} from '../item/standing.store.ts'
@@ -16,7 +16,7 @@ export function calendarRoutes(router: Routes, deps: Deps): void {
 const mostApart = 3
 
 async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), deps.clock.today()]
+  const [{caller, lang}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
   const [year, tabs] = [askedYear(ctx, today), dutyTabs(caller.ability, calendarPath, t)]
   const due = await dueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
   const lines = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]

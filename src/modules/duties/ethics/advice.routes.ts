@@ -12,7 +12,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {optionalText, readForm, requiredText} from '#web/fields'
 import {provinceFor} from '../duty.store.ts'
@@ -39,7 +39,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
       const fields: FieldDefinition[] = [
         {name: 'question', kind: 'textarea', label: 'advice.question', max: most, rows: 6},
       ]
-      showForm(ctx, deps, formState, {name: 'ask', lead: wordsFor(ctx)('advice.askLead'), fields})
+      showForm(ctx, deps, formState, {name: 'ask', lead: translatorFor(ctx)('advice.askLead'), fields})
     },
     async submit(ctx) {
       const unitId = await provinceOf(ctx, deps)
@@ -89,7 +89,7 @@ async function opened(ctx: Ctx, {db}: Deps) {
 
 async function showQuestion(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await questions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) return showDeleted(ctx, deps, questionSubject, {label: wordsFor(ctx)('advice.one'), href: ethicsPath})
+  if (!row) return showDeleted(ctx, deps, questionSubject, {label: translatorFor(ctx)('advice.one'), href: ethicsPath})
   ctx.status = 303
   ctx.redirect(`${ethicsPath}#q-${row.id}`)
 }
@@ -97,14 +97,14 @@ async function showQuestion(ctx: Ctx, deps: Deps): Promise<void> {
 type Form = {name: string; lead: string; fields: FieldDefinition[]; version?: number}
 
 function showForm(ctx: Ctx, deps: Deps, formState: FormState, {name, fields, ...more}: Form, values = {}): void {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const [title, above] = [t(`advice.${name}`), [{label: t('ethics.way.advice'), href: ethicsPath}]]
   const place = {...more, title, above, verb: title, action: ctx.path, back: ethicsPath}
   show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t, unitId] = [ctx.state.caller, wordsFor(ctx), await provinceOf(ctx, deps)]
+  const [{ability}, t, unitId] = [ctx.state.caller, translatorFor(ctx), await provinceOf(ctx, deps)]
   const asked = await questions.all(deps.db, ability).orderBy('id', 'desc').execute()
   const {citation, standards} = standardsOn(deps.clock.today())
   const title = t('ethics.way.advice')

@@ -15,7 +15,7 @@ import {
   listPage,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {choice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
 import {breaches, officialsNamed} from './ethics.store.ts'
@@ -79,7 +79,7 @@ async function submit(ctx: Ctx, deps: Deps) {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{row, of, name, standards}, t] = [await opened(ctx, deps), wordsFor(ctx)]
+  const [{row, of, name, standards}, t] = [await opened(ctx, deps), translatorFor(ctx)]
   const options = measures.map((value) => ({value, label: t(`misconduct.measure.${value}`)}))
   const fields = [
     field('standard', 'radios', {options: standards.map((value) => ({value, label: value}))}),
@@ -104,7 +104,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  const [{caller, lang}, t] = [ctx.state, translatorFor(ctx)]
   if (!canSome(caller.ability, 'read', breachSubject)) throw notFound()
   const rows = await breaches.all(deps.db, caller.ability).orderBy('orderedOn', 'desc').execute()
   const named = await officialsNamed(

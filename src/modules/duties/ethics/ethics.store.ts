@@ -43,7 +43,7 @@ export const breaches = entity('ethicsBreach', {
   name: null,
   page: {
     label: 'misconduct.one',
-    words: 'misconduct',
+    messages: 'misconduct',
     href: breachPath,
     confidential: true,
     abilities({allow, forbid, provinces, actor: {officialId}}) {

@@ -18,9 +18,9 @@ async function yearOf({db, provinceId, fiscalYear, on, t}: Asked) {
   if (!year) return null
   const held = (await activitiesOf(db, year.dutyId)).filter(({heldOn}) => heldOn <= on)
   const head = ['heldOn', 'activity', 'activityKind', 'attended', 'citizens'].map((name) => t(`duty.field.${name}`))
-  const rows = held.map(({heldOn, title, words, kind, staff, citizens}) => [
+  const rows = held.map(({heldOn, title, words: text, kind, staff, citizens}) => [
     formatDay(heldOn, 'th', 'short'),
-    words ? `${title}: ${words}` : title,
+    text ? `${title}: ${text}` : title,
     t(`duty.activityKind.${kind}`),
     ...[staff, citizens].map((count) => count.toLocaleString('en')),
   ])

@@ -102,13 +102,13 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     async (opened, {params}) => {
       const row = (await activitiesOf(deps.db, opened.duty.id)).find(({id}) => id === params.activity)
       if (!row) throw notFound()
-      const {kind, title, words, staff, citizens} = row
+      const {kind, title, words: text, staff, citizens} = row
       return {
         fields: [...activityFields(opened), field('remove', 'checkbox', {label: 'ethics.remove', optional: true})],
         values: {
           kind,
           title,
-          words,
+          words: text,
           staff: `${staff}`,
           citizens: `${citizens}`,
           heldOn: formatDay(row.heldOn, 'th', 'numeric'),

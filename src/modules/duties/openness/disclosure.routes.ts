@@ -166,12 +166,12 @@ const scoring: Form = {
   name: 'score',
   async form({deps, item}) {
     const [row] = await scoresOf(deps.db, 'itemId', item.id)
-    const words = {kind: 'textarea', max: 4000, optional: true} as const
+    const labels = {kind: 'textarea', max: 4000, optional: true} as const
     return {
       fields: [
         {name: 'score', kind: 'number', label: 'dutyItem.field.score', help: 'openness.help.score'},
-        {name: 'remark', label: 'dutyItem.field.remark', ...words},
-        {name: 'explanation', label: 'dutyItem.field.explanation', ...words},
+        {name: 'remark', label: 'dutyItem.field.remark', ...labels},
+        {name: 'explanation', label: 'dutyItem.field.explanation', ...labels},
         {name: 'finalScore', kind: 'number', label: 'dutyItem.field.finalScore', optional: true},
       ],
       values: row

@@ -5,7 +5,7 @@ import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
 import {readSetting} from '#services/settings'
-import {type Ctx, type DefinePages, doorsOf, show, wordsFor} from '#web'
+import {type Ctx, type DefinePages, doorsOf, show, translatorFor} from '#web'
 import {editionOf, publicItems, publicYears} from './disclosure.store.ts'
 import {openPath, openWord, type Part} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
@@ -21,7 +21,7 @@ export const hasPublished = async ({db}: Deps): Promise<boolean> =>
 
 /** The latest year where the address names none. @throws Refusal not-found */
 async function yearIn(ctx: Ctx, deps: Deps) {
-  const [{db, clock}, t, asked] = [deps, wordsFor(ctx), ctx.params.year]
+  const [{db, clock}, t, asked] = [deps, translatorFor(ctx), ctx.params.year]
   const provinceId = (await provinceUnit(db)) ?? ''
   const years = await publicYears(db, provinceId)
   const year = years.find((each) => asked === undefined || String(each) === asked) ?? null
@@ -37,7 +37,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {years, rows, page} = await yearIn(ctx, deps)
   show(ctx, deps, 'duties/openness/open', {
     ...page,
-    title: wordsFor(ctx)('openness.public.title'),
+    title: translatorFor(ctx)('openness.public.title'),
     years: years.map((year) => ({label: String(year), href: openPath(year), current: year === page.year})),
     items: rows.map(({code, title, edition, publishedOn, url}) => ({
       ...{code, title, edition, publishedOn, url},

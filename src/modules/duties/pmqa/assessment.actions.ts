@@ -78,11 +78,11 @@ export async function review(tx: Tx, deps: Deps, dutyId: string, version: number
 
 const draftAgain = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const
 
-export async function decided(tx: Tx, dutyId: string, {state, on, words}: Ended): Promise<void> {
+export async function decided(tx: Tx, dutyId: string, {state, on, words: text}: Ended): Promise<void> {
   const {assessment: row} = await standingNow(tx.db, await duties.locked(tx, dutyId, null))
   if (!row) throw notFound()
   if (state === 'approved') await assessments.change(tx, row, {state, approvedOn: on}, 'pmqa-approved')
-  else await assessments.change(tx, row, draftAgain, 'pmqa-returned', words ? {reason: words} : {})
+  else await assessments.change(tx, row, draftAgain, 'pmqa-returned', text ? {reason: text} : {})
 }
 
 /** What was approved stays as an earlier edition. */

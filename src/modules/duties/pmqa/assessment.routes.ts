@@ -14,7 +14,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {choice, optionalChoice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
 import {dutyPath} from '../duty.ts'
@@ -219,7 +219,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
   for (const step of Object.keys(forms) as Step[]) formRoute(router, stepRoute(deps, step))
   router.get(yearWay(':id', 'print'), async (ctx) => {
     const {duty, stage} = await opened(ctx as Ctx, deps, 'read')
-    const asked = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, wordsFor(ctx as Ctx))}
+    const asked = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, translatorFor(ctx as Ctx))}
     await showIssued(ctx as Ctx, deps, pmqaDocument, duty.id, asked)
   })
 }

@@ -4,13 +4,13 @@ import type {DutyTable, EvidenceTable, ItemTable} from '../duty.ts'
 import {type AnswerTable, type AssessmentTable, answerParts, type Claims, type Stage} from './pmqa.ts'
 import {type Count, exact, hundredths, itemScore, type Level, totalsOf} from './score.ts'
 
-const words = z.string().trim().min(1).max(500)
+const labels = z.string().trim().min(1).max(500)
 const whole = z.int().min(0).max(10_000)
 
 const formula = z.object({
-  categories: z.array(words).min(1),
+  categories: z.array(labels).min(1),
   levels: z
-    .array(z.object({name: words, worth: whole, gated: z.boolean(), from: whole, indicator: whole}))
+    .array(z.object({name: labels, worth: whole, gated: z.boolean(), from: whole, indicator: whole}))
     .min(1)
     .refine((all) => all.every(({from}, at) => from > (all[at - 1]?.from ?? -1))),
 })
@@ -18,8 +18,8 @@ const formula = z.object({
 /** `points`: those of each level. `pages`: live pages that are offered as their evidence. */
 const criterion = z.object({
   category: z.int().min(1),
-  points: z.array(z.array(words).min(1).max(20)),
-  pages: z.array(words).default([]),
+  points: z.array(z.array(labels).min(1).max(20)),
+  pages: z.array(labels).default([]),
 })
 
 /** All that the scores follow from. */

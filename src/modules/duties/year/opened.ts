@@ -1,7 +1,7 @@
 // The year or item of an address, as far as the reader may see it.
 import {type Ability, type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, wordsFor} from '#web'
+import {type Ctx, translatorFor} from '#web'
 import {duties, dutyById, dutyName, items} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutiesPath, dutyPath, dutySubject, itemPath, itemSubject} from '../duty.ts'
 import type {Reading, Section} from '../work-of-kind.ts'
@@ -18,7 +18,7 @@ function reading(
   if (!allows(action)) throw forbidden()
   const {caller, lang} = ctx.state
   const may = {keep: !duty.closedOn && allows('keep'), answer: !duty.closedOn && allows('answer')}
-  const [t, seesYear] = [wordsFor(ctx), can(caller.ability, 'read', dutySubject, duty)]
+  const [t, seesYear] = [translatorFor(ctx), can(caller.ability, 'read', dutySubject, duty)]
   const above = [
     {label: t('duty.many'), href: `${dutiesPath}?year=${duty.fiscalYear}`},
     {label: dutyName(duty, t), href: dutyPath(duty.id)},

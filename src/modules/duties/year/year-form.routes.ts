@@ -15,7 +15,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {choice, flag, optionalThaiDate, readForm, requiredText, ticked, wholeNumber} from '#web/fields'
 import {itemsOf, provinceFor} from '../duty.store.ts'
@@ -105,7 +105,7 @@ async function keptBy(ctx: Ctx, {db, clock}: Deps) {
 
 async function showOpening(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {kinds, latest} = await keptBy(ctx, deps)
-  const [t, {kind = kinds[0], year}] = [wordsFor(ctx), queryOf(ctx)]
+  const [t, {kind = kinds[0], year}] = [translatorFor(ctx), queryOf(ctx)]
   const options = kinds.map((value) => ({value, label: t(`duty.kind.${value}`)}))
   const fields: FieldDefinition[] = [
     {name: 'kind', kind: 'radios', label: 'duty.field.kind', options},

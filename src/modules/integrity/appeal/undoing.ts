@@ -4,7 +4,7 @@ import {leftOn} from '../branch/basis.ts'
 import {ever} from '../docket/standing.ts'
 import {lastRuling, owedToRuling, penaltyOf} from '../penalty/course.ts'
 import * as filing from '../penalty/filing.ts'
-import {moneyWords} from '../penalty/penalty.paper.ts'
+import {moneyText} from '../penalty/penalty.paper.ts'
 import {lastDayAfterLeaving} from '../penalty/penalty.ts'
 import * as say from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
@@ -26,19 +26,19 @@ export const penaltyCancelled = stepKind({
   }),
   problems: (at, {details: {effect}, onDay}) =>
     filing.problemsOfEffect(at, onDay, {kind: 'annul-penalty', effect}, filing.afterwards(at)),
-  paper(at, {details: {effect}, words}) {
+  paper(at, {details: {effect}, words: text}) {
     const [old, ruling] = [penaltyOf(at), lastRuling(at)]
     const order = `คำสั่งลงโทษ${old && `${say.penaltyName(old.details.penalty)} ${filing.citedAs(old)}`}`
-    const grounds = ruling ? [say.rulingWords(at, ruling)] : []
+    const grounds = ruling ? [say.rulingText(at, ruling)] : []
     return {
       form: 'order',
       title: `ยกเลิกคำสั่งลงโทษ${effect?.returns ? 'และให้กลับเข้ารับราชการ' : ''}`,
       opening: `ตามที่ได้มี${order} แก่ ${say.named(at)} นั้น บัดนี้มี${grounds.join('')} ให้ยกเลิกการลงโทษดังกล่าว${ruling?.anew ? ' และให้ดำเนินการใหม่ให้ถูกต้อง' : ''}`,
       blocks: say.paragraphs(
-        words,
+        text,
         `${say.byVirtueOf('มาตรา 105', [])} จึงให้ยกเลิก${order}`,
-        filing.returnWords(at, effect),
-        moneyWords(at, false),
+        filing.returnText(at, effect),
+        moneyText(at, false),
       ),
       closing: 'ทั้งนี้ ให้ลบรายการโทษดังกล่าวออกจากทะเบียนประวัติ',
     }

@@ -86,7 +86,7 @@ export const reviewAsked = stepKind({
     if (at.today <= addDays(onDay, days)) return []
     return [{field: 'words', message: {key: 'branch.problem.reviewLate', values: {days, day: addDays(onDay, days)}}}]
   },
-  paper(at, {words}) {
+  paper(at, {words: text}) {
     const {details, letter, onDay} = findingOf(at) as Step<'finding-received'>
     const {name, law} = bodies[details.finder === 'pacc' ? 'pacc' : 'nacc']
     return {
@@ -95,7 +95,7 @@ export const reviewAsked = stepKind({
       to: `เลขาธิการ${name}`,
       ...(letter && {refers: `หนังสือแจ้งมติ ที่ ${letter}`}),
       opening: `ตามที่${name} มีมติชี้มูลความผิด ${at.who && withPost(at.who)} ซึ่งจังหวัดได้รับแจ้งเมื่อวันที่ ${longDay(onDay)} นั้น`,
-      blocks: [heading('พยานหลักฐานใหม่'), ...lines(words)],
+      blocks: [heading('พยานหลักฐานใหม่'), ...lines(text)],
       closing: `จึงเรียนมาเพื่อโปรดเสนอ${name} พิจารณาทบทวนมติตาม${law}`,
     }
   },

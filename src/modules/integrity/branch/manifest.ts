@@ -58,7 +58,7 @@ export const manifest = stepKind({
   problems: async ({who}) => powerProblems(who, 'ground'),
   says: (_at, {details}, answers) =>
     answers.filter(({label}) => details.absentFrom || !/\.(absentFrom|neverBack)$/.test(label)),
-  paper(at, {details: {ground, absentFrom}, words}, {proof}) {
+  paper(at, {details: {ground, absentFrom}, words: text}, {proof}) {
     const left = leftOn(at)
     const until = left === null ? at.today : addDays(left, -1)
     const then = isSerious(at) ? 'ส่งเรื่องให้ อ.ก.พ. พิจารณาตามมาตรา 97' : 'พิจารณาโทษตามมาตรา 96'
@@ -68,7 +68,7 @@ export const manifest = stepKind({
       to: 'ผู้ว่าราชการจังหวัด',
       opening: `ตามที่กรณีมีมูลว่า ${at.who && withPost(at.who)} กระทำผิดวินัย เรื่อง ${at.docket.title} นั้น`,
       blocks: [
-        ...lines(words),
+        ...lines(text),
         facts({
           กรณี: thai(`branch.ground.${ground}`),
           ละทิ้งหน้าที่:

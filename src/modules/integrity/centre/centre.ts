@@ -86,10 +86,10 @@ export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
     const id = await addComplainant(tx, deps.keys, docket, sending)
     complainantIds.push(id)
     const again = matter.what === first.what ? [] : [`${matter.title}\n${matter.what}`]
-    for (const words of [...again, ...matter.added]) await write({kind: 'added', details: {}, words: without(words)})
+    for (const text of [...again, ...matter.added]) await write({kind: 'added', details: {}, words: without(text)})
     // what was told to all stands in each of the joined matters
-    for (const words of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
-      await write({kind: 'note', details: {}, words: without(words)})
+    for (const text of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
+      await write({kind: 'note', details: {}, words: without(text)})
     await takeFiles(tx, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
     for await (const file of matter.sealedFiles) await sealUnclean(tx, deps.keys, id, [{...file, isClean: false}])
   }
@@ -147,7 +147,7 @@ export async function partForCentre(tx: Tx, {keys}: Deps, docketId: string) {
     receivedOn,
     toldOn: [acknowledgedOn, progressToldOn].filter((day) => day !== null).sort()[0] ?? null,
     title: docket.title,
-    what: [docket.what, docket.whenWhere, ...added.map(({words}) => words)].filter(Boolean).join('\n\n'),
+    what: [docket.what, docket.whenWhere, ...added.map(({words: text}) => text)].filter(Boolean).join('\n\n'),
     memorandum: steps.findLast(({kind}) => kind === 'sent-on')?.words ?? null,
     files,
     barred: bars.flatMap(({accountId, liftedReason}) => (liftedReason === null && accountId) || []),

@@ -18,7 +18,7 @@ export async function wordingOf(deps: Deps, lang: Lang, t: Translate) {
 
 type Wording = Awaited<ReturnType<typeof wordingOf>>
 
-const dayWords = (day: Day, {lang, t}: Wording) =>
+const dayText = (day: Day, {lang, t}: Wording) =>
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
 
 const tones: Record<ClockState, string> = {
@@ -37,7 +37,7 @@ function badgeOf({metOn}: Clock, {state, lastDay}: Timing, {today, t}: Wording) 
   return {tone, label: t(`deadline.state.${said}`, {days, day: metOn ?? lastDay})}
 }
 
-function holidayWords({dueOn}: Clock, {holiday, state}: Timing, {calendar, lang, t}: Wording): string | null {
+function holidayText({dueOn}: Clock, {holiday, state}: Timing, {calendar, lang, t}: Wording): string | null {
   const name = (lang === 'th' && calendar.holiday(dueOn)) || t('deadline.holiday.any')
   const said = holiday === 'stays' && state !== 'running' ? 'stayed' : holiday
   return said && t(`deadline.holiday.${said}`, {day: dueOn, name})
@@ -61,13 +61,13 @@ function shownClock(clock: Clock, timing: Timing, way: Way | null, wording: Word
     owner: t(`deadline.whose.${name === 'fileGrievance' ? 'grievant' : whose}`),
     from,
     lastDay,
-    lastDayWords: dayWords(lastDay, wording),
+    lastDayWords: dayText(lastDay, wording),
     missedFrom: addDays(lastDay, 1),
     metOn,
     state,
     badge: badgeOf(clock, timing, wording),
     holiday,
-    holidayWords: holidayWords(clock, timing, wording),
+    holidayWords: holidayText(clock, timing, wording),
     counted: addedDays > 0 ? `${counted} ${t('deadline.added', {addedDays})}` : counted,
     source: number && sourceWords(number, wording),
     missed: state === 'met' ? null : t(`deadline.${name}.missed`, {day: addDays(lastDay, 1)}),
@@ -113,7 +113,7 @@ export function clocksByDay(watched: Watched[], asked: {whose: Owner | null; ski
   }))
   const days = [...Map.groupBy(items, ({lastDay}) => lastDay)].map(([day, clocks]) => ({
     day,
-    label: dayWords(day, wording),
+    label: dayText(day, wording),
     isToday: day === today,
     clocks,
   }))

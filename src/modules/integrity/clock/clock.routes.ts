@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {docketTabs, hasLists} from '../docket/tabs.ts'
 import {clocksByDay, pageSize, wordingOf} from './clock.page.ts'
 import {clocksPath, type Owner, owners} from './clock.ts'
@@ -18,7 +18,7 @@ function pathOf(whose: Owner | null, page = 1): string {
 async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   if (!hasLists(caller.ability)) throw notFound()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const whose = owners.find((each) => each === ctx.query.whose) ?? null
   const page = /^[1-9]\d{0,5}$/.test(String(ctx.query.page)) ? Number(ctx.query.page) : 1
   const [watched, wording] = await Promise.all([watchedBy(deps, caller), wordingOf(deps, lang, t)])

@@ -15,7 +15,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {docketCrumbs} from '../docket/docket.page.ts'
@@ -61,7 +61,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       await change(ctx, deps, '', (tx, id) =>
         act.unsealComplainant(tx, id, readForm(reasonInput, ctx.state.body).reason),
       )
-      const page = await unsealedPage(deps, await openDocket(ctx, deps), wordsFor(ctx))
+      const page = await unsealedPage(deps, await openDocket(ctx, deps), translatorFor(ctx))
       show(ctx, deps, 'integrity/complainant/unsealed', page)
       return null
     },
@@ -88,7 +88,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       }))
       const page = await receiptPage(deps, docket, code, `${ctx.protocol}://${ctx.host}`)
       await showDocument(ctx, deps, 'integrity/complainant/receipt', page, [
-        {text: wordsFor(ctx)('complainant.receipt.once'), href: null},
+        {text: translatorFor(ctx)('complainant.receipt.once'), href: null},
       ])
       return null
     })
@@ -103,7 +103,7 @@ function showForm(
   formState: FormState,
   first = {},
 ) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const place = {
     title: t(`complainant.${name}.title`),
     above: docketCrumbs(docket, t),

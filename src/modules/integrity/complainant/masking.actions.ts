@@ -21,7 +21,9 @@ export async function maskInDocket(tx: Tx, keys: Keys, id: string, body: State['
   const [complainant] = await complainantsOf(tx.db, id)
   if (!complainant) throw notFound()
   const rows = (await stepRowsOf(tx.db, id)).filter(({kind}) => kind === 'added' || kind === 'note')
-  const texts = [...columns.map((name) => docket[name]), ...rows.map(({words}) => words)].flatMap((text) => text ?? [])
+  const texts = [...columns.map((name) => docket[name]), ...rows.map(({words: text}) => text)].flatMap(
+    (text) => text ?? [],
+  )
   const {phrases, reason} = readForm(
     alsoBetween(input, (read) => phraseProblems(linesOf(read.phrases), texts)),
     body,

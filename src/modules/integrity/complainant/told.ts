@@ -40,19 +40,19 @@ export const told = stepKind({
       first: owedWord(at) ?? 'progress',
     }),
   }),
-  details(_at, {what, words}, refuse) {
-    if (words === null && what !== 'receipt') refuse('words', 'complainant.problem.saySomething')
-    if (words && (words.length > sentence || words.includes('\n')))
+  details(_at, {what, words: text}, refuse) {
+    if (text === null && what !== 'receipt') refuse('words', 'complainant.problem.saySomething')
+    if (text && (text.length > sentence || text.includes('\n')))
       refuse('words', 'complainant.problem.oneSentence', {most: sentence})
     return {what}
   },
   // the name is for the envelope, which the custodian writes
-  paper: ({docket}, {details: {what}, words}) => ({
+  paper: ({docket}, {details: {what}, words: text}) => ({
     form: 'letter',
     title: thai(`complainant.what.${what}`),
     to: `ผู้ร้องเรียน เรื่องที่ ${docket.reference}`,
     opening: `ตามที่ท่านได้ร้องเรียนต่อจังหวัด ซึ่งรับไว้เมื่อวันที่ ${longDay(docket.receivedOn)} นั้น จังหวัด${said[what]}`,
-    blocks: lines(words),
+    blocks: lines(text),
     closing: 'จึงเรียนมาเพื่อทราบ',
   }),
   withdrawn: 'any-time',

@@ -5,7 +5,17 @@ import type {PostHeld} from '#modules/personnel'
 import {cleanUploads, fileProblems, uploadsOf} from '#services/files'
 import {readSetting} from '#services/settings'
 import {cleanText, formatDay} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formPage,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {complaintsPath, docketPath, docketSubject} from '../docket/docket.ts'
 import {officialMeant} from '../step/ask.ts'
@@ -29,7 +39,7 @@ async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
 
 async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   await ownProvince(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const place = {
     title: t('intake.title'),
     above: [{label: t('docket.complaints'), href: complaintsPath}],

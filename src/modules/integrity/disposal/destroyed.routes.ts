@@ -4,7 +4,7 @@ import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, listPage, show, wordsFor} from '#web'
+import {type Ctx, listPage, show, translatorFor} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {stepPath} from '../docket/docket.ts'
@@ -18,7 +18,7 @@ async function opened({state: {caller}, params}: Ctx, {db}: Deps) {
 
 /** @returns false unless the docket of the address was destroyed */
 export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean> {
-  const [left, t] = [await opened(ctx, deps), wordsFor(ctx)]
+  const [left, t] = [await opened(ctx, deps), translatorFor(ctx)]
   if (!left) return false
   const {id, reference, destroyedOn} = left.docket
   const place = {

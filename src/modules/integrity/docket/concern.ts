@@ -48,7 +48,7 @@ export function standsIn(written: string, person: {name: string}): boolean {
  */
 function naming({docket, steps}: Dossier): (person: Somebody & Partial<Watcher>) => boolean {
   const {title, what, whenWhere, evidence, witnesses} = docket
-  const added = steps.flatMap(({kind, words}) => (kind === 'added' ? (words ?? []) : []))
+  const added = steps.flatMap(({kind, words: text}) => (kind === 'added' ? (text ?? []) : []))
   const against = searchText(docket.against ?? '')
   // without its spaces and line ends it is found to be clean at a glance
   const written = searchText(

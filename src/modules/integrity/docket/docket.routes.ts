@@ -1,7 +1,7 @@
 import {type Deps, recordSeen} from '#core'
 import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {showDestroyedDocket} from '../disposal/destroyed.routes.ts'
 import {sectionsOf} from '../sections.ts'
 import {shownSteps, waysIn, withReturned} from '../step/step.page.ts'
@@ -20,7 +20,7 @@ async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {
   const opened = await openDocket(ctx, deps)
   const {docket} = opened
   const {caller, lang} = ctx.state
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   await recordSeen(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
   const rows = await stepRowsOf(deps.db, docket.id)
   const ids = rows.map(({id}) => id)

@@ -31,7 +31,7 @@ export const steps = withEvents('docketStep', {
 export const docketRecords: Record<string, RecordKind> = {
   [docketSubject]: {
     label: 'docket.one',
-    words: 'docket',
+    messages: 'docket',
     event: told.event,
     table: 'docket',
     confidential: true,

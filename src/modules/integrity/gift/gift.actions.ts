@@ -170,12 +170,12 @@ const forms = {
         settledOn: thaiDate(),
         settledWords: optionalText(2000),
       })
-      const schema = alsoBetween(fields, ({outcome, settledOn, settledWords}) => [
+      const schema = alsoBetween(fields, ({outcome, settledOn, settledWords: settledText}) => [
         ...(outcome && !settlementsOf(gift).includes(outcome)
           ? [problemAt('outcome', 'gift.ordered.handed-over')]
           : []),
         ...dayProblems('settledOn', settledOn, tx.today, gift.receivedOn),
-        ...(outcome === 'handed-over' && settledWords === null
+        ...(outcome === 'handed-over' && settledText === null
           ? [problemAt('settledWords', 'gift.help.settledWords')]
           : []),
       ])

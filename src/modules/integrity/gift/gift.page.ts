@@ -71,7 +71,15 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const [title, path] = [giftName(gift), giftPath(gift.id)]
   const {reporter, post, agency, receiver, relation, giver, giverAddress: giverPath, occasion} = gift
-  const {sentUpTo, sentUpLetter, ruling, rulingWords, decidedByName, outcome, settledWords} = gift
+  const {
+    sentUpTo,
+    sentUpLetter,
+    ruling,
+    rulingWords: rulingText,
+    decidedByName,
+    outcome,
+    settledWords: settledText,
+  } = gift
   const ways = waysOf(giftForms, gift, ability, t)
   const main = ways.find(({name}) => name !== 'withdrawal') ?? null
   const corrects = isChangeable(gift) && can(ability, 'report', giftSubject, gift)
@@ -107,8 +115,17 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
       'gift',
       {
         ...{sentUpTo, sentUpLetter, sentUpOn: day(gift.sentUpOn)},
-        ...{ruling: ruling && t(`gift.ruling.${ruling}`), rulingWords, decidedByName, decidedOn: day(gift.decidedOn)},
-        ...{outcome: outcome && t(`gift.outcome.${outcome}`), settledOn: day(gift.settledOn), settledWords},
+        ...{
+          ruling: ruling && t(`gift.ruling.${ruling}`),
+          rulingWords: rulingText,
+          decidedByName,
+          decidedOn: day(gift.decidedOn),
+        },
+        ...{
+          outcome: outcome && t(`gift.outcome.${outcome}`),
+          settledOn: day(gift.settledOn),
+          settledWords: settledText,
+        },
       },
       t,
     ),

@@ -17,7 +17,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {recordFormRoutes, rowAsked, typedDay} from '../record-form.ts'
 import {correctGift, giftForms, isChangeable, reportGift} from './gift.actions.ts'
@@ -31,7 +31,7 @@ import type {GiftTable} from './tables.ts'
 export const readerOf = (ctx: Ctx): PageReader => ({
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,
-  t: wordsFor(ctx),
+  t: translatorFor(ctx),
 })
 
 export function giftRoutes(router: Routes, deps: Deps): void {

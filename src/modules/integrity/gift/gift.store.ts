@@ -11,7 +11,7 @@ export const gifts = entity('gift', {
     ofGovernor: (is) => is === 1,
   },
   untold: ['accountId', 'officialId', 'state'],
-  page: {label: 'gift.one', words: 'gift', href: giftPath, confidential: true},
+  page: {label: 'gift.one', messages: 'gift', href: giftPath, confidential: true},
 })
 
 export const openGifts = (db: Reader, ability: Ability) =>

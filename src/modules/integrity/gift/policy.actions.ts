@@ -10,7 +10,7 @@ import type {Sent} from '../record-form.ts'
 import {policyMatter, policySubject} from './gift.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
-export const usualWords = [
+export const usualText = [
   'เพื่อส่งเสริมวัฒนธรรมสุจริต และป้องกันการขัดกันระหว่างประโยชน์ส่วนตนกับประโยชน์ส่วนรวม จังหวัดจึงประกาศเจตนารมณ์ว่า ผู้บริหารและเจ้าหน้าที่ทุกคนจะไม่รับของขวัญและของกำนัลทุกชนิดจากการปฏิบัติหน้าที่ ทั้งก่อน ขณะ และหลังปฏิบัติหน้าที่ โดยให้ถือปฏิบัติ ดังนี้',
   '1. ไม่ถามนำ ไม่ให้ และไม่รับของขวัญ ของกำนัล หรือประโยชน์อื่นใดจากการปฏิบัติหน้าที่',
   '2. ไม่ยินยอมหรือรู้เห็นเป็นใจให้บุคคลในครอบครัวให้หรือรับของขวัญกับผู้ที่เกี่ยวข้องในการปฏิบัติหน้าที่',
@@ -32,14 +32,14 @@ export async function proposePolicy(tx: Tx, deps: Deps, unitId: string, body: Se
     words: requiredText(8000),
     route: optionalText(60),
   })
-  const {route, words, ...read} = readForm(schema, body)
+  const {route, words: text, ...read} = readForm(schema, body)
   const fiscalYear = Number(read.fiscalYear)
   await lockProvince(tx.db, unitId)
   const open = (await policiesOf(tx.db, unitId)).find(
     (each) => each.fiscalYear === fiscalYear && each.state !== 'declared',
   )
   if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
-  const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
+  const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words: text, state: 'proposed'}, 'proposed')
   return propose(tx, deps, {matter: policyMatter, subjectId, route, note: null})
 }
 

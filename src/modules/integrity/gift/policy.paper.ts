@@ -10,7 +10,7 @@ import type {GiftPolicyTable} from './tables.ts'
 export const policyTitle = (fiscalYear: number): string =>
   `นโยบายไม่รับของขวัญและของกำนัลทุกชนิดจากการปฏิบัติหน้าที่ (No Gift Policy) ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
-export const paragraphsOf = ({words}: GiftPolicyTable): string[] => words.split(/\s*\n\s*/)
+export const paragraphsOf = ({words: text}: GiftPolicyTable): string[] => text.split(/\s*\n\s*/)
 
 export const policySheet: PaperForm = {
   name: policyMatter,

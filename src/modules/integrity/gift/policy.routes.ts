@@ -9,7 +9,7 @@ import {rowAsked} from '../record-form.ts'
 import {giftTabs} from './gift.page.ts'
 import {readerOf} from './gift.routes.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
-import {proposePolicy, usualWords, yearsOpen} from './policy.actions.ts'
+import {proposePolicy, usualText, yearsOpen} from './policy.actions.ts'
 import {policyPaper, policySheet} from './policy.paper.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
@@ -90,7 +90,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     earlier.some(({fiscalYear, state}) => String(fiscalYear) === year && state !== 'draft')
   const values = {
     fiscalYear: years.find((year) => !isTaken(year)),
-    words: earlier[0]?.words ?? usualWords,
+    words: earlier[0]?.words ?? usualText,
     route: policyPaper.routes[0].id,
   }
   show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)

@@ -10,7 +10,7 @@ export const policies = entity('giftPolicy', {
   name: namesFrom('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
   lists: ['signature'],
   untold: ['state'],
-  page: {label: 'giftPolicy.one', words: 'giftPolicy', href: () => policiesPath},
+  page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: () => policiesPath},
 })
 
 export const policyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>

@@ -1,7 +1,7 @@
 import {type Deps, transact} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
-import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formPage, formRoute, type Routes, show, translatorFor} from '#web'
 import {complaintsPath, docketPath} from '../docket/docket.ts'
 import {fieldOf} from '../step/step-form.ts'
 import {fileGrievance, grievanceForm} from './grievance.actions.ts'
@@ -22,7 +22,7 @@ export function grievanceRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {asks} = await grievanceForm({db: deps.db, ability: ctx.state.caller.ability, today: deps.clock.today()})
   const fields = [
     ...Object.entries(asks).map(([name, each]) => fieldOf(name, `grievance.field.${name}`, each, t)),

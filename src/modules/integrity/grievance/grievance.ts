@@ -55,12 +55,12 @@ export const grievanceSent = stepKind({
     return {to: ask.text(200, {first, ...(decider === 'interior' && {help: 'grievance.recalled'})})}
   },
   details: (_at, {to}) => ({to}),
-  paper: (at, {details: {to}, words}) => ({
+  paper: (at, {details: {to}, words: text}) => ({
     form: 'letter',
     title: 'ส่งคำร้องทุกข์',
     to,
     opening: `ด้วยจังหวัดได้รับคำร้องทุกข์ซึ่งอยู่ในอำนาจพิจารณาของท่านตามมาตรา 123 แห่ง${act} จึงขอส่งคำร้องทุกข์พร้อมเอกสารประกอบมา ดังนี้`,
-    blocks: [factsOf(at), ...paragraphs(words)],
+    blocks: [factsOf(at), ...paragraphs(text)],
     closing: 'จึงเรียนมาเพื่อโปรดพิจารณา',
   }),
 })
@@ -87,11 +87,11 @@ export const grievanceDecided = stepKind({
     if (outcome === 'upheld' && remedy === null) refuse('remedy', 'grievance.problem.remedy')
     return {outcome}
   },
-  paper: (at, {details: {outcome}, words}, {remedy}) => ({
+  paper: (at, {details: {outcome}, words: text}, {remedy}) => ({
     form: 'record',
     title: 'คำวินิจฉัยร้องทุกข์',
     opening: `ผู้ว่าราชการจังหวัดได้พิจารณาคำร้องทุกข์ตามมาตรา 122 และมาตรา 123 แห่ง${act} แล้ว ดังนี้`,
-    blocks: [factsOf(at), ...paragraphs(words)],
+    blocks: [factsOf(at), ...paragraphs(text)],
     closing: [`จึงวินิจฉัยว่า ${thai(`grievance.outcome.${outcome}`)}`, remedy].filter(Boolean).join(' '),
   }),
 })

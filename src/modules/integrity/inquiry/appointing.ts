@@ -85,19 +85,19 @@ export const inquiryOrdered = stepKind({
     }
   },
   async details(at, input, refuse) {
-    const {accused: accusedIds, words, namesChecked} = input
+    const {accused: accusedIds, words: text, namesChecked} = input
     const joint = isJoint(chosen(at, accusedIds))
     if (accusedIds.length === 0) refuse('accused', 'inquiry.problem.noAccused')
     if (joint && !input.together) refuse('together', 'inquiry.problem.noTogether')
     if (!joint && input.outside) refuse('outside', 'inquiry.problem.notJoint')
-    for (const {field, message} of unnamedProblems(at, {words}, namesChecked))
+    for (const {field, message} of unnamedProblems(at, {words: text}, namesChecked))
       refuse(field, message.key, message.values)
     return {
       accusedIds,
       serious: candidatesOf(at).some(({who, serious}) => serious && accusedIds.includes(who.id)),
       ...(await composed(at, input, refuse)),
       fewest: await numberOf(at, 'leastMembers'),
-      matter: words ?? '',
+      matter: text ?? '',
       ...(joint && input.together && {together: input.together}),
     }
   },
@@ -178,12 +178,12 @@ export const membersChanged = stepKind({
     ]
   },
   says: (_at, {details}, answers) => [...membersSaid(details.members), ...vouched(answers)],
-  paper: async (at, {details, words}) => ({
+  paper: async (at, {details, words: wording}) => ({
     form: 'order',
     title: 'เปลี่ยนแปลงกรรมการสอบสวน',
     opening: await underOrder(at, sitting(at).order),
     blocks: [
-      ...part('เหตุที่เปลี่ยนแปลง', words),
+      ...part('เหตุที่เปลี่ยนแปลง', wording),
       text(`อาศัยอำนาจตาม${regulation} จึงเปลี่ยนแปลงกรรมการสอบสวน โดยให้คณะกรรมการสอบสวนประกอบด้วยบุคคลดังต่อไปนี้`),
       ...memberLines(details.members),
     ],

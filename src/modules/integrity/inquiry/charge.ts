@@ -49,14 +49,14 @@ export const charged = stepKind({
       ...(others && {signers: ask.some(memberChoices(others), {first: others.map(({key}) => key)})}),
     }
   },
-  details(at, {act, whenWhere, section, words, answerDays, signers, namesChecked}, refuse) {
+  details(at, {act, whenWhere, section, words: text, answerDays, signers, namesChecked}, refuse) {
     if (signers?.length === 0) refuse('signers', 'inquiry.problem.noSigner')
-    for (const {field, message} of unnamedProblems(at, {act, whenWhere, section, words}, namesChecked))
+    for (const {field, message} of unnamedProblems(at, {act, whenWhere, section, words: text}, namesChecked))
       refuse(field, message.key, message.values)
     return {section, answerDays, act}
   },
   problems: (at) => workProblems(at, sittingOf(at)?.members ?? []),
-  async paper(at, {words, details}, input) {
+  async paper(at, {words: wording, details}, input) {
     const [committee, {governor}] = [sittingOf(at), await provinceOf(at)]
     const who = at.who && withPost(at.who)
     const by = committee ? 'คณะกรรมการสอบสวน' : governor
@@ -72,7 +72,7 @@ export const charged = stepKind({
       blocks: [
         ...part('1. ข้อกล่าวหา', input.act),
         facts({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
-        ...part('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', words),
+        ...part('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', wording),
         heading('3. สิทธิของผู้ถูกกล่าวหา'),
         text(
           `ผู้ถูกกล่าวหามีสิทธิให้ถ้อยคำหรือยื่นคำชี้แจงแก้ข้อกล่าวหาเป็นหนังสือ และแสดงหรืออ้างพยานหลักฐานเพื่อขอให้เรียกมา ภายใน ${input.answerDays} วันนับแต่วันที่ทราบหรือถือว่าทราบข้อกล่าวหา ถ้าไม่ชี้แจงภายในกำหนด ให้ถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`,
@@ -132,8 +132,8 @@ export const heard = stepKind({
       ]),
     ),
   }),
-  details(_at, {answer, words, uploads}, refuse) {
-    if (answer !== 'waived' && words === null && uploads.length === 0) refuse('words', 'inquiry.problem.noExplanation')
+  details(_at, {answer, words: text, uploads}, refuse) {
+    if (answer !== 'waived' && text === null && uploads.length === 0) refuse('words', 'inquiry.problem.noExplanation')
     return {answer}
   },
   async problems(at, {details, onDay}) {
@@ -141,7 +141,7 @@ export const heard = stepKind({
     const day = serving?.answerBy ?? serving?.knownOn ?? onDay
     return details.answer === 'waived' && onDay <= day ? [problem('answer', 'stillTime', {day})] : []
   },
-  async paper(at, {details: {answer}, words, onDay}, {uploads}) {
+  async paper(at, {details: {answer}, words: text, onDay}, {uploads}) {
     const serving = (lastOf(at, 'charge-served') as Step<'charge-served'>).details
     const known = `ตามที่ ${at.who && withPost(at.who)} ได้ทราบหรือถือว่าทราบข้อกล่าวหาและสรุปพยานหลักฐานเมื่อวันที่ ${longDay(serving.knownOn)} นั้น`
     const waived = answer === 'waived'
@@ -152,7 +152,7 @@ export const heard = stepKind({
       form: 'record',
       title: waived ? 'บันทึกการไม่ชี้แจงแก้ข้อกล่าวหา' : 'บันทึกคำชี้แจงแก้ข้อกล่าวหา',
       opening: `${known} ${said}`,
-      blocks: part(waived ? 'หมายเหตุ' : 'คำชี้แจง', words),
+      blocks: part(waived ? 'หมายเหตุ' : 'คำชี้แจง', text),
       closing: 'จึงบันทึกไว้เป็นหลักฐานในสำนวน',
       signers: [...(waived ? [] : [[`(${at.who?.name})`, 'ผู้ถูกกล่าวหา']]), [`(${blank})`, 'ผู้บันทึก']],
     }

@@ -41,7 +41,7 @@ export const factFindingOrdered = stepKind({
   details: async (at, input, refuse) => ({members: await membersTyped(at, input, refuse)}),
   problems: (at, {details}) => namingProblems(at, details.members),
   says: (_at, {details}) => membersSaid(details.members),
-  async paper(at, {details: {members}, words}) {
+  async paper(at, {details: {members}, words: wording}) {
     const [earlier, {province}] = [factFindingOf(at), await provinceOf(at)]
     const reached = within(at, 'screened').at(-1)?.details.proposedOn
     const due = reached && (await dayAfter(at, reached, 'factFindingDays'))
@@ -55,7 +55,7 @@ export const factFindingOrdered = stepKind({
           `อาศัยอำนาจตามความในมาตรา 91 แห่ง${act} จึง${earlier?.open ? `ยกเลิก${orderCited(province, earlier.order)} และ` : ''}แต่งตั้ง${named} ดังนี้`,
         ),
         ...memberLines(members),
-        ...part('ประเด็นที่ให้สืบสวน', words),
+        ...part('ประเด็นที่ให้สืบสวน', wording),
         text(
           `ให้${named}รวบรวมข้อเท็จจริงและพยานหลักฐานในทางลับ แล้วรายงานพร้อมความเห็นว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัยหรือไม่ ${due && due > at.today ? `ภายในวันที่ ${longDay(due)}` : 'โดยเร็ว'}`,
         ),
@@ -83,7 +83,7 @@ export const factFindingReported = stepKind({
   }),
   details: (_at, {grounds}) => ({grounds: grounds === 'yes'}),
   problems: (at) => workProblems(at, factFindersOf(at)),
-  async paper(at, {details, words}, {reasons}) {
+  async paper(at, {details, words: wording}, {reasons}) {
     const [finding, {province, governor}] = [factFindingOf(at), await provinceOf(at)]
     const {order, members} = finding as NonNullable<typeof finding>
     return {
@@ -92,7 +92,7 @@ export const factFindingReported = stepKind({
       to: governor,
       opening: `ตาม${orderCited(province, order)} ให้สืบสวนข้อเท็จจริงกรณี${caseOf(at)} นั้น บัดนี้ การสืบสวนเสร็จแล้ว ขอรายงานดังนี้`,
       blocks: [
-        ...part('ข้อเท็จจริงที่ได้จากการสืบสวน', words),
+        ...part('ข้อเท็จจริงที่ได้จากการสืบสวน', wording),
         ...evidenceBlocks(at),
         ...part('ข้อพิจารณา', reasons),
         heading('ความเห็น'),

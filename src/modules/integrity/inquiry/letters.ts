@@ -49,7 +49,7 @@ export const extended = stepKind({
   },
   details: (at, {of, days}) => ({of, days, accusedIds: running(at)[of].map(({id}) => id)}),
   problems: async (at, {details}) => (kindsOfTime(at).includes(details.of) ? [] : [problem('of', 'timeOver')]),
-  async paper(at, {details: {of, days}, words}) {
+  async paper(at, {details: {of, days}, words: text}) {
     const earlier = within(of === 'inquiry' ? sitting(at) : at, 'extended').filter(({details}) => details.of === of)
     const what = of === 'inquiry' ? 'การสอบสวน' : 'การพิจารณาดำเนินการทางวินัย'
     return {
@@ -57,7 +57,7 @@ export const extended = stepKind({
       title: `ขอขยายเวลา${what} ครั้งที่ ${earlier.length + 1}`,
       to: (await provinceOf(at)).governor,
       opening: `${of === 'inquiry' ? await underOrder(at, sitting(at).order) : `ตามที่มีการดำเนินการทางวินัยแก่ ${accusedListed(running(at).decision)} นั้น`} ${what}ไม่อาจแล้วเสร็จภายในกำหนดเวลา`,
-      blocks: part('เหตุผลและความจำเป็น', words),
+      blocks: part('เหตุผลและความจำเป็น', text),
       closing: `จึงเรียนมาเพื่อโปรดพิจารณาขยายเวลา${what}ออกไปอีก ${days} วันนับแต่วันครบกำหนดเดิม ตาม${regulation}`,
     }
   },
@@ -94,7 +94,7 @@ export const delayReported = stepKind({
     return {to: ask.text(240, {label: 'inquiry.field.to', first: first || 'ประธาน อ.ก.พ. กระทรวง'})}
   },
   details: (at) => ({accusedIds: sitting(at).order.details.accusedIds}),
-  async paper(at, {words}, {to}) {
+  async paper(at, {words: text}, {to}) {
     const committee = sitting(at)
     const more = within(committee, 'extended').filter(({details}) => details.of === 'inquiry')
     const days = more.reduce((sum, {details}) => sum + details.days, 0)
@@ -108,7 +108,7 @@ export const delayReported = stepKind({
           วันประชุมครั้งแรก: longDay(meetingsOf(committee, 'first')[0]?.onDay ?? at.today),
           การขยายเวลา: more.length > 0 ? `${more.length} ครั้ง รวม ${days} วัน` : 'ไม่มี',
         }),
-        ...part('เหตุที่ล่าช้าและความคืบหน้า', words),
+        ...part('เหตุที่ล่าช้าและความคืบหน้า', text),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดทราบและติดตามเร่งรัดต่อไป',
     }
@@ -128,7 +128,7 @@ export const naccTold = stepKind({
   own: ['words'],
   asks: () => ({to: ask.text(240, {label: 'inquiry.field.to', first: 'เลขาธิการคณะกรรมการ ป.ป.ช.'})}),
   details: (at) => ({accusedIds: sitting(at).order.details.accusedIds}),
-  async paper(at, {words}, {to}) {
+  async paper(at, {words: wording}, {to}) {
     const {order} = sitting(at)
     return {
       form: 'letter',
@@ -140,7 +140,7 @@ export const naccTold = stepKind({
         text(
           `เนื่องจากเป็นการดำเนินการทางวินัยในความผิดฐานทุจริตต่อหน้าที่ จังหวัดจึงขอแจ้งให้คณะกรรมการ ป.ป.ช. ทราบ ตามมาตรา 136 แห่ง${corruptionAct}`,
         ),
-        ...part('ข้อเท็จจริงโดยสังเขป', words),
+        ...part('ข้อเท็จจริงโดยสังเขป', wording),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดทราบ',
     }

@@ -62,7 +62,7 @@ export const meeting = stepKind({
     return {purpose, present, reportBy: await dayAfter(at, onDay, 'reportDelayDays')}
   },
   problems: (at, {details, onDay}) => attendanceProblems(at, details.purpose, details.present, onDay),
-  async paper(at, {details, words}, {place, whyLate}) {
+  async paper(at, {details, words: text}, {place, whyLate}) {
     const committee = sitting(at)
     const {members, order} = committee
     const present = keyed(members, details.present)
@@ -81,7 +81,7 @@ export const meeting = stepKind({
         ...memberLines(present, members),
         ...(absent.length > 0 ? [heading('ผู้ไม่มาประชุม'), ...memberLines(absent, members)] : []),
         ...part('เหตุที่ไม่อาจประชุมครั้งแรกได้ภายในกำหนด ซึ่งรายงานต่อผู้สั่งแต่งตั้ง', whyLate),
-        ...part('การพิจารณาและมติ', words),
+        ...part('การพิจารณาและมติ', text),
       ],
       closing: 'กรรมการที่มาประชุมได้ลงลายมือชื่อไว้เป็นหลักฐาน',
       signers: signing(present, members),

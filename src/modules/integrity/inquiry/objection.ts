@@ -61,14 +61,14 @@ export const objection = stepKind({
     {label: 'inquiry.objection.time', value: {key: `inquiry.objection.${details.late ? 'late' : 'inTime'}`}},
     dayed('decideBy', details.decideBy),
   ],
-  async paper(at, {onDay, words, details}) {
+  async paper(at, {onDay, words: text, details}) {
     const {name} = memberByKey(at, details.memberKey) as Member
     return {
       form: 'record',
       title: 'บันทึกแจ้งคำคัดค้านกรรมการสอบสวน',
       to: name,
       opening: `${await underOrder(at, sitting(at).order)} ${at.who?.name} ได้ยื่นหนังสือคัดค้านท่านเมื่อวันที่ ${longDay(onDay)} ด้วยเหตุว่าท่าน${thai(`inquiry.ground.${details.ground}`)}`,
-      blocks: part('ข้อเท็จจริงที่อ้างในคำคัดค้าน', words),
+      blocks: part('ข้อเท็จจริงที่อ้างในคำคัดค้าน', text),
       closing: `จึงแจ้งมาเพื่อให้หยุดปฏิบัติหน้าที่กรรมการสอบสวนไว้ก่อน และชี้แจงเป็นหนังสือต่อ${(await provinceOf(at)).governor}ภายใน ${await numberOf(at, 'answerObjectionDays')} วันนับแต่วันที่ได้รับแจ้ง`,
       signers: [[`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
     }
@@ -152,7 +152,7 @@ export const objectionDecided = stepKind({
   },
   problems: async (at, {details}) =>
     openObjections(at).some(({step}) => step.id === details.objectionStepId) ? [] : [problem('objection', 'notOpen')],
-  async paper(at, {words}, {objection: id, outcome}) {
+  async paper(at, {words: wording}, {objection: id, outcome}) {
     const {step, member} = objectionById(at, id)
     const answer = within(at, 'objection-answered').find(({details}) => details.objectionStepId === id)
     return {
@@ -168,7 +168,7 @@ export const objectionDecided = stepKind({
           วันที่ผู้ถูกคัดค้านชี้แจง: answer ? longDay(answer.onDay) : 'ไม่มีคำชี้แจง',
           ต้องสั่งภายในวันที่: longDay(step.details.decideBy),
         }),
-        ...part('ข้อพิจารณา', words),
+        ...part('ข้อพิจารณา', wording),
         text(`อาศัยอำนาจตาม${regulation} พิจารณาแล้วเห็นว่า${outcomes[outcome]}`),
       ],
       closing: 'ให้แจ้งผู้คัดค้าน ผู้ถูกคัดค้าน และประธานกรรมการทราบโดยเร็ว',

@@ -114,7 +114,7 @@ export const inquiryReported = stepKind({
     })),
     ...answers.filter(({label}) => /\.dissent(ers)?$/.test(label)),
   ],
-  async paper(at, {details, words}, {found, dissenters, dissent}) {
+  async paper(at, {details, words: wording}, {found, dissenters, dissent}) {
     const committee = sitting(at)
     const {order, members, accused} = committee
     const meetings = within(committee, 'meeting').map(
@@ -130,7 +130,7 @@ export const inquiryReported = stepKind({
         ...accused.flatMap((who) => hearingBlocks(at, who)),
         ...evidenceBlocks(at),
         ...part('ข้อเท็จจริงที่รับฟังได้', found),
-        ...part('การชั่งน้ำหนักพยานหลักฐานและข้อกฎหมาย', words),
+        ...part('การชั่งน้ำหนักพยานหลักฐานและข้อกฎหมาย', wording),
         heading(`ความเห็นของคณะกรรมการสอบสวน (${dissent ? 'เสียงข้างมาก' : 'เอกฉันท์'})`),
         ...details.opinions.map((opinion) => text(opinionText(at, opinion))),
         ...part(`ความเห็นแย้งของ ${listed(keyed(members, dissenters).map(({name}) => name))}`, dissent),

@@ -37,7 +37,7 @@ export const inquiryResumed = stepKind({
     const isOpen = accusedIds.every((id) => reportedOn(at).some((who) => who.id === id))
     return isOpen ? [] : [{field: '', message: {key: 'docket.problem.overtaken'}}]
   },
-  async paper(at, {details: {accusedIds}, words}) {
+  async paper(at, {details: {accusedIds}, words: wording}) {
     const committee = sitting(at)
     const reportDay = longDay(within(committee, 'inquiry-reported').at(-1)?.onDay ?? at.today)
     const accused = accusedListed(at.accused.filter(({id}) => accusedIds.includes(id)))
@@ -47,7 +47,7 @@ export const inquiryResumed = stepKind({
       opening: `${await underOrder(at, committee.order)} คณะกรรมการสอบสวนได้เสนอรายงานการสอบสวนลงวันที่ ${reportDay} แล้ว แต่ยังมีประเด็นที่ต้องสอบสวนเพิ่มเติม`,
       blocks: [
         text(`อาศัยอำนาจตาม${regulation} จึงให้คณะกรรมการสอบสวนคณะเดิมสอบสวน ${accused} เพิ่มเติม`),
-        ...part('ประเด็นที่ให้สอบสวนเพิ่มเติม', words),
+        ...part('ประเด็นที่ให้สอบสวนเพิ่มเติม', wording),
       ],
       closing: 'ทั้งนี้ ให้ดำเนินการให้แล้วเสร็จโดยเร็ว แล้วเสนอรายงานพร้อมพยานหลักฐานที่ได้มาเพื่อพิจารณาต่อไป',
     }

@@ -58,7 +58,7 @@ export const statement = stepKind({
       ? [problem('present', 'nobodyAsked')]
       : workProblems(at, finders, 'present')
   },
-  async paper(at, {details: {witness, accusedId, present = []}, words}, {place}) {
+  async paper(at, {details: {witness, accusedId, present = []}, words: text}, {place}) {
     const [committee, questioners] = [sittingOf(at), questionersOf(at)]
     const who = at.accused.find(({id}) => id === accusedId)
     const role = witness ? 'พยาน' : 'ผู้ถูกกล่าวหา'
@@ -75,7 +75,7 @@ export const statement = stepKind({
           สถานที่: place,
         }),
         ...part('ข้อที่แจ้งให้ทราบ', witness && warned[committee ? 'committee' : 'witness']),
-        ...part('ถ้อยคำ', words),
+        ...part('ถ้อยคำ', text),
       ],
       closing: 'ข้าพเจ้าให้ถ้อยคำโดยไม่มีผู้ใดให้คำมั่นสัญญา ขู่เข็ญ หลอกลวง หรือบังคับ ได้อ่านหรือฟังบันทึกนี้แล้ว รับรองว่าถูกต้อง จึงลงลายมือชื่อไว้',
       signers: [[`(${who?.name ?? witness?.name})`, role], [`(${blank})`, 'ผู้บันทึกถ้อยคำ'], ...asked],

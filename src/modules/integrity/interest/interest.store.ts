@@ -10,7 +10,7 @@ export const interests = entity('interest', {
   event: 'integrity.interest',
   name: namesFrom('official', fullName),
   known: ['party'],
-  page: {label: 'interest.one', words: 'interest', href: interestsOfPath},
+  page: {label: 'interest.one', messages: 'interest', href: interestsOfPath},
 })
 
 export const postChanges = entity('postChange', {
@@ -18,7 +18,7 @@ export const postChanges = entity('postChange', {
   event: 'integrity.postChange',
   name: 'name',
   untold: ['officialId', 'orderId', 'state'],
-  page: {label: 'postChange.one', words: 'postChange', href: postChangePath, confidential: true},
+  page: {label: 'postChange.one', messages: 'postChange', href: postChangePath, confidential: true},
 })
 
 export const ownInterests = (db: Reader, officialIds: readonly string[]): Promise<InterestTable[]> =>

@@ -14,7 +14,11 @@ const keyOf = (name: string): string => searchText(bareName(name)).replace(legal
 /** A shorter name would be found within other words. */
 const shortestInText = 8
 
-export const tiedByGiftOrInterest: TiedTo = async ({db, clock}, people, {names = [], words = '', agencyId}) => {
+export const tiedByGiftOrInterest: TiedTo = async (
+  {db, clock},
+  people,
+  {names = [], words: wording = '', agencyId},
+) => {
   const today = clock.today()
   const since = addMonths(today, -(await readSetting(db, 'integrity.tieMonths', today)))
   const officialIds = people.flatMap(({officialId}) => officialId ?? [])
@@ -36,7 +40,7 @@ export const tiedByGiftOrInterest: TiedTo = async ({db, clock}, people, {names =
   const isWithin = (id: string | null | undefined): boolean =>
     Boolean(id) && (id === agencyId || isWithin(units.get(id ?? '')?.parentId))
   const keys = [...names, ...(agencyId ? [units.get(agencyId)?.name ?? ''] : [])].map(keyOf)
-  const text = searchText(words, ...names)
+  const text = searchText(wording, ...names)
   const concerning = ties.filter((tie) => {
     const key = keyOf(tie.party)
     return (

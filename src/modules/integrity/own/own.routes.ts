@@ -2,7 +2,7 @@ import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
-import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {timingOf} from '../clock/clock.ts'
 import {clocksOf} from '../clock/clocks.ts'
 import {dockets, dossiersOf} from '../docket/docket.store.ts'
@@ -49,7 +49,7 @@ async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
     await recordSeen(deps, ctx.state.caller, async (tx) => {
       for (const {docket} of served) dockets.tell(tx, docket, 'viewed')
     })
-  show(ctx, deps, 'integrity/own/index', ownPage(served, await papersOf(deps, served), wordsFor(ctx)))
+  show(ctx, deps, 'integrity/own/index', ownPage(served, await papersOf(deps, served), translatorFor(ctx)))
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {

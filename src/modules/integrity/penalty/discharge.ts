@@ -60,7 +60,7 @@ export const discharged = stepKind({
     if (lastDay !== null && onDay <= lastDay) return [filing.problemAt('way', 'notLapsed', {day: lastDay})]
     return effect ? filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)) : []
   },
-  paper(at, {details, words}, {way}) {
+  paper(at, {details, words: text}, {way}) {
     const [section, order] = orders[way]
     const sections =
       way !== 'no-guilt'
@@ -75,8 +75,8 @@ export const discharged = stepKind({
       ...resolutionForSigner(at),
       title: way === 'no-guilt' || way === 'lapsed' ? 'ยุติเรื่องการดำเนินการทางวินัย' : 'งดโทษทางวินัย',
       opening: `ตามที่ได้ดำเนินการทางวินัยแก่ ${say.named(at)} นั้น ผลการพิจารณาปรากฏดังนี้`,
-      blocks: say.paragraphs(words),
-      closing: [say.byVirtueOf(sections, say.groundsWords(at)), order, filing.returnWords(at, details.effect)]
+      blocks: say.paragraphs(text),
+      closing: [say.byVirtueOf(sections, say.groundsWords(at)), order, filing.returnText(at, details.effect)]
         .filter(Boolean)
         .join(' '),
     }

@@ -100,7 +100,7 @@ export const fromWords = ({from}: Pick<Effect, 'from'>): string =>
   from === null ? 'ตั้งแต่วันที่มีคำสั่งนี้' : from === 'month' ? 'ตั้งแต่เดือนที่มีคำสั่งนี้' : `ตั้งแต่วันที่ ${longDay(from)}`
 
 /** What an order says of his return; null where he was not away. */
-export function returnWords(now: Now, effect: Effect | undefined): string | null {
+export function returnText(now: Now, effect: Effect | undefined): string | null {
   if (!effect || !isAway(now)) return null
   const suspension = suspensionOf(now)
   const ends = suspension

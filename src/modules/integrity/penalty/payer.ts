@@ -23,7 +23,7 @@ export const payerTold = stepKind({
   details: (_at, {to}) => ({to}),
   paper(at, {details: {to}}) {
     const [order, earlier] = ever(at, 'penalty-ordered', 'penalty-cancelled').toReversed()
-    const pay = order?.kind === 'penalty-ordered' && say.payWords(order.details, order.onDay)
+    const pay = order?.kind === 'penalty-ordered' && say.payText(order.details, order.onDay)
     const ended = earlier?.kind === 'penalty-ordered' && earlier.details.cutAMonth ? earlier : null
     return {
       form: 'letter',

@@ -4,11 +4,11 @@ import {basisOf} from '../branch/basis.ts'
 import {resolutionForSigner} from '../resolution/resolved-penalty.ts'
 import type {At, Draft, StepPaper} from '../step/step.ts'
 import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
-import {citedAs, fromWords, returnWords} from './filing.ts'
+import {citedAs, fromWords, returnText} from './filing.ts'
 import {type Numbers, numbersOn} from './numbers.ts'
 import * as say from './wording.ts'
 
-function remedyWords(at: At, ruling: Ruling | undefined, days: Numbers): string {
+function remedyText(at: At, ruling: Ruling | undefined, days: Numbers): string {
   if (ruling?.by === 'court') return 'ทั้งนี้ เพื่อให้เป็นไปตามคำพิพากษาดังกล่าว'
   if (ruling?.by === 'commission')
     return `หากไม่เห็นด้วยกับคำวินิจฉัยอุทธรณ์ ผู้ถูกลงโทษมีสิทธิฟ้องคดีต่อศาลปกครองสูงสุดภายใน ${days.supremeCourt} วัน ตามมาตรา 116 แห่ง${act}`
@@ -23,7 +23,7 @@ export const powerCited = (at: At, serious: boolean, isRuled: boolean): string =
   isRuled ? 'มาตรา 105' : basisOf(at) === 'nacc-unusual-wealth' ? 'มาตรา 57' : serious ? 'มาตรา 97' : 'มาตรา 96'
 
 /** What becomes of the pay under an order that is cancelled. */
-export function moneyWords(at: At, isReplaced: boolean): string | null {
+export function moneyText(at: At, isReplaced: boolean): string | null {
   const old = penaltyOf(at)?.details
   if (!old || old.penalty === 'ภาคทัณฑ์') return null
   if (old.serious) return 'เงินเดือนและสิทธิประโยชน์ระหว่างที่ออกจากราชการตามคำสั่งเดิม ให้ดำเนินการตามกฎหมายและระเบียบว่าด้วยการนั้น'
@@ -31,12 +31,12 @@ export function moneyWords(at: At, isReplaced: boolean): string | null {
   return `${restored}ให้คืนเงินที่ถูก${old.penalty}ไปแล้วตามคำสั่งเดิม${isReplaced ? ' โดยหักกลบกับเงินที่ต้องถูกตัดหรือลดตามคำสั่งนี้ (ถ้ามี)' : ''}`
 }
 
-export async function penaltyPaper(at: At, {details, words}: Draft<'penalty-ordered'>): Promise<StepPaper> {
+export async function penaltyPaper(at: At, {details, words: text}: Draft<'penalty-ordered'>): Promise<StepPaper> {
   const {penalty, serious, effect, leniency, since} = details
   const ruling = owedToRuling(at) ? lastRuling(at) : undefined
   const [old, suspension] = [penaltyOf(at), suspensionOf(at)]
   const wealth = basisOf(at) === 'nacc-unusual-wealth'
-  const grounds = ruling ? [say.rulingWords(at, ruling)] : say.groundsWords(at)
+  const grounds = ruling ? [say.rulingText(at, ruling)] : say.groundsWords(at)
   const cancels = old ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${citedAs(old)} และ` : ''
   // the day of a return does not move a reprimand or a cut (DP-26)
   const from = penalty === 'ภาคทัณฑ์' ? (since ?? null) : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
@@ -45,8 +45,8 @@ export async function penaltyPaper(at: At, {details, words}: Draft<'penalty-orde
     say.penaltyName(penalty),
     at.who?.name,
     terms && `ในอัตรา${terms}`,
-    say.amountWords(details),
-    since && details.cutAMonth !== null ? say.monthsWords(details, since) : fromWords({from}),
+    say.amountText(details),
+    since && details.cutAMonth !== null ? say.monthsText(details, since) : fromWords({from}),
   ]
   return {
     form: 'order',
@@ -54,12 +54,12 @@ export async function penaltyPaper(at: At, {details, words}: Draft<'penalty-orde
     title: `${old ? 'เปลี่ยนแปลงโทษเป็น' : 'ลงโทษ'}${say.penaltyName(details.penalty)}`,
     opening: `ด้วย ${say.named(at)} ได้กระทำผิดวินัยในกรณีดังต่อไปนี้`,
     blocks: say.paragraphs(
-      words,
-      `การกระทำดังกล่าวเป็น${say.offenceWords(details)} แห่ง${wealth ? corruptionAct : act}${leniency ? ` โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : ''}`,
+      text,
+      `การกระทำดังกล่าวเป็น${say.offenceText(details)} แห่ง${wealth ? corruptionAct : act}${leniency ? ` โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : ''}`,
       `${say.byVirtueOf(powerCited(at, serious, ruling !== undefined), grounds)} จึงให้${cancels}ลงโทษ${ordered.filter(Boolean).join(' ')}`,
-      serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnWords(at, effect),
-      moneyWords(at, true),
+      serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnText(at, effect),
+      moneyText(at, true),
     ),
-    closing: remedyWords(at, ruling, await numbersOn(at, at.today)),
+    closing: remedyText(at, ruling, await numbersOn(at, at.today)),
   }
 }

@@ -27,7 +27,7 @@ import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
 import {listedSections, sectionProblem, sectionsIn, wealthSection} from './offence.ts'
 import {penaltyPaper, powerCited} from './penalty.paper.ts'
-import {amountWords, offenceWords, payWords, penaltyWords, termsOf} from './wording.ts'
+import {amountText, offenceText, payText, penaltyText, termsOf} from './wording.ts'
 
 const {problemAt} = filing
 
@@ -68,7 +68,7 @@ function rateProblems(at: At, details: Details['penalty-ordered']): Problem[] {
   const ruling = lastRuling(at)?.step
   const isReduced = ruling?.kind === 'appeal-decided' && ruling.details.outcome === 'reduced'
   if (!old || !isReduced || compareTerms(details, old) < 0) return []
-  return [problemAt('cutPercent', 'notLower', {was: penaltyWords(old)})]
+  return [problemAt('cutPercent', 'notLower', {was: penaltyText(old)})]
 }
 
 /** A penalty that is lowered is worked out from the salary of the first order's day. */
@@ -203,7 +203,7 @@ export const penaltyOrdered = stepKind({
     ...(await problems(at, draft)),
   ],
   says(_at, {details}, answers) {
-    const amount = amountWords(details)
+    const amount = amountText(details)
     return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
   },
   paper: penaltyPaper,
@@ -212,14 +212,14 @@ export const penaltyOrdered = stepKind({
     const replaced = ever(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)
     const orderId = await filing.enter(tx, at, step, {
       ...orderOf(details),
-      subject: `ลงโทษ${penaltyWords(details)}`,
-      cites: `${powerCited(at, details.serious, lastRuling(at) !== undefined)} แห่ง${act} เพราะกระทำ${offenceWords(details)}`,
+      subject: `ลงโทษ${penaltyText(details)}`,
+      cites: `${powerCited(at, details.serious, lastRuling(at) !== undefined)} แห่ง${act} เพราะกระทำ${offenceText(details)}`,
       cancels: replaced?.details.orderId ?? null,
       note: {
         penalty: details.penalty,
         penaltyTerms: termsOf(details),
-        penaltyPay: payWords(details, step.onDay),
-        penaltySection: offenceWords(details),
+        penaltyPay: payText(details, step.onDay),
+        penaltySection: offenceText(details),
       },
       notedOn: details.since ?? step.onDay,
     })

@@ -34,7 +34,7 @@ function resultOf(now: Now, step: Step): string {
   if (step.kind !== 'penalty-ordered') return 'ยุติเรื่อง เพราะกรณีไม่มีมูล'
   const since = last(now, 'penalty-ordered', 'penalty-cancelled')
   const later = since?.id === step.id || !since ? '' : ` (ต่อมายกเลิกโดยคำสั่ง${citedAs(since)})`
-  return `ลงโทษ${say.penaltyWords(step.details)} ${say.offenceWords(step.details)}${later}`
+  return `ลงโทษ${say.penaltyText(step.details)} ${say.offenceText(step.details)}${later}`
 }
 
 export const reportedUp = stepKind({
@@ -56,7 +56,7 @@ export const reportedUp = stepKind({
     }
   },
   details: (_at, {to}) => ({to}),
-  paper(at, {details: {to}, words}, {matter}) {
+  paper(at, {details: {to}, words: text}, {matter}) {
     const [decision, ministry] = [decisionOf(at) as Step, at.who?.ministry?.replace(/^กระทรวง/, '') ?? '']
     return {
       form: 'letter',
@@ -70,7 +70,7 @@ export const reportedUp = stepKind({
           คำสั่งหรือหนังสือ: citedAs(decision),
           สั่งตาม: say.groundsWords(at).join(' และ'),
         }),
-        ...say.paragraphs(words),
+        ...say.paragraphs(text),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณา',
     }
@@ -128,8 +128,8 @@ export const closed = stepKind({
   },
   earliest: (now) => now.steps.findLast(({accusedId}) => accusedId === now.who?.id)?.onDay,
   words: 'optional',
-  details(at, {words}, refuse) {
-    if (owedToRuling(at) && words === null) refuse('words', 'penalty.problem.whyNotAnew')
+  details(at, {words: text}, refuse) {
+    if (owedToRuling(at) && text === null) refuse('words', 'penalty.problem.whyNotAnew')
     return {}
   },
 })

@@ -37,7 +37,7 @@ export const suspended = stepKind({
   },
   problems: (at, {details, onDay}) =>
     filing.problemsOfEffect(at, onDay, orderOf(details), details.effect?.becomes ?? null),
-  async paper(at, {details: {removed, effect}, words}, {cause, ground, otherGround}) {
+  async paper(at, {details: {removed, effect}, words: text}, {cause, ground, otherGround}) {
     const why = ground === 'other' ? otherGround : thai(`penalty.ground.${ground}`)
     const {grievance} = await numbersOn(at, at.today)
     return {
@@ -45,7 +45,7 @@ export const suspended = stepKind({
       title: titleOf(removed),
       opening: `ด้วย ${say.named(at)} ${thai(`penalty.cause.${cause}`)} ในเรื่องดังต่อไปนี้`,
       blocks: say.paragraphs(
-        words,
+        text,
         `และมีเหตุที่จะสั่ง คือ ${why}`,
         `${say.byVirtueOf('มาตรา 101', [])} จึง${titleOf(removed)}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี ${effect && filing.fromWords(effect)}`,
       ),
@@ -90,12 +90,12 @@ export const broughtBack = stepKind({
   },
   problems: (at, {details: {effect}, onDay}) =>
     filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)),
-  paper: (at, {details: {effect}, words}) => ({
+  paper: (at, {details: {effect}, words: text}) => ({
     form: 'order',
     title: effect ? filing.returnSaid(effect).subject : '',
     opening: `ตามที่ได้สั่ง${titleOf(suspensionOf(at)?.details.removed)}แก่ ${say.named(at)} นั้น บัดนี้`,
-    blocks: say.paragraphs(words),
-    closing: `${say.byVirtueOf('มาตรา 101', [])} จึง${filing.returnWords(at, effect)}`,
+    blocks: say.paragraphs(text),
+    closing: `${say.byVirtueOf('มาตรา 101', [])} จึง${filing.returnText(at, effect)}`,
   }),
   async done(tx, at, step) {
     const {effect} = step.details

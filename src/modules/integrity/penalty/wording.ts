@@ -25,10 +25,10 @@ type Ordered = Details['penalty-ordered']
 export const termsOf = ({cutPercent, cutMonths}: Ordered): string | null =>
   cutPercent === null ? null : `ร้อยละ ${cutPercent}${cutMonths === null ? '' : ` เป็นเวลา ${cutMonths} เดือน`}`
 
-export const penaltyWords = (details: Ordered): string =>
+export const penaltyText = (details: Ordered): string =>
   [penaltyName(details.penalty), termsOf(details)].filter(Boolean).join('')
 
-export function amountWords({salary, cutAMonth, cutMonths}: Ordered): string | null {
+export function amountText({salary, cutAMonth, cutMonths}: Ordered): string | null {
   if (salary === null || cutAMonth === null) return null
   const monthly = `จากเงินเดือน ${formatBaht(salary)} บาท เป็นเงินเดือนละ ${formatBaht(cutAMonth)} บาท`
   return cutMonths === null
@@ -37,24 +37,24 @@ export function amountWords({salary, cutAMonth, cutMonths}: Ordered): string | n
 }
 
 /** The first month of a cut or a reduction, and the last of a cut. */
-export function monthsWords({since, cutMonths}: Ordered, orderedOn: Day): string {
+export function monthsText({since, cutMonths}: Ordered, orderedOn: Day): string {
   const first = since ?? orderedOn
   const until = cutMonths === null ? '' : ` ถึงเดือน${formatMonth(addMonths(first, cutMonths - 1), 'th')}`
   return `ตั้งแต่เดือน${formatMonth(first, 'th')}${until}`
 }
 
 /** For the note and the payer, once the order has its day. Null for a penalty that leaves the pay as it is. */
-export function payWords(details: Ordered, orderedOn: Day): string | null {
+export function payText(details: Ordered, orderedOn: Day): string | null {
   const {cutAMonth, cutMonths} = details
   if (cutAMonth === null) return null
   const total = cutMonths === null ? '' : ` รวม ${formatBaht(cutAMonth * cutMonths)} บาท`
-  return `เดือนละ ${formatBaht(cutAMonth)} บาท ${monthsWords(details, orderedOn)}${total}`
+  return `เดือนละ ${formatBaht(cutAMonth)} บาท ${monthsText(details, orderedOn)}${total}`
 }
 
-export const offenceWords = ({serious, section}: Pick<Ordered, 'serious' | 'section'>): string =>
+export const offenceText = ({serious, section}: Pick<Ordered, 'serious' | 'section'>): string =>
   `ความผิดวินัย${serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง'} ตามมาตรา ${section}`
 
-export function rulingWords(now: Now, {by, step}: Ruling): string {
+export function rulingText(now: Now, {by, step}: Ruling): string {
   const superior = ever(now, 'reported-up').at(-1)?.details.to ?? 'ministry-subcommittee'
   const whose = {
     superior: `มติ ${thai(`penalty.superior.${superior}`)}`,

@@ -50,7 +50,7 @@ type Addition = {words?: string; named?: readonly Desk[]; files?: readonly Clean
 
 /** Adds to the docket in which the matter is dealt with now, and to his own, which may be parted again. @throws Refusal conflict: it has ended */
 export async function addToComplaint(tx: Tx, deps: Deps, sender: ComplainantTable, addition: Addition) {
-  const {words, named = [], files = []} = addition
+  const {words: text, named = [], files = []} = addition
   const {id} = (await docketsOnWay(tx.db, sender.docketId)).at(-1) as DocketTable
   const dossier = await lockDocket(tx, id)
   if (isEnd(dossier.docket.state)) throw conflict('publicReport.problem.ended')
@@ -60,7 +60,7 @@ export async function addToComplaint(tx: Tx, deps: Deps, sender: ComplainantTabl
     kind: 'added',
     details: {},
     onDay: await receivedNow(tx.db, deps.clock),
-    words: words === undefined ? null : withoutWriter(words, identityOf(deps.keys, sender)),
+    words: text === undefined ? null : withoutWriter(text, identityOf(deps.keys, sender)),
     said: sealed > 0 ? [{label: 'complainant.added.sealed', value: String(sealed)}] : [],
     uploads,
   }

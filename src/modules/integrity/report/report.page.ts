@@ -50,10 +50,10 @@ async function toldOn(db: Reader, keys: Keys, sender: ComplainantTable, way: Doc
     const joinedAt = dossiers[at - 1]?.steps.findLast(({kind}) => kind === 'joined')?.id ?? ''
     return ever({...dossier, who: null}, 'told')
       .filter(({id, details}) => id > sender.id && (at === 0 || (details.what === 'result' && id > joinedAt)))
-      .map(({onDay, details, words}) => ({
+      .map(({onDay, details, words: text}) => ({
         onDay,
         what: t(`complainant.what.${details.what}`),
-        words: words && withoutOthers(words, people)(identityOf(keys, sender)),
+        words: text && withoutOthers(text, people)(identityOf(keys, sender)),
       }))
   })
 }

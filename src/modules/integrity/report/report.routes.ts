@@ -3,7 +3,7 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {doorRoutes, secretFiles} from '#services/portal'
 import {readSetting} from '#services/settings'
-import {type Routes, show, wordsFor} from '#web'
+import {type Routes, show, translatorFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {complainantByReceipt} from '../complainant/complainant.store.ts'
 import {letterInput, longest, signatureProblems} from '../complaint/letter.ts'
@@ -11,7 +11,7 @@ import {addToComplaint, sendLetter} from './report.actions.ts'
 import {reportDoor} from './report.door.ts'
 import {progressPage, reportPage} from './report.page.ts'
 
-const wordsInput = z.object({words: requiredText(longest), named: letterInput.shape.named})
+const textInput = z.object({words: requiredText(longest), named: letterInput.shape.named})
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   doorRoutes(router, deps, {
@@ -19,7 +19,13 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     area: 'publicReport',
     async showForm(ctx, formState, ticket) {
       const office = await readSetting(deps.db, 'office.name', deps.clock.today())
-      show(ctx, deps, 'integrity/report/form', reportPage(office, ticket, formState, wordsFor(ctx)), formState.status)
+      show(
+        ctx,
+        deps,
+        'integrity/report/form',
+        reportPage(office, ticket, formState, translatorFor(ctx)),
+        formState.status,
+      )
     },
     async readLetter({state: {body}}) {
       const letter = readForm(letterInput, body, signatureProblems(body))
@@ -27,12 +33,12 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     },
     senderOf: complainantByReceipt,
     async showProgress(ctx, following, sent) {
-      const page = await progressPage(deps, following, sent, deps.clock.today(), wordsFor(ctx))
+      const page = await progressPage(deps, following, sent, deps.clock.today(), translatorFor(ctx))
       show(ctx, deps, 'integrity/report/progress', page, sent.formState.status)
     },
     forms: {
       words({state}, sender) {
-        const addition = readForm(wordsInput, state.body)
+        const addition = readForm(textInput, state.body)
         return {keep: (tx) => addToComplaint(tx, deps, sender, addition), said: {key: 'door.said.words'}}
       },
     },

@@ -58,10 +58,10 @@ async function noteAnswer(tx: Tx, deps: Deps, sent: Step, matter: Matter): Promi
       unitId: whose.docket.unitId,
     })
   }
-  const {outcome, resolutionId, letter, words, onDay} = answer
+  const {outcome, resolutionId, letter, words: text, onDay} = answer
   const said = [{label: `verdict.${known ? 'corrected' : 'outcomeLabel'}`, value: {key: `verdict.outcome.${outcome}`}}]
   const details = {sentStepId: sent.id, outcome, resolutionId, late}
-  await writeStep(tx, at, {kind: 'committee-answered', details, said, letter, words, onDay: onDay ?? tx.today})
+  await writeStep(tx, at, {kind: 'committee-answered', details, said, letter, words: text, onDay: onDay ?? tx.today})
 }
 
 async function barAll(tx: Tx, dossier: Dossier, people: [Reached, BarTable['why']][]): Promise<void> {

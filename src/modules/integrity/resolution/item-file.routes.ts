@@ -5,7 +5,7 @@ import {notFound} from '#lib'
 import {itemBefore} from '#modules/committee'
 import {showIssued} from '#services/documents'
 import {fileById, filesForMany, sendFile} from '#services/files'
-import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import {concernsOf} from '../docket/guard.ts'
@@ -44,7 +44,7 @@ async function openFile(ctx: Ctx, deps: Deps) {
 async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
   const {item, who, steps, docket, seen} = await openFile(ctx, deps)
   await seen()
-  const [t, path, ids] = [wordsFor(ctx), itemFilePath(item.id), steps.map(({id}) => id)]
+  const [t, path, ids] = [translatorFor(ctx), itemFilePath(item.id), steps.map(({id}) => id)]
   const [rows, files] = await Promise.all([stepRowsOf(deps.db, docket.id), filesForMany(deps, stepSubject, ids, t)])
   const title = t('verdict.file.title')
   const meeting = `/meetings/${item.meetingId}`
@@ -59,13 +59,13 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
     steps: ids
       .flatMap((id) => rows.filter((row) => row.id === id))
       .toReversed()
-      .map(({id, kind, onDay, letter, words, said, paper, recordedByName: by}) => ({
+      .map(({id, kind, onDay, letter, words: text, said, paper, recordedByName: by}) => ({
         id,
         kind,
         what: t(`docket.step.${kind}`),
         onDay,
         letter,
-        words,
+        words: text,
         by,
         facts: inWords(JSON.parse(said), t).map((fact) => ({...fact, href: null, note: null})),
         files: (files.get(id) ?? []).map((file) => ({...file, href: `${path}/files/${file.id}`})),

@@ -4,7 +4,7 @@ import type {Deps, Reader} from '#core'
 import {conflict, notFound} from '#lib'
 import {mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
 import type {Day} from '#thai'
-import {type Ctx, changing, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formPage, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {docketPath, stepPath, stepSubject} from '../docket/docket.ts'
@@ -41,7 +41,7 @@ async function unattendedOffer(of: {db: Reader; today: Day}, dossier: Dossier, s
 }
 
 async function showPlacing(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [opened, t, today] = [await openDocket(ctx, deps, 'keep'), wordsFor(ctx), deps.clock.today()]
+  const [opened, t, today] = [await openDocket(ctx, deps, 'keep'), translatorFor(ctx), deps.clock.today()]
   const offer = await unattendedOffer({db: deps.db, today}, opened, ctx.params.step)
   const meetings = await meetingsAhead(deps.db, offer.committeeId, today)
   if (meetings.length === 0) throw conflict('verdict.problem.noMeeting')

@@ -31,9 +31,9 @@ export function answerIn({offer, items}: Matter): Answer | null {
     return {...none, outcome: 'withdrawn'}
   const item = items.at(-1)
   if (item?.state !== 'decided' && item?.state !== 'noted') return null
-  const {resolutionId, text: words, resolvedOn, heldOn, carried} = item
+  const {resolutionId, text, resolvedOn, heldOn, carried} = item
   const outcome = carried === null ? 'noted' : carried === 1 ? 'carried' : 'lost'
-  return {outcome, resolutionId, words, letter: `ครั้งที่ ${item.number}/${item.year}`, onDay: resolvedOn ?? heldOn}
+  return {outcome, resolutionId, words: text, letter: `ครั้งที่ ${item.number}/${item.year}`, onDay: resolvedOn ?? heldOn}
 }
 
 /** Nothing of the complaint or from the complainant, and nothing of the office's own work. */

@@ -31,8 +31,8 @@ export const resolutionProblems = (whose: Whose): Problem[] =>
     : [{field: '', message: {key: 'verdict.problem.misread'}}]
 
 /** The highest percent and months that the words give a cut or a reduction, in figures; zero where they give none. */
-export function highestRateIn(words: string): {cutPercent: number; cutMonths: number} {
-  const [terms = ''] = /(?:ตัด|ลด)\s*เงินเดือน.*/s.exec(arabicDigits(words)) ?? []
+export function highestRateIn(text: string): {cutPercent: number; cutMonths: number} {
+  const [terms = ''] = /(?:ตัด|ลด)\s*เงินเดือน.*/s.exec(arabicDigits(text)) ?? []
   const highest = (pattern: RegExp) => Math.max(0, ...(terms.match(pattern) ?? []).map(Number))
   return {cutPercent: highest(/(?<=ร้อยละ ?)\d+|\d+(?= ?%)/g), cutMonths: highest(/\d+(?= ?เดือน)/g)}
 }
@@ -49,15 +49,11 @@ export function resolvedRateProblems(whose: Whose, details: Details['penalty-ord
 export function resolutionForSigner(now: Now): {forSigner?: string} {
   const recorded = last(now, 'resolved')
   if (!recorded) return {}
-  const words = carriedFor(now)?.words
+  const text = carriedFor(now)?.words
   const reading = `${thai(`verdict.guilt.${recorded.details.guilt}`)} ${resolvedPenalty(now) ?? noPenalty}`
-  const source = words
+  const source = text
     ? `ถ้อยคำของมติไม่ได้ระบุโทษไว้ชัดเจนเพียงสถานเดียว เจ้าหน้าที่บันทึกว่า ${reading} โปรดตรวจสอบก่อนลงนาม`
     : `เจ้าหน้าที่บันทึกจากหนังสือแจ้งมติในแฟ้มว่า ${reading} ${recorded.words ?? ''}`
-  const sentences = [
-    groundsWords(now).at(-1),
-    words && `ความว่า "${words}"`,
-    penaltiesResolved(now).length > 1 && source,
-  ]
+  const sentences = [groundsWords(now).at(-1), text && `ความว่า "${text}"`, penaltiesResolved(now).length > 1 && source]
   return {forSigner: sentences.filter(Boolean).join(' ').trim()}
 }

@@ -68,7 +68,7 @@ export const sentToCommittee = stepKind({
     if (own && own !== to) return refused('notHis', {by: own})
     return to === 'province' && !(await committeeAt(at)) ? refused('noCommittee') : []
   },
-  async paper(at, {details, words}, input) {
+  async paper(at, {details, words: wording}, input) {
     const [{who}, name] = [at, await nameOf(at, details.to)]
     const report = basisOf(at) === 'inquiry' ? last(at, 'inquiry-reported') : undefined
     const opinion = opinionOf(at)
@@ -90,7 +90,7 @@ export const sentToCommittee = stepKind({
             ]
           : []),
         text('จังหวัดพิจารณาแล้วมีความเห็น ดังนี้'),
-        ...lines(words),
+        ...lines(wording),
       ],
       closing: `จึงเรียนมาเพื่อโปรดนำเสนอ ${name} พิจารณาตามมาตรา 97 แห่ง${act} ต่อไป`,
     }

@@ -67,7 +67,7 @@ export const groundsDecided = stepKind({
       label.endsWith('.corruption') ? details.corruption : details.effect || !label.startsWith('penalty.'),
     ),
   done: (tx, at, step) => filing.release(tx, at, step),
-  paper(at, {details: {grounds, corruption, effect}, words}) {
+  paper(at, {details: {grounds, corruption, effect}, words: text}) {
     const {docket, who} = at
     // only an order ends a suspension, and he is handed it
     if (effect)
@@ -76,7 +76,7 @@ export const groundsDecided = stepKind({
         title: 'ยุติเรื่องเพราะกรณีไม่มีมูล',
         opening: `ตามที่มีการกล่าวหา ${who && withPost(who)} ในเรื่อง ${matterOf(at)} นั้น พิจารณาแล้วเห็นว่ากรณีไม่มีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย`,
         blocks: [],
-        closing: `อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${act} จึงให้ยุติเรื่อง ${filing.returnWords(at, effect)}`,
+        closing: `อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${act} จึงให้ยุติเรื่อง ${filing.returnText(at, effect)}`,
       }
     const [report, left] = [last(at, 'fact-finding-reported'), leftOn(at)]
     return {
@@ -85,7 +85,7 @@ export const groundsDecided = stepKind({
       to: 'ผู้ว่าราชการจังหวัด',
       opening: `ตามที่มีการกล่าวหา ${who && withPost(who)} เรื่อง ${docket.title} นั้น`,
       blocks: [
-        ...lines(words),
+        ...lines(text),
         facts({
           ผลการสืบสวน: report && `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${longDay(report.onDay)}`,
           ออกจากราชการเมื่อ: left && longDay(left),

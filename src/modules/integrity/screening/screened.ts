@@ -118,7 +118,7 @@ export const screened = stepKind({
   },
   problems: (at, {details}) => problemsOf(at, details.end),
   says: (_at, {details}, answers) => answers.filter(({label}) => details.unsigned || !label.endsWith('.unsigned')),
-  async paper(at, {details: {end, unsigned}, words}, {marks}) {
+  async paper(at, {details: {end, unsigned}, words: text}, {marks}) {
     const {docket} = at
     const signer = await pastGovernor(at)
     const is = (mark: (typeof marks)[number]) => (marks.includes(mark) ? 'ใช่' : 'ไม่ใช่')
@@ -138,7 +138,7 @@ export const screened = stepKind({
         }),
         heading('เหตุผล'),
         ...lines(signer && 'เรื่องนี้เกี่ยวข้องกับผู้ว่าราชการจังหวัด จึงไม่เสนอผู้ว่าราชการจังหวัด'),
-        ...lines(words),
+        ...lines(text),
       ],
     }
   },

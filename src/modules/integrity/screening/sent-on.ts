@@ -108,7 +108,7 @@ export const sentOn = stepKind({
     const together = at.accused.filter((who) => sent.includes(who) || stateOf({...at, who}) === 'handed-over')
     return mayGo || !(await isHisOwn(at, together)) ? [] : problem('route', 'triage.problem.hisOwn')
   },
-  paper(at, {details, words}, {matter}) {
+  paper(at, {details, words: text}, {matter}) {
     const {docket} = at
     const {to, route = 'other-commander'} = details
     const accused = route === 'service' ? [] : sentIn(at, details)
@@ -120,7 +120,7 @@ export const sentOn = stepKind({
       opening: `ด้วยจังหวัดได้รับเรื่องร้องเรียน เรื่อง ${matter ?? matterOf({...at, who: accused[0] ?? null})} เมื่อวันที่ ${longDay(docket.receivedOn)} พิจารณาแล้วเห็นว่าเป็นเรื่องที่อยู่ในหน้าที่และอำนาจของท่าน จึงขอส่งเรื่องมาพร้อมหนังสือนี้`,
       blocks: [
         ...lines(accused.map((who) => doneHere(at, who)).join('\n')),
-        ...lines(words),
+        ...lines(text),
         ...lines('ทั้งนี้ จังหวัดไม่ได้ระบุชื่อและที่ติดต่อของผู้ร้อง โปรดเก็บเรื่องเป็นความลับและคุ้มครองผู้ร้องและพยานด้วย'),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาดำเนินการต่อไป และโปรดแจ้งเลขรับและวันที่รับเรื่องให้จังหวัดทราบ',

@@ -53,12 +53,12 @@ export function tablesOf({figures, report, edition, unrecorded}: Read, lang: Lan
       ),
     ]
   }
-  const shares = (name: string, unit: string, {rows, total}: Shares, words: string | null) =>
+  const shares = (name: string, unit: string, {rows, total}: Shares, keyPrefix: string | null) =>
     table(
       name,
       [name, unit],
       [
-        ...rows.map((row) => [words === null ? row.name : t(`${words}.${row.name}`), count(row.count)]),
+        ...rows.map((row) => [keyPrefix === null ? row.name : t(`${keyPrefix}.${row.name}`), count(row.count)]),
         [t('tally.sum'), count(total)],
       ],
     )

@@ -4,7 +4,7 @@ import {type WrittenCell, workbookPieces} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {endOfTime, fiscalYearOf} from '#thai'
-import {type Ctx, queryOf, type Routes, sendWorkbook, show, wordsFor} from '#web'
+import {type Ctx, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {countedFor, docketsFor} from '../docket/access.store.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketTabs} from '../docket/tabs.ts'
@@ -49,7 +49,7 @@ function askedIn(ctx: Ctx, {clock}: Deps) {
   return {asked, editions, years: [...years]}
 }
 
-async function readFigures(ctx: Ctx, {db, clock}: Deps, asked: Asked, t = wordsFor(ctx)): Promise<Read> {
+async function readFigures(ctx: Ctx, {db, clock}: Deps, asked: Asked, t = translatorFor(ctx)): Promise<Read> {
   const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), asked]
   const unrecorded = await unrecordedIn(db, year, today, t)
   if (asked.edition === 'public') return {...asked, unrecorded, ...(await publicFigures(db, {ability}, year, today))}
@@ -59,14 +59,14 @@ async function readFigures(ctx: Ctx, {db, clock}: Deps, asked: Asked, t = wordsF
 }
 
 async function showStatistics(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{asked, ...choices}, t] = [askedIn(ctx, deps), wordsFor(ctx)]
+  const [{asked, ...choices}, t] = [askedIn(ctx, deps), translatorFor(ctx)]
   const page = statisticsPage(await readFigures(ctx, deps, asked), choices, ctx.state.lang, t)
   const {tabs, tabsLabel} = docketTabs(ctx.state.caller.ability, statisticsPath, t)
   show(ctx, deps, 'integrity/statistics/show', {...page, tabsLabel, tabs: tabs.length > 1 ? tabs : []})
 }
 
 /** @throws Refusal not-found: there are none yet */
-async function endedFigures(ctx: Ctx, deps: Deps, t = wordsFor(ctx)): Promise<Read> {
+async function endedFigures(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<Read> {
   const read = await readFigures(ctx, deps, askedIn(ctx, deps).asked, t)
   if (!read.figures) throw notFound()
   return read
@@ -95,7 +95,7 @@ async function workbookOf(sheet: string, {rows, ...written}: Written): Promise<B
 }
 
 async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
-  const [read, t] = [await endedFigures(ctx, deps), wordsFor(ctx)]
+  const [read, t] = [await endedFigures(ctx, deps), translatorFor(ctx)]
   const sheet = {...sheetOf(read, ctx.state.lang, t), widths: [70, 18, 18, 18]}
   sendWorkbook(ctx, sheet.headings[0] ?? '', await workbookOf(String(read.year), sheet))
 }

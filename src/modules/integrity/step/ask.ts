@@ -58,8 +58,8 @@ export const flag = (more?: More) =>
   ask({kind: 'checkbox', ...optional}, read.flag(), (is) => (is ? {key: 'layout.yes'} : null), more)
 
 /** Values whose labels are the messages `<words>.<value>`. */
-export const worded = <const V extends string>(words: string, values: readonly V[]): Choice<V>[] =>
-  values.map((value) => ({value, word: `${words}.${value}`}))
+export const worded = <const V extends string>(keyPrefix: string, values: readonly V[]): Choice<V>[] =>
+  values.map((value) => ({value, word: `${keyPrefix}.${value}`}))
 
 const valuesOf = <V extends string>(choices: readonly Choice<V>[]) => choices.map(({value}) => value)
 const kindFor = (choices: readonly Choice[]) => (choices.length > 7 ? 'select' : 'radios')

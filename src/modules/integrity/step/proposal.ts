@@ -51,13 +51,13 @@ export const proposedStep: PaperKind = {
 }
 
 /** @throws Refusal conflict: what was proposed is not possible any more, so it can only be sent back */
-async function ended(tx: Tx, id: string, {state, on, words, signature}: Ended, deps: Deps): Promise<void> {
+async function ended(tx: Tx, id: string, {state, on, words: text, signature}: Ended, deps: Deps): Promise<void> {
   const dossier = await lockDocket(tx, (await stepById(tx.db, id))?.docketId ?? '')
   const {id: docketId, unitId} = dossier.docket
   const row = await steps.locked(tx, id, null)
   await renewAbilities(tx)
   if (state !== 'approved') {
-    await steps.change(tx, row, {state: 'returned', withdrawnReason: words}, 'step-returned', {unitId})
+    await steps.change(tx, row, {state: 'returned', withdrawnReason: text}, 'step-returned', {unitId})
     await freeOutsideNumber(tx, stepSubject, id)
     await restand(tx, docketId)
     return

@@ -23,13 +23,13 @@ function labelOf({area, kind, own = []}: StepKind, name: string, {field}: Pick<a
 const longest = 20_000
 
 async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
-  const {signed, letter, words} = kind
+  const {signed, letter, words: text} = kind
   const asked = !kind.takenFrom?.(at)
   return {
     ...(asked && !signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
     ...(asked && letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
     ...(await kind.asks?.(at)),
-    ...(words && {words: (words === 'required' ? ask.lines : ask.optionalLines)(longest, {rows: 6})}),
+    ...(text && {words: (text === 'required' ? ask.lines : ask.optionalLines)(longest, {rows: 6})}),
   }
 }
 
@@ -84,16 +84,16 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
     ...answers,
     uploads,
   } as ask.Answers<ask.Asks> & Shared
-  const {onDay, letter, words} = input
+  const {onDay, letter, words: text} = input
   // what came after office hours counts as received on a day that is still to come
   const earliest = kind.earliest?.(at) ?? (at.docket.receivedOn < at.today ? at.docket.receivedOn : at.today)
   if (onDay > at.today) refuse('onDay', 'docket.problem.notYet')
   if (onDay < earliest && !kind.signed && !from) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
   if (kind.files === 'required' && uploads.length === 0 && !from) refuse('files', 'docket.problem.noFile')
-  if (kind.handed) problems.push(...unnamedProblems(at, {words}, true))
+  if (kind.handed) problems.push(...unnamedProblems(at, {words: text}, true))
   if (kind.isOrder && letter) problems.push(...(await orderNumberProblems(at, letter)))
   if (!isReadable) throw invalid(problems)
-  const draft = {kind: kind.kind, onDay, letter, words, details: await kind.details(at, input, refuse)} as Draft
+  const draft = {kind: kind.kind, onDay, letter, words: text, details: await kind.details(at, input, refuse)} as Draft
   problems.push(...((await kind.problems?.(at, draft)) ?? []))
   if (problems.length > 0) throw invalid(problems)
   const said: Said = Object.entries(asks).flatMap(([name, each]) => {

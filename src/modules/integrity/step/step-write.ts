@@ -36,7 +36,7 @@ export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'de
 
 /** Writes a step into a locked docket and moves the docket on. @returns its id, and the docket afterwards */
 export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewStep<K>) {
-  const {kind, onDay = tx.today, letter = null, words = null, said = [], paper, uploads = [], typed} = step
+  const {kind, onDay = tx.today, letter = null, words: text = null, said = [], paper, uploads = [], typed} = step
   const {deps, docket, who} = at
   const {unitId} = docket
   const kept: KeptPaper | undefined = paper && {...paper, office: (await officeNames(deps, tx.db, unitId)).office}
@@ -46,7 +46,7 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
     kind,
     onDay,
     letter,
-    words,
+    words: text,
     details: JSON.stringify(step.details),
     said: JSON.stringify(said),
     paper: kept ? JSON.stringify(kept) : null,

@@ -41,7 +41,7 @@ export const waysIn = (opened: Opened, today: Day, t: Translate): Way[] =>
     )
 
 function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Translate) {
-  const {id, kind, state, accusedId, onDay, letter, words, withdrawnReason} = row
+  const {id, kind, state, accusedId, onDay, letter, words: text, withdrawnReason} = row
   const {docket, allowed} = opened
   const path = stepPath(docket.id, id)
   const mayTake = allowed[kindOf(kind)?.by ?? 'keep']
@@ -55,7 +55,7 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
     undone: state === 'returned' || state === 'withdrawn' ? t(`docket.stepState.${state}`) : null,
     onDay,
     letter,
-    words,
+    words: text,
     withdrawnReason,
     by: row.recordedByName,
     facts: inWords(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),

@@ -12,7 +12,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {showOrderLeft} from '../disposal/destroyed.routes.ts'
@@ -83,7 +83,7 @@ async function showNewStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const kind = kindOf(String(ctx.params.kind))
   if (!kind?.by) throw notFound()
   const opened = await openDocket(ctx, deps, kind.by)
-  const [{accused = null, from}, t, {id}] = [queryOf(ctx), wordsFor(ctx), opened.docket]
+  const [{accused = null, from}, t, {id}] = [queryOf(ctx), translatorFor(ctx), opened.docket]
   const {ability} = ctx.state.caller
   const at = {...opened, who: whoOf(kind, opened, accused), today: deps.clock.today(), deps, db: deps.db, ability}
   // whoever came second still gets back what he typed
@@ -116,7 +116,7 @@ async function showChange(
   formState: FormState,
 ): Promise<void> {
   const opened = await openDocket(ctx, deps, 'inquire')
-  const [step, t] = [await stepIn(deps, opened, ctx.params.step), wordsFor(ctx)]
+  const [step, t] = [await stepIn(deps, opened, ctx.params.step), translatorFor(ctx)]
   const place = {
     title: t(`docket.${name}.title`),
     above: docketCrumbs(opened.docket, t),
@@ -135,6 +135,6 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   if (step.paper === null) throw notFound()
   const seen = {unitId: opened.docket.unitId, after: {step: step.kind}}
   await recordSeen(deps, ctx.state.caller, async (tx) => steps.tell(tx, step, 'viewed', seen))
-  const since = step.state === 'withdrawn' ? [{text: wordsFor(ctx)('docket.paperWithdrawn'), href: null}] : []
+  const since = step.state === 'withdrawn' ? [{text: translatorFor(ctx)('docket.paperWithdrawn'), href: null}] : []
   await showIssued(ctx, deps, stepPaper, step.id, {since})
 }

@@ -14,7 +14,7 @@ export const agreements = entity('agreement', {
   },
   page: {
     label: 'agreement.one',
-    words: 'agreement',
+    messages: 'agreement',
     table: 'agreement',
     href: agreementPath,
     routine: ['indicator-added', 'indicator-changed', 'result-recorded', 'report-written'].map(

@@ -15,14 +15,14 @@ const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldD
 })
 
 /** The frame of a form about an appraisal; its texts are the messages under `appraisal.<words>`. */
-function placeOf(form: AppraisalRow, words: string, action: string, reader: PageReader) {
+function placeOf(form: AppraisalRow, keyPrefix: string, action: string, reader: PageReader) {
   const {t} = reader
   const back = formPath(form.id)
   const name = fullName(form)
   return {
-    title: t(`appraisal.${words}.title`),
-    lead: t(`appraisal.${words}.lead`, {name, score: sayScore(form.score) ?? '-', grade: form.grade ?? '-'}),
-    verb: t(`appraisal.${words}.submit`),
+    title: t(`appraisal.${keyPrefix}.title`),
+    lead: t(`appraisal.${keyPrefix}.lead`, {name, score: sayScore(form.score) ?? '-', grade: form.grade ?? '-'}),
+    verb: t(`appraisal.${keyPrefix}.submit`),
     above: [...crumbsOf(form, reader), {label: name, href: back}],
     action: `${back}/${action}`,
     back,

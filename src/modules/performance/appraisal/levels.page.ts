@@ -18,8 +18,8 @@ export function levelsPage(read: LevelsRead, by: 'self' | 'assessor', formState:
   const {ability, t, today} = reader
   const assesses = by === 'assessor'
   const scores = can(ability, 'assess', shareSubject, share) ? 'scores' : 'scoresOnPaper'
-  const words = assesses ? scores : 'selfAssessment'
-  const place = placeOf(read, words, assesses ? 'scores' : 'self-assessment', reader)
+  const keyPrefix = assesses ? scores : 'selfAssessment'
+  const place = placeOf(read, keyPrefix, assesses ? 'scores' : 'self-assessment', reader)
   const page = formPage(place, fieldsOf(items, assesses), formState, t, valuesOf(read, assesses))
   const row = (item: AppraisalItemTable) => ({
     target: item.target,
@@ -39,7 +39,7 @@ export function levelsPage(read: LevelsRead, by: 'self' | 'assessor', formState:
       rows: items.filter((item) => item.kind === kind).map(row),
     })),
     comment: page.form.fields.comment ?? null,
-    send: isOver ? {name: 'finished', label: t(`appraisal.${words}.send`)} : null,
+    send: isOver ? {name: 'finished', label: t(`appraisal.${keyPrefix}.send`)} : null,
     notYet: isOver ? null : t('appraisal.scores.notYet', {day: share.endsOn}),
   }
 }

@@ -77,7 +77,11 @@ export function shareShown(
       },
     ]
       .filter(({shown}) => shown)
-      .map(({words, href, main}) => ({label: t(`appraisal.${words}.title`), href: `${path}/${href}`, main})),
+      .map(({words: keyPrefix, href, main}) => ({
+        label: t(`appraisal.${keyPrefix}.title`),
+        href: `${path}/${href}`,
+        main,
+      })),
     reopen:
       (may('assess') || may('transcribe')) && isScored && (form.state === 'under-way' || form.state === 'scored')
         ? confirmButton(

@@ -17,13 +17,13 @@ export type ShareRead = {
 }
 
 /** The frame of a form about a share; its texts are the messages under `appraisal.<words>`. */
-export function placeOf({form, share, back}: ShareRead, words: string, action: string, reader: PageReader) {
+export function placeOf({form, share, back}: ShareRead, keyPrefix: string, action: string, reader: PageReader) {
   const {t} = reader
   const name = fullName(form)
   return {
-    title: t(`appraisal.${words}.title`),
-    lead: t(`appraisal.${words}.lead`, {name, from: share.startsOn, to: share.endsOn}),
-    verb: t(`appraisal.${words}.submit`),
+    title: t(`appraisal.${keyPrefix}.title`),
+    lead: t(`appraisal.${keyPrefix}.lead`, {name, from: share.startsOn, to: share.endsOn}),
+    verb: t(`appraisal.${keyPrefix}.submit`),
     above: [...crumbsOf(form, reader), {label: name, href: back}],
     action: `${sharePath(share)}/${action}`,
     back,
@@ -60,8 +60,8 @@ export function indicatorsPage(read: ShareRead, settles: boolean, formState: For
       ]
     }),
   )
-  const words = settles && !can(reader.ability, 'assess', shareSubject, read.share) ? 'indicatorsOnPaper' : 'indicators'
-  const page = formPage(placeOf(read, words, 'indicators', reader), fields, formState, reader.t, values)
+  const text = settles && !can(reader.ability, 'assess', shareSubject, read.share) ? 'indicatorsOnPaper' : 'indicators'
+  const page = formPage(placeOf(read, text, 'indicators', reader), fields, formState, reader.t, values)
   const toSettle = settles && read.share.state === 'agreeing'
   return {
     ...page,

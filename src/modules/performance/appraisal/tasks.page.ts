@@ -19,20 +19,20 @@ type Row = {
 }
 
 function listPage(
-  words: string,
+  text: string,
   rows: Row[],
   more: {next: string | null; first: string | null; tabs: object[]; state: string; agree: object | null},
   reader: PageReader,
 ) {
   const {t} = reader
-  const title = t(`appraisal.${words}`)
+  const title = t(`appraisal.${text}`)
   return {
     title,
     crumbs: [
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: title, href: null},
     ],
-    lead: t(`appraisal.${words}Lead`),
+    lead: t(`appraisal.${text}Lead`),
     tabs: more.tabs,
     state: t(more.state),
     agree: more.agree,
@@ -40,7 +40,7 @@ function listPage(
     next: more.next,
     total: null,
     pager: {more: more.next !== null || more.first !== null, first: more.first, next: more.next},
-    empty: {why: t(`appraisal.${words}None`), todo: null, action: null},
+    empty: {why: t(`appraisal.${text}None`), todo: null, action: null},
   }
 }
 

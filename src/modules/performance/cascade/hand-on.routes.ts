@@ -1,7 +1,17 @@
 import {can, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, callerOf, type Done, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formPage,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementsPath} from '../agreement/agreement.ts'
@@ -36,7 +46,7 @@ async function readIndicator(ctx: Ctx, deps: Deps) {
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {indicator, above, below} = await readIndicator(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const directory = await directoryFor(deps.db, ctx.state.caller.ability)
   const back = `${coveragePath}?year=${above.fiscalYear}`
   const options = below.map(({id, unitId, officialId, makerName}) => ({

@@ -21,8 +21,8 @@ const alsoWeak = ({standing, weakness}: Measured, t: Translate): string | null =
   standing === 'awaited' && weakness ? t('dashboard.lastResult', {standing: t(`dashboard.standing.${weakness}`)}) : null
 
 /** The standing in the words of `dashboard.standing` or `dashboard.why`, with the weakness of a late indicator. */
-export const standingText = (measured: Measured, words: 'standing' | 'why', t: Translate): string =>
-  [t(`dashboard.${words}.${measured.standing}`), alsoWeak(measured, t)].filter(Boolean).join(' · ')
+export const standingText = (measured: Measured, keyPrefix: 'standing' | 'why', t: Translate): string =>
+  [t(`dashboard.${keyPrefix}.${measured.standing}`), alsoWeak(measured, t)].filter(Boolean).join(' · ')
 
 /** The measured value, or a word for a yes-or-no indicator. */
 export function valueSaid(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {

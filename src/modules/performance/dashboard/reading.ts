@@ -4,7 +4,7 @@ import {type Ability, type Actor, canSome, type Deps, type Translate} from '#cor
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
-import {type Ctx, queryOf, wordsFor} from '#web'
+import {type Ctx, queryOf, translatorFor} from '#web'
 import {agreementsPath} from '../agreement/agreement.ts'
 import {indicatorsPath} from '../indicator/result.ts'
 import type {YearAgreement} from './year.store.ts'
@@ -34,7 +34,7 @@ export async function yearReader(ctx: Ctx, deps: Deps): Promise<YearReader> {
     ability,
     lang: ctx.state.lang,
     today,
-    t: wordsFor(ctx),
+    t: translatorFor(ctx),
     year: /^2[4-7]\d\d$/.test(asked) ? Number(asked) : fiscalYearOf(today),
     nameOf({level, unitId, officialId, makerName}) {
       const unit = directory.get(unitId)?.label

@@ -10,7 +10,7 @@ export type Column = TableColumn & {width: number}
 
 export const mostRows = 500
 
-const directionWords = listedWords(
+const directionLabels = listedWords(
   'direction',
   directions.map((value) => ({
     value,
@@ -44,7 +44,7 @@ export const indicatorColumns = (scale: Scale): Column[] => [
   name,
   {field: 'weight', heading: 'น้ำหนัก (ร้อยละ)', also: ['น้ำหนัก', 'ค่าน้ำหนัก'], kind: 'number', needed: true, width: 16},
   {field: 'measure', heading: 'หน่วยวัด', also: ['หน่วยนับ', 'หน่วย'], kind: 'text', needed: true, width: 16},
-  {field: 'direction', heading: 'ทิศทาง', also: ['ประเภทตัวชี้วัด'], kind: directionWords, width: 22},
+  {field: 'direction', heading: 'ทิศทาง', also: ['ประเภทตัวชี้วัด'], kind: directionLabels, width: 22},
   ...levelPoints[scale].map((points, at) => target(points / onePoint, at)),
   {field: 'dataSource', heading: 'แหล่งข้อมูล', also: ['แหล่งที่มาของข้อมูล'], kind: 'text', width: 30},
   {field: 'evidence', heading: 'หลักฐาน', also: ['เอกสารหลักฐาน', 'หลักฐานอ้างอิง'], kind: 'lines', width: 30},

@@ -131,12 +131,12 @@ function lateness({announcedOn, startsOn}: RoundRow, {today, t}: PageReader) {
 
 function makeButton({state, version}: RoundRow, path: string, {t}: PageReader) {
   if (state !== 'announced' && state !== 'open') return null
-  const words = `appraisalRound.forms.${state}`
+  const keyPrefix = `appraisalRound.forms.${state}`
   return confirmButton(
     {
       action: `${path}/forms`,
-      label: t(`${words}.title`),
-      what: t(`${words}.what`),
+      label: t(`${keyPrefix}.title`),
+      what: t(`${keyPrefix}.what`),
       follows: [t('appraisalRound.forms.follows')],
       version,
     },

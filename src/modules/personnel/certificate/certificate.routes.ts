@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show, translatorFor} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -30,7 +30,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     action: ofOfficial,
     show: async (ctx, formState) => {
       const row = await officialOf(ctx, deps)
-      const page = askCertificateForm(row, isOwn(ctx, row), formState, wordsFor(ctx))
+      const page = askCertificateForm(row, isOwn(ctx, row), formState, translatorFor(ctx))
       show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) => submitAsked(ctx, deps),
@@ -81,7 +81,7 @@ async function showCertificates(ctx: Ctx, deps: Deps): Promise<void> {
   const place = idPattern.test(before) ? before : null
   const rows = await certificatesIn(deps.db, ability, {state, before: place, most: pageSize + 1})
   const list = {rows: rows.slice(0, pageSize), later: rows.length > pageSize, state}
-  show(ctx, deps, 'personnel/certificate/index', certificatesPage(list, ability, wordsFor(ctx)))
+  show(ctx, deps, 'personnel/certificate/index', certificatesPage(list, ability, translatorFor(ctx)))
 }
 
 async function certificateOf(ctx: Ctx, deps: Deps): Promise<CertificateRow> {
@@ -102,7 +102,7 @@ async function showIssue(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     ctx,
     deps,
     'personnel/certificate/issue',
-    issueForm({row, text, signers, formState}, wordsFor(ctx)),
+    issueForm({row, text, signers, formState}, translatorFor(ctx)),
     formState.status,
   )
 }

@@ -2,7 +2,7 @@
 // rules for official papers (งานสารบรรณ) give.
 
 import {z} from 'zod'
-import {addDays, bahtWords, type Day, formatBaht, formatDay, fullName} from '#thai'
+import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {alsoBetween, choice, flag, optionalText, problemAt} from '#web/fields'
 import {type PersonnelType, postName} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -32,7 +32,7 @@ export const certificateAnswer = alsoBetween(
 export type Said = {office: string; text: string[]; givenOn: string; signature: string[]}
 
 /** The words for each kind of staff, its service and its pay. */
-const words: Record<PersonnelType, {is: string; serves: string; pay: string}> = {
+const labels: Record<PersonnelType, {is: string; serves: string; pay: string}> = {
   ข้าราชการ: {is: 'ข้าราชการพลเรือนสามัญ', serves: 'รับราชการ', pay: 'เงินเดือน'},
   พนักงานราชการ: {is: 'พนักงานราชการ', serves: 'ปฏิบัติงาน', pay: 'ค่าตอบแทน'},
   ลูกจ้างประจำ: {is: 'ลูกจ้างประจำ', serves: 'ปฏิบัติงาน', pay: 'ค่าจ้าง'},
@@ -56,7 +56,7 @@ export function certifiedText(
   {row, unit, breaks}: Certified,
   {purpose, withSalary}: {purpose: string | null; withSalary: boolean},
 ): string[] {
-  const {is, serves, pay} = words[row.personnelType as PersonnelType]
+  const {is, serves, pay} = labels[row.personnelType as PersonnelType]
   const leftOn = breaks.find(({backOn}) => backOn === null)?.from ?? null
   const gone = row.status === leftService
   const post = postName(row)
@@ -68,7 +68,7 @@ export function certifiedText(
     serves + periodsText(row.enteredOn, breaks),
     gone ? (leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${day(leftOn)}`) : 'จนถึงปัจจุบัน',
     withSalary && !gone && row.salary !== null
-      ? `ได้รับ${pay} เดือนละ ${formatBaht(row.salary)} บาท (${bahtWords(row.salary)})`
+      ? `ได้รับ${pay} เดือนละ ${formatBaht(row.salary)} บาท (${bahtText(row.salary)})`
       : null,
   ]
   return [said.filter(Boolean).join(' '), ...(purpose === null ? [] : [`หนังสือรับรองฉบับนี้ออกให้เพื่อ${purpose}`])]

@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {takeSheet} from '#services/exports'
-import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {contractsOf} from '../entry/entry.store.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
@@ -23,7 +23,7 @@ export function contractRoutes(router: Routes, deps: Deps): void {
       ctx as Ctx,
       deps,
       'personnel/official/contracts',
-      contractsPage(read, ctx.state.caller.ability, wordsFor(ctx as Ctx)),
+      contractsPage(read, ctx.state.caller.ability, translatorFor(ctx as Ctx)),
     )
   })
   router.get(`${contractsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
@@ -61,7 +61,7 @@ async function readContracts(ctx: Ctx, deps: Deps, after: DayPlace | null) {
 
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {filter, directory} = await askedOf(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const place = {
     list: t('personnel.contract.many'),
     action: contractsPath,
@@ -77,7 +77,7 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
 async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, filter, directory, today, asked} = await askedOf(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
-  const sheet = contractSheet(deps, ctx.state.caller, {question: asked, filter, directory, today}, wordsFor(ctx))
+  const sheet = contractSheet(deps, ctx.state.caller, {question: asked, filter, directory, today}, translatorFor(ctx))
   const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])

@@ -30,7 +30,7 @@ export function educationOf(typed: string | null, degrees: readonly Degree[]): s
   const {educationLevel, degree} = highest.details
   const name = `${translator('th')(`entry.value.educationLevel.${educationLevel}`)} ${degree}`.slice(0, longest)
   if (typed === null) return name
-  const typedRank = levels.findIndex(([, words]) => words.test(arabicDigits(typed)))
+  const typedRank = levels.findIndex(([, labels]) => labels.test(arabicDigits(typed)))
   if (typedRank < 0) return `${name} / ${typed}`.slice(0, longest)
   return typedRank <= rankOf(highest) ? typed : name
 }

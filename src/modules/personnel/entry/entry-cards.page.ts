@@ -2,7 +2,7 @@
 import type {OfficialRow} from '../official/official-row.ts'
 import {type Entry, entriesOn, entriesPath, type Moment} from './entry.ts'
 import {type EntryKind, entryKinds} from './entry-kind.ts'
-import {entrySaid, stateOf, type Words} from './entry-words.ts'
+import {entrySaid, type Locale, stateOf} from './entry-words.ts'
 
 type Cards = {
   row: OfficialRow
@@ -14,7 +14,7 @@ type Cards = {
   mayRead(kind: EntryKind): boolean
 }
 
-export function entryCards({row, entries, moment, past}: Cards, words: Words) {
+export function entryCards({row, entries, moment, past}: Cards, locale: Locale) {
   return entryKinds.flatMap((kind) => {
     const shown = entriesOn(
       entries.filter((entry) => entry.kind === kind.name),
@@ -26,12 +26,12 @@ export function entryCards({row, entries, moment, past}: Cards, words: Words) {
     return [
       {
         kind: kind.name,
-        title: words.t(`entry.kind.${kind.name}.title`),
+        title: locale.t(`entry.kind.${kind.name}.title`),
         href: past ? null : entriesPath(row.id, kind),
         rows: shown.map(({entry, state}) => ({
           id: entry.entryId,
-          ...entrySaid(kind, entry, words),
-          state: stateOf(kind, state, words),
+          ...entrySaid(kind, entry, locale),
+          state: stateOf(kind, state, locale),
           from: entry.validFrom,
           to: entry.validTo,
           values: entry.details,
@@ -42,7 +42,7 @@ export function entryCards({row, entries, moment, past}: Cards, words: Words) {
 }
 
 /** The links to add entries, and those to confidential kinds, which are shown only on their own page. */
-export function entryMenu({row, past, mayKeep, mayRead}: Cards, {t}: Words) {
+export function entryMenu({row, past, mayKeep, mayRead}: Cards, {t}: Locale) {
   if (past) return {adds: [], narrow: []}
   const address = (kind: EntryKind) => entriesPath(row.id, kind)
   return {

@@ -6,10 +6,10 @@ import {formatBaht, formatDay, type Lang} from '#thai'
 import type {Entry, EntryState} from './entry.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
 
-export type Words = {t: Translate; lang: Lang}
+export type Locale = {t: Translate; lang: Lang}
 
 /** A value for people to read; null if there is none. */
-export function sayField({name, kind}: EntryField, value: Entry['details'][string], {t}: Words): string | null {
+export function sayField({name, kind}: EntryField, value: Entry['details'][string], {t}: Locale): string | null {
   if (value === null || value === undefined || value === '') return null
   if (kind === 'select') return t(`entry.value.${name}.${value}`)
   if (kind === 'money') return `${formatBaht(Number(value))} ${t('form.moneyUnit')}`
@@ -19,12 +19,12 @@ export function sayField({name, kind}: EntryField, value: Entry['details'][strin
 /** Fields whose value needs its label to be understood. */
 const named = new Set(['appraisalScore', 'payGroup', 'registerKeeper', 'payer'])
 
-const sayAll = (kind: EntryKind, names: readonly string[], {details}: Pick<Entry, 'details'>, words: Words) =>
+const sayAll = (kind: EntryKind, names: readonly string[], {details}: Pick<Entry, 'details'>, locale: Locale) =>
   names.flatMap((name) => {
     const field = kind.fields.find((each) => each.name === name)
-    const said = field ? sayField(field, details[name] ?? null, words) : null
+    const said = field ? sayField(field, details[name] ?? null, locale) : null
     if (said === null) return []
-    const {t} = words
+    const {t} = locale
     return named.has(name) ? `${t(`entry.field.${kind.name}.${name}`)}${t('layout.colon')}${said}` : said
   })
 
@@ -36,27 +36,27 @@ const kept = keptFor<Entry['details'], Said>(langs.length)
  * An entry in words: what it is, its further details and its days, each in one line. A file tells each of its entries
  * in two places.
  */
-export const entrySaid = (kind: EntryKind, entry: Entry, words: Words): Said =>
-  kept(entry.details, words.lang, () => ({
-    what: whatOf(kind, entry, words),
-    beside: besideOf(kind, entry, words),
-    days: daysOf(entry, words),
+export const entrySaid = (kind: EntryKind, entry: Entry, locale: Locale): Said =>
+  kept(entry.details, locale.lang, () => ({
+    what: whatOf(kind, entry, locale),
+    beside: besideOf(kind, entry, locale),
+    days: daysOf(entry, locale),
   }))
 
 /** What the entry is, in one line. */
-export function whatOf(kind: EntryKind, entry: Pick<Entry, 'details'>, words: Words): string {
-  const said = sayAll(kind, kind.says.what, entry, words)
+export function whatOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale: Locale): string {
+  const said = sayAll(kind, kind.says.what, entry, locale)
   if (kind.name === 'name') return `${said.slice(0, 2).join('')} ${said.slice(2).join('')}`
-  if (kind.name === 'wage') return words.t('entry.wageWhat', {group: said[0] ?? '', step: said[1] ?? ''})
-  return said.join(' · ') || words.t(`entry.kind.${kind.name}.one`)
+  if (kind.name === 'wage') return locale.t('entry.wageWhat', {group: said[0] ?? '', step: said[1] ?? ''})
+  return said.join(' · ') || locale.t(`entry.kind.${kind.name}.one`)
 }
 
 /** The further details of an entry, in one line; null if there are none. */
-export function besideOf(kind: EntryKind, entry: Pick<Entry, 'details'>, words: Words): string | null {
-  const said = sayAll(kind, kind.says.beside, entry, words)
+export function besideOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale: Locale): string | null {
+  const said = sayAll(kind, kind.says.beside, entry, locale)
   if (kind.name === 'belonging' && entry.details.administration === null)
-    said.unshift(words.t('entry.administrationUnknown'))
-  if (kind.name === 'name') said.unshift(words.t('entry.formerName', {name: formerOf(entry)}))
+    said.unshift(locale.t('entry.administrationUnknown'))
+  if (kind.name === 'name') said.unshift(locale.t('entry.formerName', {name: formerOf(entry)}))
   return said.join(' · ') || null
 }
 
@@ -64,7 +64,7 @@ const formerOf = ({details}: Pick<Entry, 'details'>): string =>
   `${details.formerTitle}${details.formerFirstName} ${details.formerSurname}`
 
 /** The days of an entry in words, such as `1 Jan` or `1 Jan to 5 Jan`; null if none is known. */
-export function daysOf({validFrom, validTo}: Pick<Entry, 'validFrom' | 'validTo'>, {t, lang}: Words): string | null {
+export function daysOf({validFrom, validTo}: Pick<Entry, 'validFrom' | 'validTo'>, {t, lang}: Locale): string | null {
   const say = (day: string) => formatDay(day, lang, 'short')
   if (validFrom !== null && validTo !== null)
     return validFrom === validTo ? say(validFrom) : `${say(validFrom)} – ${say(validTo)}`
@@ -73,7 +73,7 @@ export function daysOf({validFrom, validTo}: Pick<Entry, 'validFrom' | 'validTo'
 }
 
 /** The state of an entry, only where a reader might otherwise take it for valid today. */
-export function stateOf(kind: EntryKind, state: EntryState, {t}: Words) {
+export function stateOf(kind: EntryKind, state: EntryState, {t}: Locale) {
   if (state === 'coming') return {label: t('entry.state.coming'), tone: 'info'}
   if (state === 'ended')
     return {label: t(`entry.state.${kind.shape === 'succession' ? 'former' : 'ended'}`), tone: 'neutral'}

@@ -10,7 +10,7 @@ import {type Entry, entriesOn, entriesPath} from './entry.ts'
 import {paperKinds} from './entry-files.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
 import type {EntryVerb} from './entry-ordered.ts'
-import {besideOf, daysOf, stateOf, type Words, whatOf} from './entry-words.ts'
+import {besideOf, daysOf, type Locale, stateOf, whatOf} from './entry-words.ts'
 
 const above = (row: OfficialRow, t: Translate) => [
   {label: t('official.many'), href: officialsPath},
@@ -31,8 +31,8 @@ type KindRead = {
 }
 
 /** `GET /personnel/officials/:id/entries/:kind`: all entries of one kind, including corrected ones. */
-export function entriesPage({row, kind, entries, files, keeps, ordered, today}: KindRead, words: Words) {
-  const {t} = words
+export function entriesPage({row, kind, entries, files, keeps, ordered, today}: KindRead, locale: Locale) {
+  const {t} = locale
   const title = t(`entry.kind.${kind.name}.title`)
   const path = entriesPath(row.id, kind)
   const holding = entriesOn(entries, kind, {asOf: today, knownOn: null}, true)
@@ -44,15 +44,15 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
     const usual: EntryVerb[] = isOpenEnded ? ['correction', 'end', 'removal'] : ['correction', 'removal']
     const verbs = isOrdered ? ordered.verbs : usual
     return {
-      ...shown(kind, entry, words),
+      ...shown(kind, entry, locale),
       id: entry.entryId,
-      state: stateOf(kind, state, words),
+      state: stateOf(kind, state, locale),
       recorded: t('entry.recorded', {at: entry.recordedAt, name: entry.recordedByName}),
       reason: entry.reason,
       files: files.get(entry.entryId) ?? [],
       earlier: gone
         .filter(({entryId}) => entryId === entry.entryId)
-        .map((each) => earlierOf(kind, each, words))
+        .map((each) => earlierOf(kind, each, locale))
         .reverse(),
       ordered: isOrdered,
       verbs: keeps ? verbs.map((verb) => ({label: t(verbLabels[verb]), href: `${place}/${verb}`})) : [],
@@ -65,7 +65,7 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
     crumbs: [...above(row, t), {label: title, href: null}],
     lead: t(`entry.kind.${kind.name}.lead`),
     items,
-    removed: removed.map((each) => earlierOf(kind, each, words)).reverse(),
+    removed: removed.map((each) => earlierOf(kind, each, locale)).reverse(),
     next: null,
     total: items.length,
     add: keeps && (kind.of === undefined || kind.of === row.personnelType) ? `${path}/new` : null,
@@ -77,18 +77,18 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
   }
 }
 
-const shown = (kind: EntryKind, entry: Entry, words: Words) => ({
-  what: whatOf(kind, entry, words),
-  beside: besideOf(kind, entry, words),
-  days: daysOf(entry, words),
+const shown = (kind: EntryKind, entry: Entry, locale: Locale) => ({
+  what: whatOf(kind, entry, locale),
+  beside: besideOf(kind, entry, locale),
+  days: daysOf(entry, locale),
   from: entry.validFrom,
   to: entry.validTo,
   values: entry.details,
 })
 
-const earlierOf = (kind: EntryKind, entry: Entry, words: Words) => ({
-  ...shown(kind, entry, words),
-  note: words.t(entry.removed === 1 ? 'entry.removedNote' : 'entry.supersededNote', {
+const earlierOf = (kind: EntryKind, entry: Entry, locale: Locale) => ({
+  ...shown(kind, entry, locale),
+  note: locale.t(entry.removed === 1 ? 'entry.removedNote' : 'entry.supersededNote', {
     at: entry.supersededAt ?? '',
     name: entry.supersededByName ?? '',
   }),
@@ -173,16 +173,16 @@ export function entryVerbForm(
   {row, kind, formState, t, asks = null}: FormRead,
   entry: Entry,
   verb: EntryVerb,
-  words: Words,
+  locale: Locale,
 ) {
   const path = entriesPath(row.id, kind)
-  const what = [whatOf(kind, entry, words), daysOf(entry, words)].filter(Boolean).join(' · ')
+  const what = [whatOf(kind, entry, locale), daysOf(entry, locale)].filter(Boolean).join(' · ')
   const fields = {
     correction: [...fieldsOf(kind, t), reason],
     end: [...dayField(kind, 'validTo').map(({optional: _, ...field}) => field), reason],
     removal: [kind.erased ? {...reason, label: 'entry.erasure.reason', help: 'entry.erasure.help'} : reason],
   }
-  const stored = storedValues(kind, entry, words)
+  const stored = storedValues(kind, entry, locale)
   return formPage(
     asFor(asks, {
       title: t(`entry.verb.${verb}.title`, {what: t(`entry.kind.${kind.name}.one`)}),
@@ -202,7 +202,7 @@ export function entryVerbForm(
 }
 
 /** The values of an entry as its form shows them. */
-export function storedValues(kind: EntryKind, {details, validFrom, validTo}: Entry, {lang}: Words) {
+export function storedValues(kind: EntryKind, {details, validFrom, validTo}: Entry, {lang}: Locale) {
   const day = (value: Day | null) => (value === null ? '' : formatDay(value, lang, 'numeric'))
   const said = kind.fields.map(({name, kind: how}): [string, string] => {
     const value = details[name] ?? null

@@ -1,7 +1,7 @@
 import {type Deps, recordSeen, type Tx, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {noteFileViewed} from '../official/file/index.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -63,7 +63,7 @@ async function placeOf(ctx: Ctx, deps: Deps): Promise<{row: OfficialRow; kind: E
   return {row, kind}
 }
 
-const wordsOf = (ctx: Ctx) => ({t: wordsFor(ctx), lang: ctx.state.lang})
+const labelsOf = (ctx: Ctx) => ({t: translatorFor(ctx), lang: ctx.state.lang})
 
 async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
   const {row, kind} = await placeOf(ctx, deps)
@@ -73,11 +73,11 @@ async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
   if (!kind.narrow) await noteFileViewed(deps, caller, row)
   const entries = await entriesOf(deps.db, row.id, [kind.name])
   const ids = [...new Set(entries.map(({entryId}) => entryId))]
-  const files = await filesForMany(deps, subjectOf(kind), ids, wordsFor(ctx))
+  const files = await filesForMany(deps, subjectOf(kind), ids, translatorFor(ctx))
   const keeps = mayKeep(caller.ability, kind, row)
   const ordered = {ids: await orderedEntryIds(deps.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
   const read = {row, kind, entries, files, keeps, ordered, today: deps.clock.today()}
-  show(ctx, deps, 'personnel/entry/index', entriesPage(read, wordsOf(ctx)))
+  show(ctx, deps, 'personnel/entry/index', entriesPage(read, labelsOf(ctx)))
 }
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -86,7 +86,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   if (formState.values === null && kind.of && kind.of !== row.personnelType) throw notFound()
   const known = kind.name === 'name' ? nameKnown(row) : {}
   const asks = await asksOf(ctx, deps, row.id)
-  show(ctx, deps, 'form', newEntryForm({row, kind, formState, t: wordsFor(ctx), asks}, known), formState.status)
+  show(ctx, deps, 'form', newEntryForm({row, kind, formState, t: translatorFor(ctx), asks}, known), formState.status)
 }
 
 /** The form begins with the present name, because most people change only their surname. */
@@ -104,9 +104,9 @@ async function showVerb(ctx: Ctx, deps: Deps, verb: EntryVerb, formState: FormSt
   const entry = await entryHolding(deps.db, row.id, kind.name, String(ctx.params.entry))
   if (!entry || (verb === 'end' && kind.to === 'none')) throw notFound()
   await requireByHand(deps.db, ctx.state.caller.ability, {kind, row, entryId: entry.entryId, verb})
-  const words = wordsOf(ctx)
+  const locale = labelsOf(ctx)
   const asks = await asksOf(ctx, deps, row.id)
-  const page = entryVerbForm({row, kind, formState, t: words.t, asks}, entry, verb, words)
+  const page = entryVerbForm({row, kind, formState, t: locale.t, asks}, entry, verb, locale)
   show(ctx, deps, 'form', page, formState.status)
 }
 

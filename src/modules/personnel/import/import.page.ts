@@ -168,7 +168,7 @@ function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay:
     },
     nothing: row.state === 'previewed' && !isEffective && !underWay ? t('import.apply.nothing') : null,
     apply: {
-      ...wordsOf('apply', t),
+      ...labelsOf('apply', t),
       follows: [
         ...effect('apply'),
         ...(refused > 0 ? [t('import.apply.refused', {count: refused})] : []),
@@ -182,14 +182,14 @@ function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay:
       form: form(),
     },
     reverse: {
-      ...wordsOf('reverse', t),
+      ...labelsOf('reverse', t),
       follows: [...effect('reverse'), t('import.reverse.unless')],
       action: at('reversal'),
       danger: true,
       form: form(),
     },
     remove: {
-      ...wordsOf('remove', t),
+      ...labelsOf('remove', t),
       follows: [t(row.state === 'applied' ? 'import.remove.stays' : 'import.remove.nothing')],
       action: at('removal'),
       danger: true,
@@ -200,7 +200,7 @@ function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay:
   }
 }
 
-const wordsOf = (verb: 'apply' | 'reverse' | 'remove', t: Translate) => ({
+const labelsOf = (verb: 'apply' | 'reverse' | 'remove', t: Translate) => ({
   label: t(`import.${verb}.label`),
   what: t(`import.${verb}.what`),
   submit: t(`import.${verb}.submit`),

@@ -13,7 +13,7 @@ import {
   type Routes,
   sendWorkbook,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {cellsOfRows} from '../workbook/cells-of-rows.ts'
@@ -67,7 +67,7 @@ async function listImports(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const rows = await importsOf(deps.db, ability, before, pageSize + 1)
   const imports = rows.slice(0, pageSize).map((row) => ({row, fileName: openFileName(deps.keys, row)}))
   const keptDays = await readSetting(deps.db, 'imports.keptDays', deps.clock.today())
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const model = importsPage({imports, before, more: rows.length > pageSize, mayUpload, keptDays, formState, t})
   show(ctx, deps, 'personnel/import/index', model, formState.status)
 }
@@ -83,7 +83,7 @@ async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
   const {namesOf} = await importDirectory(deps.db, caller.ability)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const seen = {row, fileName: openFileName(deps.keys, row), job, ability: caller.ability, t, lang}
   const touched = await touchedLines(deps, caller.ability, row)
   const tooMany =
@@ -102,7 +102,7 @@ async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function sendExample(ctx: Ctx): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'create', 'Official')) throw forbidden()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   sendWorkbook(ctx, t('import.guide.exampleName'), await exampleWorkbook(t))
 }
 
@@ -117,6 +117,6 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   await recordSeen(deps, ctx.state.caller, async (tx) =>
     imports.tell(tx, row, 'downloaded', {after: {refused: refused.length}}),
   )
-  const name = `${wordsFor(ctx)('import.page.refusedName')} ${openFileName(deps.keys, row).replace(/\.[^.]*$/, '')}`
+  const name = `${translatorFor(ctx)('import.page.refusedName')} ${openFileName(deps.keys, row).replace(/\.[^.]*$/, '')}`
   sendWorkbook(ctx, name, await refusedWorkbook(table, refused, ctx.state.lang))
 }

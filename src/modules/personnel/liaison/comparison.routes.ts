@@ -20,7 +20,7 @@ import {
   show,
   tickPage,
   ticksShown,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {choice, readForm} from '#web/fields'
 import {confirmationFields} from '../official/unusual.ts'
@@ -80,7 +80,7 @@ async function comparisonOf(ctx: Ctx, {db}: Deps) {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t] = [allowed(ctx).state.caller, wordsFor(ctx)]
+  const [{ability}, t] = [allowed(ctx).state.caller, translatorFor(ctx)]
   const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
   const open = await openByComparison(deps.db, ability)
   const place = {
@@ -116,7 +116,7 @@ const radios = (name: string, values: readonly string[], label: (value: string) 
 })
 
 function showSend(ctx: Ctx, deps: Deps, formState: FormState): void {
-  const t = wordsFor(allowed(ctx))
+  const t = translatorFor(allowed(ctx))
   const place = {
     title: t('comparison.add'),
     above: [liaisonCrumb(t)],
@@ -159,7 +159,7 @@ const unreadCallout = (id: string, t: Translate) => ({
 
 async function showOne(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {id, system, fileName, people, alike, compared, covers} = await comparisonOf(ctx, deps)
-  const [{ability, actor}, t, before] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx)]
+  const [{ability, actor}, t, before] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx)]
   const {state, about} = askedOf(ctx)
   const which = {comparisonId: id, state, ...(about && {about})}
   const rows = await differencesFor(deps.db, ability, which)
@@ -212,9 +212,9 @@ async function showOne(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
     reading: readingPanel(ctx, await sentOf(deps, id), isUntouched),
     removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,
   }
-  const words = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
+  const locale = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
   const items = rows.map((row) => {
-    const {cells, ...who} = differenceRow(row, words)
+    const {cells, ...who} = differenceRow(row, locale)
     const isOwn = row.officialId !== null && row.officialId === actor.officialId
     const by = isSettled ? [byWhom(row.settledByName, row.settledOn, t)] : []
     return {...who, ...(isOwn && {id: null, under: t('liaison.own')}), cells: [...cells, ...by]}

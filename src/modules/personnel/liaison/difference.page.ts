@@ -7,9 +7,9 @@ import {levelName, officialPath} from '../official/official.ts'
 import {type Directory, directoryOn} from '../unit/unit-directory.ts'
 import type {Difference} from './tables.ts'
 
-export type Words = {directory: Directory; lang: Lang; t: Translate}
+export type Locale = {directory: Directory; lang: Lang; t: Translate}
 
-export function valueWords(about: string, value: string | null, {directory, lang}: Words): string {
+export function valueText(about: string, value: string | null, {directory, lang}: Locale): string {
   if (!value) return ''
   if (about === 'salary') return formatBaht(Number(value))
   if (about === 'unitId') return directory.get(value)?.label ?? ''
@@ -21,9 +21,9 @@ export const byWhom = (name: string | null, day: string | null, t: Translate): s
   name && day ? t('liaison.byWhom', {name, day}) : ''
 
 /** Its cells: what it is about, ours, theirs. Of a row that was not read: its number and why. */
-export function differenceRow(row: Difference, words: Words): TickRow {
+export function differenceRow(row: Difference, locale: Locale): TickRow {
   const {id, name, officialId, about, ours, theirs} = row
-  const {directory, t} = words
+  const {directory, t} = locale
   const who = {
     id,
     name: name || t('comparison.nameless'),
@@ -36,7 +36,7 @@ export function differenceRow(row: Difference, words: Words): TickRow {
   }
   return {
     ...who,
-    cells: [t(`comparison.about.${about}`), valueWords(about, ours, words), valueWords(about, theirs, words)],
+    cells: [t(`comparison.about.${about}`), valueText(about, ours, locale), valueText(about, theirs, locale)],
   }
 }
 

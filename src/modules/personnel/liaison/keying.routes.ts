@@ -16,20 +16,20 @@ import {
   type Ticks,
   tickPage,
   ticksShown,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {officialsByIds, orders} from '../order/order.store.ts'
 import {orderPath, statusAfter, writtenOrder} from '../order/order.ts'
 import {newPost} from '../order/paper/paper.page.ts'
-import {renewalWords} from '../order/renewal/renewal.ts'
+import {renewalText} from '../order/renewal/renewal.ts'
 import type {OrderLineTable} from '../order/tables.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {countDifferences, differencesFor, systemsOf} from './comparison.store.ts'
 import {isCompared, oursOf} from './comparison.ts'
 import {keyDifferences} from './difference.actions.ts'
-import {byWhom, differenceRow, type Words} from './difference.page.ts'
+import {byWhom, differenceRow, type Locale} from './difference.page.ts'
 import {keyingOf, keyLines, keyOrders} from './keying.actions.ts'
 import {ordersKeyed, ordersToKey} from './keying.store.ts'
 import {keyingOfDifferences, keyingOfOrder, keyingPath, liaisonCrumb, sectionPlace} from './liaison.ts'
@@ -87,7 +87,7 @@ function inSection(ctx: Ctx, address: string, total: number, t: Translate) {
 }
 
 async function showOrders(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability}, t, before, view] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const [{ability}, t, before, view] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx), viewOf(ctx)]
   const open = view === 'toKey' ? await ordersToKey(deps.db, ability) : null
   const rows =
     open?.slice(before, before + ticksShown + 1) ??
@@ -113,13 +113,13 @@ async function showOrders(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   show(ctx, deps, 'ticks', tickPage(place, items, before, formState, t), formState.status)
 }
 
-const lineWords = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: Words) =>
+const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: Locale) =>
   [
     newPost(line, row ?? {}),
     line.toPositionNumber && t('order.changeOf.post', {number: line.toPositionNumber}),
     directory.get(line.toUnitId ?? '')?.label,
     line.toDepartment,
-    renewalWords(line, t),
+    renewalText(line, t),
     line.toSalary !== null && (seesPay ? t('order.changeOf.salary', {salary: line.toSalary}) : t('order.hiddenSalary')),
     line.untilOn && t('order.changeOf.until', {day: line.untilOn}),
     statusAfter[line.action],
@@ -128,7 +128,7 @@ const lineWords = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: 
     .join(' · ')
 
 async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability}, t, before, view] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const [{ability}, t, before, view] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx), viewOf(ctx)]
   const order = await orders.one(deps.db, ability, String(ctx.params.id))
   if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
   const all = (await keyingOf(deps.db, order))[view]
@@ -137,7 +137,7 @@ async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     deps.db,
     rows.map(({officialId}) => officialId),
   )
-  const words = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
+  const locale = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
   const [number, {issuer, subject, effectiveOn}] = [writtenOrder(order) ?? '', order]
   const place = {
     ...listPlace(ctx, keyingOfOrder(order.id), all.length, t),
@@ -166,7 +166,7 @@ async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
       under: tick?.stale ? t('liaison.keying.stale', {by}) : null,
       cells: [
         t(`order.kind.${line?.action ?? 'cancel'}`),
-        line ? lineWords(line, row, isSeen, words) : t('liaison.keying.takeOut'),
+        line ? lineText(line, row, isSeen, locale) : t('liaison.keying.takeOut'),
         ...(view === 'keyed' ? [by] : []),
       ],
     }
@@ -175,7 +175,7 @@ async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
 }
 
 async function showDifferences(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability}, t, before, state] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const [{ability}, t, before, state] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx), viewOf(ctx)]
   const rows = await differencesFor(deps.db, ability, {state})
     .limit(ticksShown + 1)
     .offset(before)
@@ -189,7 +189,7 @@ async function showDifferences(ctx: Ctx, deps: Deps, formState: FormState): Prom
     deps.db,
     rows.map(({comparisonId}) => comparisonId),
   )
-  const words = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
+  const locale = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
   const place = {
     ...inSection(ctx, keyingOfDifferences, total, t),
     lead: t('liaison.keying.differencesLead'),
@@ -201,7 +201,7 @@ async function showDifferences(ctx: Ctx, deps: Deps, formState: FormState): Prom
     const isNow = state === 'toKey' && file !== undefined && can(ability, 'export', 'Official', file)
     const {cells, ...who} = differenceRow(
       isNow && isCompared(row.about) ? {...row, ours: oursOf(file, row.about)} : row,
-      words,
+      locale,
     )
     return {...who, cells: [...cells, systems.get(row.comparisonId) ?? '', byWhom(row.settledByName, row.settledOn, t)]}
   })

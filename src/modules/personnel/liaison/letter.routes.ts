@@ -14,7 +14,7 @@ import {
   listPage,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {byWhom} from './difference.page.ts'
 import {answerLetter, keepLetter} from './letter.actions.ts'
@@ -74,7 +74,7 @@ async function letterOf(ctx: Ctx, {db}: Deps): Promise<Letter> {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
   if (!canSome(ability, 'read', 'CommissionLetter')) throw notFound()
   const rows = await letters.all(deps.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
   const waits = ({dueOn, answeredOn}: Letter) => (answeredOn === null && dueOn) || '9'
@@ -107,7 +107,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 const above = (t: Translate) => [liaisonCrumb(t), {label: t('commissionLetter.many'), href: lettersPath}]
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
-  const [row, t, {caller, lang}] = [await letterOf(ctx, deps), wordsFor(ctx), ctx.state]
+  const [row, t, {caller, lang}] = [await letterOf(ctx, deps), translatorFor(ctx), ctx.state]
   const {events, all} = await timelineFor(deps, caller, 'CommissionLetter', row.id, lang)
   const to = (step: Step) => ({label: t(`commissionLetter.step.${step}`), href: `${letterPath(row.id)}/${step}`})
   const fact = (name: 'number' | 'datedOn' | 'dueOn' | 'answeredOn' | 'answerer' | 'answer') => ({
@@ -131,7 +131,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, step: Step, formState: FormState): Promise<void> {
-  const [{ability, actor}, t] = [ctx.state.caller, wordsFor(ctx)]
+  const [{ability, actor}, t] = [ctx.state.caller, translatorFor(ctx)]
   if (!canSome(ability, 'keep', 'CommissionLetter')) throw notFound()
   const row = step === 'new' ? null : await letterOf(ctx, deps)
   const back = row ? letterPath(row.id) : lettersPath

@@ -29,14 +29,14 @@ export const comparisons = entity('comparison', {
   event: 'personnel.comparison',
   name: 'fileName',
   lists: ['compared'],
-  page: {label: 'comparison.one', words: 'comparison', href: comparisonPath},
+  page: {label: 'comparison.one', messages: 'comparison', href: comparisonPath},
 })
 
 export const letters = entity('commissionLetter', {
   subject: 'CommissionLetter',
   event: 'personnel.commissionLetter',
   name: 'title',
-  page: {label: 'commissionLetter.one', words: 'commissionLetter', href: letterPath},
+  page: {label: 'commissionLetter.one', messages: 'commissionLetter', href: letterPath},
 })
 
 const sections: {label: string; href: string; subject: Subject; action?: Action}[] = [

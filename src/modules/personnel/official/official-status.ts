@@ -31,5 +31,7 @@ const everyday: readonly [RegExp, OfficialStatus][] = [
 export function readOfficialStatus(text: string): OfficialStatus | null {
   const word = cleanText(text).replace(/\s/g, '')
   if (word === '') return atWork
-  return officialStatuses.find((status) => status === word) ?? everyday.find(([words]) => words.test(word))?.[1] ?? null
+  return (
+    officialStatuses.find((status) => status === word) ?? everyday.find(([labels]) => labels.test(word))?.[1] ?? null
+  )
 }

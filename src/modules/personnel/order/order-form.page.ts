@@ -28,7 +28,7 @@ export function proposeForm(
   t: Translate,
 ) {
   const back = orderPath(order.id)
-  const words = {title: t('order.propose.title'), lead: t('order.propose.lead'), verb: t('order.propose.submit')}
+  const labels = {title: t('order.propose.title'), lead: t('order.propose.lead'), verb: t('order.propose.submit')}
   const fields: FieldDefinition[] = [
     field('route', 'radios', {
       label: 'order.propose.route',
@@ -36,7 +36,7 @@ export function proposeForm(
     }),
     field('note', 'textarea', {label: 'order.propose.note', optional: true, max: 2000}),
   ]
-  const place = {...words, above: above(t, order), action: `${back}/proposal`, back}
+  const place = {...labels, above: above(t, order), action: `${back}/proposal`, back}
   return formPage(place, fields, formState, t, {route: routes[0]?.id ?? ''})
 }
 
@@ -50,7 +50,7 @@ export function issueForm(
   t: Translate,
 ) {
   const back = orderPath(order.id)
-  const words = {title: t('order.issue.title'), lead: t('order.issue.lead'), verb: t('order.issue.submit')}
+  const labels = {title: t('order.issue.title'), lead: t('order.issue.lead'), verb: t('order.issue.submit')}
   const fields: FieldDefinition[] = [
     field('manner', 'radios', {
       label: 'order.issue.manner',
@@ -62,7 +62,7 @@ export function issueForm(
     field('signedByName', 'text', {max: 200}),
     field('signedByPost', 'text', {max: 200}),
   ]
-  const place = {...words, above: above(t, order), action: `${back}/issue`, back, version: order.version}
+  const place = {...labels, above: above(t, order), action: `${back}/issue`, back, version: order.version}
   return formPage(place, fields, formState, t, {
     manner: 'next',
     orderedOn: today,
@@ -73,9 +73,9 @@ export function issueForm(
 
 export function scanForm(order: OrderTable, formState: FormState, t: Translate) {
   const back = orderPath(order.id)
-  const words = {title: t('order.scanForm.title'), lead: t('order.scanForm.lead'), verb: t('order.scanForm.submit')}
+  const labels = {title: t('order.scanForm.title'), lead: t('order.scanForm.lead'), verb: t('order.scanForm.submit')}
   const fields: FieldDefinition[] = [
     field('file', 'file', {label: 'order.scan', accept: acceptedFiles(['pdf', 'jpg', 'png'])}),
   ]
-  return formPage({...words, above: above(t, order), action: `${back}/scans`, back}, fields, formState, t)
+  return formPage({...labels, above: above(t, order), action: `${back}/scans`, back}, fields, formState, t)
 }

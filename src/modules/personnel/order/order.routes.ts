@@ -14,7 +14,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {attachToOrder, enforceRecorded, issueOrder, mayDraft, proposeOrder} from './order.actions.ts'
@@ -42,7 +42,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/proposal`,
     show: (ctx, formState) =>
-      showOwn(ctx, deps, formState, (order) => proposeForm(order, orderPaper.routes, formState, wordsFor(ctx))),
+      showOwn(ctx, deps, formState, (order) => proposeForm(order, orderPaper.routes, formState, translatorFor(ctx))),
     submit: (ctx) => submitProposal(ctx, deps),
   })
   formRoute(router, {
@@ -53,7 +53,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/scans/new`,
     action: `${one}/scans`,
-    show: (ctx, formState) => showOwn(ctx, deps, formState, (order) => scanForm(order, formState, wordsFor(ctx))),
+    show: (ctx, formState) => showOwn(ctx, deps, formState, (order) => scanForm(order, formState, translatorFor(ctx))),
     submit: (ctx) => attachScan(ctx, deps),
   })
 }
@@ -83,7 +83,7 @@ async function showOrder(ctx: Ctx, deps: Deps, {refused, status}: FormState): Pr
     text: null,
     items: [],
     ...page.notice,
-    title: wordsFor(ctx)(refused.key, refused.values),
+    title: translatorFor(ctx)(refused.key, refused.values),
   }
   show(ctx, deps, 'personnel/order/show', {...page, notice: said ?? page.notice}, status)
 }
@@ -124,7 +124,7 @@ async function showIssue(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   const signature = order.decisionId === null ? [] : await approvingSignature(deps.db, order.decisionId)
   const year = registerYear(deps.clock.today())
   const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
-  show(ctx, deps, 'form', issueForm(order, {today, next, signature}, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', issueForm(order, {today, next, signature}, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

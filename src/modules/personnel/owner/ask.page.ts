@@ -7,13 +7,13 @@ import {entryFields, storedValues as storedEntry} from '../entry/entry.page.ts'
 import {type Entry, entriesOn} from '../entry/entry.ts'
 import {paperKinds} from '../entry/entry-files.ts'
 import {type EntryKind, entryKind, entryKinds} from '../entry/entry-kind.ts'
-import {daysOf, type Words, whatOf} from '../entry/entry-words.ts'
+import {daysOf, type Locale, whatOf} from '../entry/entry-words.ts'
 import {correctionSections, storedValues} from '../official/change/index.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {askableFields} from './correction-request.ts'
 
-export const aboutWords = (about: string, t: Translate): string =>
+export const aboutText = (about: string, t: Translate): string =>
   about === 'file' ? t('entry.owner.aboutFile') : t(`entry.kind.${about}.title`)
 
 const base = (row: OfficialRow) => `${officialPath(row.id)}/correction-requests`
@@ -23,8 +23,8 @@ const above = (row: OfficialRow, t: Translate) => [
 ]
 
 /** `GET /personnel/officials/:id/correction-requests/new`: asks which part of the file is wrong. */
-export function askPage(row: OfficialRow, entries: readonly Entry[], today: string, words: Words) {
-  const {t} = words
+export function askPage(row: OfficialRow, entries: readonly Entry[], today: string, locale: Locale) {
+  const {t} = locale
   const title = t('entry.owner.ask')
   const kinds = entryKinds.filter((kind) => !kind.narrow && (kind.of === undefined || kind.of === row.personnelType))
   return {
@@ -35,8 +35,8 @@ export function askPage(row: OfficialRow, entries: readonly Entry[], today: stri
     parts: kinds.map((kind) => ({
       title: t(`entry.kind.${kind.name}.title`),
       items: entriesOn(ofKind(entries, kind), kind, {asOf: today, knownOn: null}, true).map(({entry}) => ({
-        what: whatOf(kind, entry, words),
-        days: daysOf(entry, words),
+        what: whatOf(kind, entry, locale),
+        days: daysOf(entry, locale),
         href: `${base(row)}/${kind.name}/${entry.entryId}`,
       })),
       missing: `${base(row)}/${kind.name}`,
@@ -47,10 +47,10 @@ export function askPage(row: OfficialRow, entries: readonly Entry[], today: stri
 const ofKind = (entries: readonly Entry[], {name}: EntryKind) => entries.filter(({kind}) => kind === name)
 
 /** The first values of the form: the entry, or the other fields of the file, as they are now. */
-export function stoodOf(row: OfficialRow, about: string, entry: Entry | null, words: Words): Record<string, string> {
+export function stoodOf(row: OfficialRow, about: string, entry: Entry | null, locale: Locale): Record<string, string> {
   const kind = entryKind(about)
-  if (kind) return entry ? storedEntry(kind, entry, words) : {}
-  return storedValues(row, words.lang) as Record<string, string>
+  if (kind) return entry ? storedEntry(kind, entry, locale) : {}
+  return storedValues(row, locale.lang) as Record<string, string>
 }
 
 const request: FieldDefinition = {
@@ -77,8 +77,8 @@ const fileFields = (t: Translate): FieldDefinition[] =>
 
 type Asking = {row: OfficialRow; about: string; entry: Entry | null; formState: FormState}
 
-export function askForm({row, about, entry, formState}: Asking, words: Words) {
-  const {t} = words
+export function askForm({row, about, entry, formState}: Asking, locale: Locale) {
+  const {t} = locale
   const kind = entryKind(about)
   const path = `${base(row)}/${about}${entry ? `/${entry.entryId}` : ''}`
   const lead = about === 'file' ? 'askFileLead' : entry ? 'askEntryLead' : 'askMissingLead'
@@ -94,7 +94,7 @@ export function askForm({row, about, entry, formState}: Asking, words: Words) {
     [...(kind ? entryFields(kind, t) : fileFields(t)), request, evidence],
     formState,
     t,
-    stoodOf(row, about, entry, words),
+    stoodOf(row, about, entry, locale),
   )
 }
 
@@ -104,7 +104,7 @@ export const labelOf = (about: string, field: string, t: Translate): string =>
     : t(/^valid(From|To)$/.test(field) ? `entry.${field}.${about}` : `entry.field.${about}.${field}`)
 
 /** A value for people to read: for a choice, its label. */
-export function valueWords(about: string, field: string, value: string, t: Translate): string {
+export function valueText(about: string, field: string, value: string, t: Translate): string {
   const isChoice = entryKind(about)?.fields.some(({name, values}) => name === field && values?.includes(value))
   return isChoice ? t(`entry.value.${field}.${value}`) : value
 }

@@ -1,6 +1,6 @@
 import {can, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {withEducation} from '../entry/education.ts'
 import {entriesOf, entryHolding} from '../entry/entry.store.ts'
 import {entryKind, entryKinds} from '../entry/entry-kind.ts'
@@ -22,7 +22,7 @@ export function askRoutes(router: Routes, deps: Deps): void {
       show: (ctx, formState) => showForm(ctx, deps, formState),
       submit: async (ctx) => {
         const {row, about, entry} = await askedAbout(ctx, deps)
-        const stood = stoodOf(row, about, entry, wordsOf(ctx))
+        const stood = stoodOf(row, about, entry, labelsOf(ctx))
         const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
         const location = await transact(deps, callerOf(ctx), async (tx) => {
           await askCorrection(tx, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
@@ -33,7 +33,7 @@ export function askRoutes(router: Routes, deps: Deps): void {
     })
 }
 
-const wordsOf = (ctx: Ctx) => ({t: wordsFor(ctx), lang: ctx.state.lang})
+const labelsOf = (ctx: Ctx) => ({t: translatorFor(ctx), lang: ctx.state.lang})
 
 /** The file at this address, for its owner alone. @throws Refusal not-found */
 export async function ownFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
@@ -66,10 +66,10 @@ async function showParts(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await ownFile(ctx, deps)
   const kinds = entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)
   const entries = await entriesOf(deps.db, row.id, kinds)
-  show(ctx, deps, 'personnel/owner/ask', askPage(row, entries, deps.clock.today(), wordsOf(ctx)))
+  show(ctx, deps, 'personnel/owner/ask', askPage(row, entries, deps.clock.today(), labelsOf(ctx)))
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const asking = await askedAbout(ctx, deps)
-  show(ctx, deps, 'form', askForm({...asking, formState}, wordsOf(ctx)), formState.status)
+  show(ctx, deps, 'form', askForm({...asking, formState}, labelsOf(ctx)), formState.status)
 }

@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {idPattern} from '#lib'
-import {type Ctx, queryOf, wordsFor} from '#web'
+import {type Ctx, queryOf, translatorFor} from '#web'
 import type {Asks} from '../asks.ts'
 import {wantedOf} from './correction-request.ts'
 import {requestShown} from './owner.store.ts'
@@ -12,7 +12,7 @@ export async function asksOf(ctx: Ctx, {db}: Pick<Deps, 'db'>, officialId: strin
   const {request: id = ''} = queryOf(ctx)
   const request = idPattern.test(id) ? await requestShown(db, ctx.state.caller.ability, id) : undefined
   if (request?.officialId !== officialId || request.state !== 'waiting') return null
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const said = [t('entry.owner.asks', {request: request.request}), request.asked && t('entry.owner.filledIn')]
   return {
     requestId: id,
@@ -25,5 +25,5 @@ export async function asksOf(ctx: Ctx, {db}: Pick<Deps, 'db'>, officialId: strin
 export function answerOf(ctx: Ctx): {requestId: string | undefined; answer: string} {
   const {reason} = ctx.state.body
   const said = typeof reason === 'string' ? reason.trim() : ''
-  return {requestId: queryOf(ctx).request, answer: said || wordsFor(ctx)('entry.owner.done')}
+  return {requestId: queryOf(ctx).request, answer: said || translatorFor(ctx)('entry.owner.done')}
 }

@@ -4,7 +4,7 @@ import {type Caller, type Deps, translator} from '#core'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import {officialPath} from '../official/official.ts'
-import {aboutWords} from './ask.page.ts'
+import {aboutText} from './ask.page.ts'
 import {stateBadge} from './owner.page.ts'
 import {requestsShown} from './owner.store.ts'
 
@@ -20,7 +20,7 @@ export async function ownRequests(
   const t = translator(lang)
   const rows = await requestsShown(db, ability, officialId, shown)
   const items = rows.map((row) => ({
-    about: aboutWords(row.about, t),
+    about: aboutText(row.about, t),
     state: stateBadge(row.state, t),
     answer: row.answer,
   }))

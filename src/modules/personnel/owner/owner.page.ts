@@ -4,7 +4,7 @@ import {fullName} from '#thai'
 import {confirmButton, type FormState, formPage, type Panel} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {aboutWords, labelOf, valueWords} from './ask.page.ts'
+import {aboutText, labelOf, valueText} from './ask.page.ts'
 import {correctionPlace, readAsked, requestsPath} from './correction-request.ts'
 import type {RequestRow} from './owner.store.ts'
 import type {CertificationTable} from './tables.ts'
@@ -28,12 +28,12 @@ export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: 
   id: row.id,
   name: fullName(row),
   official: officialPath(row.officialId),
-  about: aboutWords(row.about, t),
+  about: aboutText(row.about, t),
   request: row.request,
   asked: Object.entries(readAsked(row.asked)).map(([field, {was, wanted}]) => ({
     label: labelOf(row.about, field, t),
-    was: was === '' ? null : valueWords(row.about, field, was, t),
-    wanted: wanted === '' ? t('layout.none') : valueWords(row.about, field, wanted, t),
+    was: was === '' ? null : valueText(row.about, field, was, t),
+    wanted: wanted === '' ? t('layout.none') : valueText(row.about, field, wanted, t),
   })),
   askedAt: row.askedAt,
   state: stateBadge(row.state, t),
@@ -109,7 +109,7 @@ export const answerForm = (row: RequestRow, formState: FormState, t: Translate) 
     {
       title: t('entry.owner.answerTitle', {name: fullName(row)}),
       above: [{label: t('entry.owner.inbox'), href: requestsPath}],
-      lead: `${aboutWords(row.about, t)}${t('layout.colon')}${row.request}`,
+      lead: `${aboutText(row.about, t)}${t('layout.colon')}${row.request}`,
       verb: t('entry.owner.answerSubmit'),
       action: `${requestsPath}/${row.id}/answer`,
       back: requestsPath,

@@ -2,7 +2,7 @@ import {can, canSome, type Deps, recordSeen, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
-import {actionRoute, type Ctx, callerOf, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, callerOf, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {answersRead, countUnread} from '../asked.store.ts'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
 import {entriesHeld} from '../entry/entry.store.ts'
@@ -47,7 +47,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
 async function showOwner(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await ownFile(ctx, deps)
   const {caller} = ctx.state
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   if ((await countUnread(deps.db, row.id, deps.clock.now())) > 0)
     await recordSeen(deps, caller, async (tx) => tx.record({...answersRead(row.id), unitId: row.unitId}))
   const certified = await lastCertification(deps.db, row.id)
@@ -81,7 +81,7 @@ function unitsAbove(directory: Directory, unitId: string): string[] {
 }
 
 async function itemsOf(ctx: Ctx, deps: Deps, rows: readonly RequestRow[]) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const files = await filesForMany(
     deps,
     'CorrectionRequest',
@@ -105,7 +105,7 @@ async function showInbox(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'answer', 'CorrectionRequest')) throw notFound()
   const rows = await requestsShown(deps.db, ability, null, mostShown)
-  show(ctx, deps, 'personnel/owner/index', requestsPage(await itemsOf(ctx, deps, rows), wordsFor(ctx)))
+  show(ctx, deps, 'personnel/owner/index', requestsPage(await itemsOf(ctx, deps, rows), translatorFor(ctx)))
 }
 
 async function requestOf(ctx: Ctx, deps: Deps): Promise<RequestRow> {
@@ -119,5 +119,5 @@ async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   const row = await requestOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'answer', 'CorrectionRequest', {id: row.officialId, unitId: row.unitId}))
     throw forbidden()
-  show(ctx, deps, 'form', answerForm(row, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', answerForm(row, formState, translatorFor(ctx)), formState.status)
 }

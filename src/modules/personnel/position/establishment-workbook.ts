@@ -2,19 +2,21 @@
 
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/exports'
-import type {establishmentTable, Words} from './establishment.page.ts'
+import type {establishmentTable, Locale} from './establishment.page.ts'
 
 type Table = ReturnType<typeof establishmentTable>
 
-export function establishmentSheet({items}: Table, unitId: string, {t}: Words): Sheet {
+export function establishmentSheet({items}: Table, unitId: string, {t}: Locale): Sheet {
   const head = ['unit', 'kind', 'type', 'levels', 'posts', 'occupied', 'vacant', 'frozen', 'openPosts'] as const
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (const {unit, lines, open} of items)
       for (const line of lines) {
         const named = open.filter(({rank}) => rank === line.rank)
-        const words = named.map(({number, title, sinceWords}) => `${number} ${title} (${sinceWords})`).join(', ')
+        const text = named
+          .map(({number, title, sinceWords: sinceText}) => `${number} ${title} (${sinceText})`)
+          .join(', ')
         const {kind, type, levels, posts, occupied, vacant, frozen} = line
-        yield [unit, kind, type, levels, posts, occupied, vacant, frozen, words || null]
+        yield [unit, kind, type, levels, posts, occupied, vacant, frozen, text || null]
       }
   }
   return {

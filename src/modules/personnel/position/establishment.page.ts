@@ -27,10 +27,10 @@ export const tabsOfPositions = (current: (typeof positionTabs)[number], fields: 
   })
 
 type Read = {rows: EstablishmentRow[]; filter: EstablishmentFilter; directory: Directory; keeps: boolean; today: Day}
-export type Words = {lang: Lang; t: Translate}
+export type Locale = {lang: Lang; t: Translate}
 
 /** The table for the page, the print page and the workbook. */
-export function establishmentTable({rows, directory, today}: Omit<Read, 'keeps' | 'filter'>, {lang, t}: Words) {
+export function establishmentTable({rows, directory, today}: Omit<Read, 'keeps' | 'filter'>, {lang, t}: Locale) {
   const {units, total} = establishmentOf(rows, [...directory.keys()])
   return {
     on: t('establishment.on', {day: formatDay(today, lang, 'long')}),
@@ -56,11 +56,11 @@ export function establishmentTable({rows, directory, today}: Omit<Read, 'keeps' 
   }
 }
 
-export function establishmentPage(read: Read, words: Words) {
+export function establishmentPage(read: Read, locale: Locale) {
   const {filter, directory, keeps} = read
-  const {t} = words
+  const {t} = locale
   const fields = establishmentFields(filter)
-  const table = establishmentTable(read, words)
+  const table = establishmentTable(read, locale)
   const chip = (name: string, label: string) => ({
     label,
     href: pathOf(establishmentPath, establishmentFields(filter, name)),
@@ -93,11 +93,11 @@ export function establishmentPage(read: Read, words: Words) {
   }
 }
 
-export function establishmentPaper(read: Read, words: Words) {
+export function establishmentPaper(read: Read, locale: Locale) {
   const {filter, directory} = read
-  const {t} = words
+  const {t} = locale
   const of = [directory.get(filter.unit)?.label, filter.kind].filter(Boolean).join(' ')
-  const table = establishmentTable(read, words)
+  const table = establishmentTable(read, locale)
   // a unit is named only in its first row
   const items = table.items.map(({lines, open, ...item}) => ({
     ...item,

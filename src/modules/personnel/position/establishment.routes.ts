@@ -2,7 +2,7 @@ import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {takeSheet} from '#services/exports'
-import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
 import {unitsWithin} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
 import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
@@ -23,7 +23,7 @@ import {pathOf} from './position-list.ts'
 export function establishmentRoutes(router: Routes, deps: Deps): void {
   router.get(establishmentPath, async (ctx) => {
     const read = await readTable(ctx as Ctx, deps)
-    show(ctx as Ctx, deps, 'personnel/position/establishment', establishmentPage(read, wordsOf(ctx as Ctx)))
+    show(ctx as Ctx, deps, 'personnel/position/establishment', establishmentPage(read, labelsOf(ctx as Ctx)))
   })
   router.get(`${establishmentPath}/print`, async (ctx) => {
     const paper = establishmentPaper(await readTable(ctx as Ctx, deps), {lang: 'th', t: translator('th')})
@@ -33,7 +33,7 @@ export function establishmentRoutes(router: Routes, deps: Deps): void {
   router.get(`${establishmentPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
-const wordsOf = (ctx: Ctx) => ({lang: ctx.state.lang, t: wordsFor(ctx)})
+const labelsOf = (ctx: Ctx) => ({lang: ctx.state.lang, t: translatorFor(ctx)})
 
 function filterOf(ctx: Ctx): EstablishmentFilter {
   const query = queryOf(ctx)
@@ -57,7 +57,7 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const filter = filterOf(ctx)
   const directory = await directoryFor(deps.db, ability)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const fields = establishmentFields(filter)
   const place = {
     list: t('establishment.title'),
@@ -73,9 +73,9 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readTable(ctx, deps)
-  const words = wordsOf(ctx)
+  const locale = labelsOf(ctx)
   const unitId = unitTaken(read.directory, read.filter.unit)
-  const sheet = establishmentSheet(establishmentTable(read, words), unitId, words)
+  const sheet = establishmentSheet(establishmentTable(read, locale), unitId, locale)
   const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])

@@ -3,7 +3,7 @@ import {type Column, isNothing, listedWords, type TableForm} from '#lib/tables'
 import {addYears, type Day} from '#thai'
 import {mostRows} from '../workbook/listed.ts'
 import {everydayHeadings as everyday} from '../workbook/officials-form.ts'
-import {kindWords, levelWords, mayHaveLevel, titleAndLevel, typeWords} from '../workbook/position-words.ts'
+import {kindLabels, levelLabels, mayHaveLevel, titleAndLevel, typeLabels} from '../workbook/position-words.ts'
 import type {Unit} from '../workbook/unit-lookup.ts'
 import {unitWords} from '../workbook/unit-words.ts'
 import {columns, type ImportField, type PostField} from './position-import.ts'
@@ -40,7 +40,7 @@ const administered = (value: string, word: string, ...ends: string[]) => ({
   label: `ส่วน${word}`,
   also: ['', 'ส่วน', 'ราชการส่วน', 'ราชการบริหารส่วน'].flatMap((start) => ['', ...ends].map((end) => start + word + end)),
 })
-const administrationWords = listedWords('administration', [
+const administrationLabels = listedWords('administration', [
   administered('provincial', 'ภูมิภาค'),
   administered('central', 'กลาง', 'ที่ตั้งอยู่ในจังหวัด', 'ในภูมิภาค'),
 ])
@@ -72,20 +72,20 @@ export function positionsForm(units: readonly Unit[], today: Day): TableForm<Pos
         between: true,
         holds: (text) => /^(?:กลุ่ม|ฝ่าย)/.test(text),
       },
-      column('kind', kindWords, {also: everyday.personnelType, between: true}),
+      column('kind', kindLabels, {also: everyday.personnelType, between: true}),
       column('number', 'code', {also: [...everyday.positionNumber, 'เลขที่'], key: true}),
       column('title', 'term', {also: ['ตำแหน่ง', ...everyday.positionTitle, 'สายงาน'], key: true, split: splitTitle}),
-      column('positionType', typeWords, {also: everyday.positionType, between: true, applies}),
-      column('levelLow', levelWords, {
+      column('positionType', typeLabels, {also: everyday.positionType, between: true, applies}),
+      column('levelLow', levelLabels, {
         ...level,
         also: ['ระดับขั้นต่ำ', 'ตั้งแต่ระดับ', 'กรอบระดับ', 'กรอบระดับตำแหน่ง', 'ระดับ', ...everyday.positionLevel],
         holds: (text) => text.split(upTo).some(levelIn),
         split: splitRange,
       }),
-      column('levelHigh', levelWords, {...level, also: ['ระดับขั้นสูง', 'ถึงระดับ']}),
+      column('levelHigh', levelLabels, {...level, also: ['ระดับขั้นสูง', 'ถึงระดับ']}),
       column('ministry', 'term', {also: ['สังกัดกระทรวง', 'กระทรวงต้นสังกัด', 'ชื่อกระทรวง', 'ministry']}),
       column('department', 'term', {also: ['สังกัดกรม', 'กรมต้นสังกัด', 'ชื่อกรม', 'department']}),
-      column('administration', administrationWords, {also: ['ราชการบริหารส่วน', 'ส่วนกลาง/ภูมิภาค']}),
+      column('administration', administrationLabels, {also: ['ราชการบริหารส่วน', 'ส่วนกลาง/ภูมิภาค']}),
       column('registerKeeper', 'term', {also: ['หน่วยงานที่เก็บทะเบียนประวัติ']}),
       column('payer', 'term', {also: ['หน่วยเบิกจ่าย', 'หน่วยงานที่เบิกจ่าย', 'ผู้เบิกจ่าย']}),
       column('since', 'day', {

@@ -13,7 +13,7 @@ import {
   type Routes,
   sendWorkbook,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {planPositions} from './position-import.actions.ts'
 import {positionImportPage, sendPositionsPage} from './position-import.page.ts'
@@ -30,7 +30,7 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${positionImportsPath}/example.xlsx`, async (ctx) => {
     requireKeep(ctx as Ctx)
-    const t = wordsFor(ctx as Ctx)
+    const t = translatorFor(ctx as Ctx)
     sendWorkbook(ctx as Ctx, t('positionImport.exampleName'), await positionsExample(t))
   })
   router.get(`${positionImportsPath}/:id`, (ctx) => showImport(ctx as Ctx, deps))
@@ -48,7 +48,7 @@ function requireKeep(ctx: Ctx): void {
 
 function showSend(ctx: Ctx, deps: Deps, formState: FormState): void {
   requireKeep(ctx)
-  show(ctx, deps, 'personnel/listed/send', sendPositionsPage(formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'personnel/listed/send', sendPositionsPage(formState, translatorFor(ctx)), formState.status)
 }
 
 async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
@@ -60,6 +60,6 @@ async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
   const {events, all} = await timelineFor(deps, caller, 'PositionImport', row.id, lang)
   const underWay = row.state === 'previewed' && (job?.state === 'waiting' || job?.state === 'running')
   const reading = readingPanel(ctx, await sentOf(deps, id), row.state === 'previewed' && !underWay)
-  const model = positionImportPage({row, job, underWay, reading, query: queryOf(ctx), t: wordsFor(ctx)})
+  const model = positionImportPage({row, job, underWay, reading, query: queryOf(ctx), t: translatorFor(ctx)})
   show(ctx, deps, 'personnel/position/import', {...model, history: events, allHistory: all})
 }

@@ -13,7 +13,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {directoryFor} from '../unit/unit-directory.ts'
@@ -73,7 +73,11 @@ async function showPositions(ctx: Ctx, deps: Deps): Promise<void> {
   const shown = await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
   const total = await countPositions(deps.db, ability, asks)
   const keeps = canSome(ability, 'keep', 'Position')
-  const model = positionsPage({shown, filter, directory, total, onFirst: from === null, keeps}, lang, wordsFor(ctx))
+  const model = positionsPage(
+    {shown, filter, directory, total, onFirst: from === null, keeps},
+    lang,
+    translatorFor(ctx),
+  )
   show(ctx, deps, 'personnel/position/index', model)
 }
 
@@ -82,7 +86,7 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const {filter, directory} = await positionsAsked(deps, ability, queryOf(ctx))
   const ministries = await ministriesOf(deps.db, ability)
-  const model = positionFiltersPage(filter, {directory, ministries, fetched: isFetched(ctx)}, wordsFor(ctx))
+  const model = positionFiltersPage(filter, {directory, ministries, fetched: isFetched(ctx)}, translatorFor(ctx))
   show(ctx, deps, 'filters', model)
 }
 
@@ -90,7 +94,7 @@ async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
   const asked = await positionsAsked(deps, caller.ability, queryOf(ctx))
-  const sheet = positionsSheet(deps, caller, asked, wordsFor(ctx))
+  const sheet = positionsSheet(deps, caller, asked, translatorFor(ctx))
   const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])
@@ -118,7 +122,7 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
     directory: await directoryFor(deps.db, ability),
     history: await timelineFor(deps, caller, 'Position', row.id, lang),
   }
-  const model = positionPage(read, {ability, lang, today: deps.clock.today(), t: wordsFor(ctx)})
+  const model = positionPage(read, {ability, lang, today: deps.clock.today(), t: translatorFor(ctx)})
   show(ctx, deps, 'personnel/position/show', model)
 }
 
@@ -126,7 +130,7 @@ async function contextOf(ctx: Ctx, deps: Deps, formState: FormState): Promise<Fo
   const {caller, lang} = ctx.state
   const directory = await directoryFor(deps.db, caller.ability)
   const mayKeep = (unitId: string) => can(caller.ability, 'keep', 'Position', {unitId})
-  return {formState, directory, mayKeep, today: deps.clock.today(), lang, t: wordsFor(ctx)}
+  return {formState, directory, mayKeep, today: deps.clock.today(), lang, t: translatorFor(ctx)}
 }
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

@@ -3,7 +3,7 @@
 import type {Caller} from '#core'
 import type {Sheet} from '#services/exports'
 import {exportedBy} from '../official/list/list.export.ts'
-import {itemOf, type Probation, type Reading, standingWords} from './probation.page.ts'
+import {itemOf, type Probation, type Reading, standingText} from './probation.page.ts'
 
 export function probationSheet(rows: readonly Probation[], {ability}: Caller, reading: Reading): Sheet {
   const {filter, directory, today, t} = reading
@@ -36,7 +36,7 @@ export function probationSheet(rows: readonly Probation[], {ability}: Caller, re
           t(extended ? 'layout.yes' : 'layout.no'),
           {date: first.dueOn},
           {date: last.dueOn},
-          standingWords(row, today, t),
+          standingText(row, today, t),
           order?.label ?? null,
         ]
       }

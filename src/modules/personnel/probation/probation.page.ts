@@ -98,12 +98,12 @@ export function probationsPage(all: readonly Probation[], shown: Probation[], la
 
 /** The heading above a row if a new month begins there or the overdue ones end; otherwise null. */
 function partOf(row: Probation, above: Probation | undefined, {lang, t}: Reading): string | null {
-  const words = ({standing, day}: Probation) =>
+  const textOf = ({standing, day}: Probation) =>
     standing === 'coming'
       ? t('personnel.probation.month', {month: formatMonth(day, lang)})
       : t(`personnel.probation.${standing}`)
-  const own = words(row)
-  return above && words(above) === own ? null : own
+  const own = textOf(row)
+  return above && textOf(above) === own ? null : own
 }
 
 export function itemOf(row: Probation, {directory, today, ability, orders, t}: Reading) {
@@ -121,7 +121,7 @@ export function itemOf(row: Probation, {directory, today, ability, orders, t}: R
     extended: row.probationExtended === 1,
     first: evaluations.first,
     last: evaluations.last,
-    badge: {tone: tones[standing], label: standingWords(row, today, t)},
+    badge: {tone: tones[standing], label: standingText(row, today, t)},
     order: order ? {label: t(`order.state.${order.state}`), href: orderPath(order.orderId)} : null,
     record: records ? `${officialPath(row.id)}/correction#f-probationEvaluations` : null,
     results: drafts
@@ -135,7 +135,7 @@ export function itemOf(row: Probation, {directory, today, ability, orders, t}: R
 
 const tones = {overdue: 'attention', coming: 'info', evaluated: 'neutral'} as const
 
-export function standingWords({evaluations: {next}, standing}: Probation, today: Day, t: Translate): string {
+export function standingText({evaluations: {next}, standing}: Probation, today: Day, t: Translate): string {
   if (next === null) return t('personnel.probation.awaitsOrder')
   if (standing === 'overdue') return t('personnel.contract.over', {count: daysBetween(next, today)})
   return next === today

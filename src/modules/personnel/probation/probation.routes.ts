@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {takeSheet} from '#services/exports'
-import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
 import {readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
@@ -34,7 +34,7 @@ async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
   const readingOf = async (rows: readonly Probation[]): Promise<Reading> => {
     const ids = rows.map(({id}) => id)
     const orders = await ordersUnderWay(db, ability, ids, ['probation-passed', 'probation-failed'])
-    return {law, filter, directory, today, ability, orders, lang, t: wordsFor(ctx)}
+    return {law, filter, directory, today, ability, orders, lang, t: translatorFor(ctx)}
   }
   return {all, filter, readingOf}
 }
@@ -52,7 +52,7 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const filter = readProbationFilter(queryOf(ctx))
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const place = {
     list: t('personnel.probation.many'),
     action: probationsPath,

@@ -12,8 +12,8 @@ import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {pathOf} from '../position/position-list.ts'
 
 /** Official papers are in Thai for every reader. */
-const words = {t: translator('th'), lang: 'th' as const}
-const {t} = words
+const locale = {t: translator('th'), lang: 'th' as const}
+const {t} = locale
 
 export type RecordRead = {
   file: Pick<OfficialFile, 'row' | 'rows' | 'entries' | 'directory' | 'maskedId'>
@@ -80,9 +80,9 @@ function rowsOf(entries: OfficialFile['entries'], name: string, at: Moment) {
   return entriesOn(own, kind, at)
     .reverse()
     .map(({entry}) => ({
-      days: daysOf(entry, words) ?? t('official.paper.notKnown'),
-      what: whatOf(kind, entry, words),
-      beside: besideOf(kind, entry, words) ?? '',
+      days: daysOf(entry, locale) ?? t('official.paper.notKnown'),
+      what: whatOf(kind, entry, locale),
+      beside: besideOf(kind, entry, locale) ?? '',
     }))
 }
 

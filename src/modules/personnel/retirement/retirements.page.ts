@@ -101,7 +101,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
   })
   const isAll = filter.from === years[0] && filter.to === years.at(-1)
   const chips = [
-    ...(isAll ? [] : [chip(['from', 'to'], rangeWords(filter, t))]),
+    ...(isAll ? [] : [chip(['from', 'to'], rangeText(filter, t))]),
     ...(filter.unit ? [chip(['unit'], directory.get(filter.unit)?.label ?? filter.unit)] : []),
     ...Object.entries(filter.only).map(([name, value]) => chip([name], value)),
   ]
@@ -111,7 +111,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
       {label: t('personnel.official.list.title'), href: officialsPath},
       {label: title, href: null},
     ],
-    sentence: t('personnel.retirement.sentence', {count, range: rangeWords(filter, t)}),
+    sentence: t('personnel.retirement.sentence', {count, range: rangeText(filter, t)}),
     chart: yearsShown(read, t),
     tabs: breakdowns.map((by) => ({
       label: t(`personnel.retirement.by.${by}`),
@@ -143,7 +143,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
       rows.length > 0
         ? null
         : {
-            why: t('personnel.retirement.none', {range: rangeWords(filter, t)}),
+            why: t('personnel.retirement.none', {range: rangeText(filter, t)}),
             todo: null,
             action: chips.length > 0 ? {label: t('list.clear'), href: retirementsPath} : null,
           },
@@ -157,7 +157,7 @@ function without(filter: RetirementFilter, years: readonly number[], names: read
   return {...filter, from, to, unit: names.includes('unit') ? '' : filter.unit, only}
 }
 
-export const rangeWords = ({from, to}: RetirementFilter, t: Translate): string =>
+export const rangeText = ({from, to}: RetirementFilter, t: Translate): string =>
   from === to ? t('personnel.retirement.oneYear', {year: from}) : t('personnel.retirement.range', {from, to})
 
 export function retirementsPaper(read: RetirementsRead, t: Translate) {
@@ -167,7 +167,7 @@ export function retirementsPaper(read: RetirementsRead, t: Translate) {
     title: t('personnel.retirement.many'),
     crumbs: [],
     of,
-    sentence: t('personnel.retirement.sentence', {count, range: rangeWords(filter, t)}),
+    sentence: t('personnel.retirement.sentence', {count, range: rangeText(filter, t)}),
     chart: yearsShown(read, t),
     ahead: t('personnel.retirement.aheadOf', {from: years[0] ?? 0, to: years.at(-1) ?? 0}),
     by: t(`personnel.retirement.by.${filter.by}`),

@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {signersOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {takeSheet} from '#services/exports'
-import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
 import {readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {pathOf} from '../position/position-list.ts'
@@ -19,7 +19,7 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
   router.get(retirementsPath, async (ctx) => {
     const read = await readList(ctx as Ctx, deps, pageSize)
     const ordered = await readOrdered(ctx as Ctx, deps, read)
-    show(ctx as Ctx, deps, 'personnel/official/retirements', retirementsPage(read, ordered, wordsFor(ctx as Ctx)))
+    show(ctx as Ctx, deps, 'personnel/official/retirements', retirementsPage(read, ordered, translatorFor(ctx as Ctx)))
   })
   router.get(`${retirementsPath}/print`, async (ctx) => {
     const read = await readList(ctx as Ctx, deps, onPaper)
@@ -100,7 +100,7 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {years, filter, directory} = await askedOf(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const fields = fieldsOf(filter, years, ['by'])
   const place = {
     list: t('personnel.retirement.many'),
@@ -118,7 +118,7 @@ async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, filter, directory, asked} = await askedOf(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const unitId = unitTaken(directory, filter.unit)
-  const sheet = retirementSheet(deps, ctx.state.caller, asked, {directory, unitId, t: wordsFor(ctx)})
+  const sheet = retirementSheet(deps, ctx.state.caller, asked, {directory, unitId, t: translatorFor(ctx)})
   const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])

@@ -1,7 +1,7 @@
 import type {z} from 'zod'
 import {type Action, can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {closeUnit, moveUnit, openInside, openUnit, renameUnit} from './unit.actions.ts'
 import {allUnits, visibleUnit} from './unit.store.ts'
@@ -57,7 +57,7 @@ async function contextOf(ctx: Ctx, deps: Deps, formState: FormState) {
     directory: directoryOf(units),
     today: deps.clock.today(),
     lang: ctx.state.lang,
-    t: wordsFor(ctx),
+    t: translatorFor(ctx),
   }
   return {context, units}
 }

@@ -2,7 +2,7 @@ import {readFile} from 'node:fs/promises'
 import {canSome, type Deps} from '#core'
 import {forbidden, newId} from '#lib'
 import {receiveTable, tableField} from '#services/imports'
-import {type Ctx, type FormState, formModel, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FormState, formModel, formRoute, type Routes, show, translatorFor} from '#web'
 import {shippedUnits, unitsPath} from './unit.ts'
 import {unitKinds} from './unit-kind.ts'
 import {unitsForm} from './unit-table-form.ts'
@@ -28,7 +28,7 @@ async function sendExample(ctx: Ctx): Promise<void> {
 }
 
 function importPage(ctx: Ctx, formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const title = t('personnel.unit.import.title')
   const fields = [tableField('personnel.unit.import.file', unitsForm.mostRows)]
   return {

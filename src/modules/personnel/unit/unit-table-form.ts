@@ -15,7 +15,7 @@ const everyday: Record<UnitKind, string[]> = {
   'audit-unit': ['หน่วยงานตรวจสอบภายใน', 'ตรวจสอบภายใน'],
 }
 
-const kindWords = listedWords(
+const kindLabels = listedWords(
   'unitKind',
   unitKinds.map((value) => {
     const key = `personnel.unit.kinds.${value}`
@@ -67,7 +67,7 @@ export const unitsForm: TableForm<UnitField> = {
       field: 'kind',
       heading: 'ประเภทหน่วยงาน',
       also: ['kind', 'ชนิดหน่วยงาน', 'ประเภท', 'ชนิด', 'type'],
-      kind: kindWords,
+      kind: kindLabels,
       needed: true,
     },
   ],

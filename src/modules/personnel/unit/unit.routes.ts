@@ -2,7 +2,7 @@ import {type Ability, canSome, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {readThaiDate} from '#thai'
-import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {scopeOf} from '../official/list/list.ts'
 import {leftService} from '../official/official-status.ts'
 import {countsOf} from '../official/search/index.ts'
@@ -25,7 +25,7 @@ async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const typedDay = single(ctx.query.on)
   const read = typedDay === '' ? null : readThaiDate(typedDay)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const on = read?.ok && read.day !== today ? read.day : null
   const asked: UnitsAsked = {
     tree: trees.find((tree) => tree === single(ctx.query.tree)) ?? 'belongs-to',
@@ -73,7 +73,7 @@ async function showUnit(ctx: Ctx, deps: Deps): Promise<void> {
     history: await timelineFor(deps, caller, 'Unit', unit.id, lang),
     people: await peopleSeen(deps, caller.ability),
   }
-  show(ctx, deps, 'personnel/unit/show', unitPage(read, caller.ability, lang, wordsFor(ctx)))
+  show(ctx, deps, 'personnel/unit/show', unitPage(read, caller.ability, lang, translatorFor(ctx)))
 }
 
 async function unitOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<Unit> {

@@ -3,7 +3,7 @@ import type {Column, TableForm} from '#lib/tables'
 import {addYears, cleanText, type Day, readTitle} from '#thai'
 import {type ColumnField, columns} from './columns.ts'
 import {isWholeName, nameParts, titleAndName} from './name-parts.ts'
-import {kindWords, levelOffTitle, levelWords, mayHaveLevel, statusWords, typeWords} from './position-words.ts'
+import {kindLabels, levelLabels, levelOffTitle, mayHaveLevel, statusLabels, typeLabels} from './position-words.ts'
 import type {Unit} from './unit-lookup.ts'
 import {unitWords} from './unit-words.ts'
 
@@ -127,15 +127,15 @@ export function officialsForm(units: readonly Unit[], today: Day): TableForm<Tab
     surname: {kind: 'text', key: true},
     birthDate: {kind: 'day', fits: (day) => day >= addYears(today, -oldest) && day <= addYears(today, -youngest)},
     enteredOn: {kind: 'day', fits: inService},
-    personnelType: {kind: kindWords, between: true},
+    personnelType: {kind: kindLabels, between: true},
     positionNumber: {kind: 'code'},
     positionTitle: {
       kind: 'term',
       split: splitPositionTitle,
       holds: (text) => /^(?:นัก|เจ้าพนักงาน|เจ้าหน้าที่|นายช่าง)/.test(text),
     },
-    positionType: {kind: typeWords, between: true, applies: ofCivilServants},
-    positionLevel: {kind: levelWords, within: 'positionType', applies: ofCivilServants},
+    positionType: {kind: typeLabels, between: true, applies: ofCivilServants},
+    positionLevel: {kind: levelLabels, within: 'positionType', applies: ofCivilServants},
     unit: {kind: unit, between: true},
     group: {kind: group, within: 'unit', between: true, holds: (text) => /^(?:กลุ่ม|ฝ่าย)/.test(text)},
     salary: {kind: 'money'},
@@ -143,7 +143,7 @@ export function officialsForm(units: readonly Unit[], today: Day): TableForm<Tab
     education: {kind: 'term'},
     phone: {kind: 'phone'},
     email: {kind: 'email'},
-    status: {kind: statusWords},
+    status: {kind: statusLabels},
   }
   const wholeName: Column<TableField> = {
     field: 'wholeName',

@@ -1,6 +1,6 @@
 // Kinds of staff, types and levels of posts, and statuses as the words of a table.
 import {keptFor} from '#lib'
-import {isNothing, nearestFirst, type Unknown, unbroken, type Words, wordKey} from '#lib/tables'
+import {isNothing, nearestFirst, type Unknown, unbroken, type Vocabulary, wordKey} from '#lib/tables'
 import {cleanText} from '#thai'
 import {levelName, personnelTypes, readPersonnelType} from '../official/official.ts'
 import {officialStatuses} from '../official/official-status.ts'
@@ -10,7 +10,7 @@ import {readPersonnelTypeCell, readStatusCell, readTypeCell} from './read-positi
 
 const choicesOf = (words: readonly string[]) => words.map((word) => ({value: word, label: word}))
 
-function oneOf(name: string, words: readonly string[], read: (text: string) => ReadCell<string | null>): Words {
+function oneOf(name: string, words: readonly string[], read: (text: string) => ReadCell<string | null>): Vocabulary {
   const all = choicesOf(words)
   return {
     name,
@@ -23,13 +23,13 @@ function oneOf(name: string, words: readonly string[], read: (text: string) => R
   }
 }
 
-export const statusWords = oneOf('status', officialStatuses, readStatusCell)
-export const typeWords = oneOf('positionType', positionTypes, readTypeCell)
+export const statusLabels = oneOf('status', officialStatuses, readStatusCell)
+export const typeLabels = oneOf('positionType', positionTypes, readTypeCell)
 
 const kinds = oneOf('personnelType', personnelTypes, readPersonnelTypeCell)
 const notKept = /^\d*(?:พนักงานกระทรวงสาธารณสุข|พกส|ลูกจ้างชั่วคราว|(?:พนักงาน|ลูก)?จ้างเหมา)/
 
-export const kindWords: Words = {
+export const kindLabels: Vocabulary = {
   ...kinds,
   // a list of civil servants often holds the others too
   inTitle: (title) =>
@@ -46,7 +46,7 @@ const levels = positionTypes.flatMap((type) =>
 )
 
 /** Its values are texts for `readPositionLevel`, which also finds a level that does not belong to the row's type. */
-export const levelWords: Words = {
+export const levelLabels: Vocabulary = {
   name: 'level',
   all: levels.map(({value, label}) => ({value, label})),
   read(text, within) {

@@ -1,5 +1,5 @@
 // Offices and their groups as the words of a table. Their values are the ids of units.
-import {nearestNames, type Unknown, type Words} from '#lib/tables'
+import {nearestNames, type Unknown, type Vocabulary} from '#lib/tables'
 import {isGroup} from '../unit/unit-kind.ts'
 import {message} from './read-cell.ts'
 import {spelledOut, type Unit, unitLookup} from './unit-lookup.ts'
@@ -25,7 +25,7 @@ const bareLine = (text: string) =>
     .replace(/ ?\(?(?:จำนวน|รวม)? ?[\d๐-๙,]+ ?(?:คน|ราย|อัตรา)?\)?$| ?\(ต่อ\)$/, '')
 
 /** `unit` takes an office, or a group that only one office has; `group` one within the row's unit. */
-export function unitWords(units: readonly Unit[]): {unit: Words; group: Words} {
+export function unitWords(units: readonly Unit[]): {unit: Vocabulary; group: Vocabulary} {
   const lookup = unitLookup(units)
   const usable = units.filter(({barred}) => !barred)
   const choiceOf = (unit: Unit) => ({

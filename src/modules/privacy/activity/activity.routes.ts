@@ -12,7 +12,7 @@ import {
   optionsOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {copiedColumns} from '../copy/copy.words.ts'
 import {ownProvince} from '../law.ts'
@@ -60,13 +60,15 @@ export function activityRoutes(router: Routes, deps: Deps): void {
 }
 
 async function opened(ctx: Ctx, deps: Deps): Promise<Activity> {
-  const found = (await allOf(deps, wordsFor(ctx))).find(({key, row}) => [key, row?.id].includes(String(ctx.params.key)))
+  const found = (await allOf(deps, translatorFor(ctx))).find(({key, row}) =>
+    [key, row?.id].includes(String(ctx.params.key)),
+  )
   if (!found) throw notFound()
   return found
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const rows = (await allOf(deps, t)).map((it) => ({
     href: activityPath(it.key),
     name: it.name,
@@ -84,7 +86,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
-  const [it, t, {caller, lang}] = [await opened(ctx, deps), wordsFor(ctx), ctx.state]
+  const [it, t, {caller, lang}] = [await opened(ctx, deps), translatorFor(ctx), ctx.state]
   show(ctx, deps, 'privacy/record', {
     title: it.name,
     crumbs: [...above(t), {label: it.name, href: null}],
@@ -103,7 +105,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!keeps(ctx)) throw forbidden()
-  const [it, t] = [ctx.params.key === undefined ? null : await opened(ctx, deps), wordsFor(ctx)]
+  const [it, t] = [ctx.params.key === undefined ? null : await opened(ctx, deps), translatorFor(ctx)]
   const long = (name: string, max: number, more = {}) => field(name, 'textarea', {max, rows: 3, help: true, ...more})
   const fields = [
     ...(it?.isOwn ? [] : [field('name', 'text', {max: 240}), long('whom', 1000), long('held', 2000)]),

@@ -20,7 +20,7 @@ export const activities = entity('processingActivity', {
   say: {ended: Boolean},
   page: {
     label: 'processing.one',
-    words: 'processing',
+    messages: 'processing',
     href: activityPath,
     abilities({allow, provinces}) {
       allow(['read', 'keep'], activitySubject, {unitId: {$in: provinces('privacy-officer')}})

@@ -16,7 +16,7 @@ import {
   panelsOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {opening} from '../opening.ts'
 import {privacyCrumb} from '../privacy.ts'
@@ -59,7 +59,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     path: `${breachesPath}/new`,
     async show(ctx, formState) {
       if (!canSome(ctx.state.caller.ability, 'keep', breachSubject)) throw forbidden()
-      const t = wordsFor(ctx)
+      const t = translatorFor(ctx)
       const values = {knownOn: formatDay(deps.clock.today(), 'th', 'numeric'), risk: 'some'}
       show(
         ctx,
@@ -92,7 +92,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [name, t] = [stepOf(ctx), wordsFor(ctx)]
+  const [name, t] = [stepOf(ctx), translatorFor(ctx)]
   const {action, offered, fields, values} = steps[name]
   const row = await opened(ctx, deps, action)
   if (!offered(row) && formState.values === null) throw conflict('dataBreach.problem.notNow')
@@ -109,7 +109,7 @@ async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  const [{caller, lang}, t] = [ctx.state, translatorFor(ctx)]
   if (!canSome(caller.ability, 'know', breachSubject)) throw notFound()
   const rows = await breaches.all(deps.db, caller.ability).orderBy('knownAt', 'desc').execute()
   const items = rows.map((row) => ({
@@ -145,13 +145,13 @@ async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {
   const [row, {caller, lang}] = [await openedOrRest(ctx, deps), ctx.state]
   const {id, destroyedOn} = row
   if (destroyedOn) {
-    const t = wordsFor(ctx)
+    const t = translatorFor(ctx)
     const title = `${t('dataBreach.one')} ${codeOf(id)}`
     return showDestroyed(ctx, deps, {subject: breachSubject, id, title, above: breachCrumbs(t), destroyedOn})
   }
   const [page, files, panels, history] = await Promise.all([
     breachPage(deps, row, caller.ability, lang),
-    filesFor(deps, breachSubject, row.id, wordsFor(ctx)),
+    filesFor(deps, breachSubject, row.id, translatorFor(ctx)),
     panelsOf(deps, caller, {subject: breachSubject, id: row.id}, lang),
     timelineFor(deps, caller, breachSubject, row.id, lang),
   ])

@@ -86,20 +86,20 @@ const knownOf = ({knownAt}: BreachTable) => ({
 })
 
 export async function readFacts(tx: Tx, deps: Deps, row: BreachTable | null, body: State['body']) {
-  const words = optionalText(4000)
+  const labels = optionalText(4000)
   const shape = z.object({
     title: requiredText(240),
     knownOn: dayFrom('', tx),
     knownTime: time,
     kinds: choices(breachKinds).refine((some) => some.length > 0, 'form.choiceRequired'),
     risk: choice(risks),
-    riskReason: words,
-    nature: words,
+    riskReason: labels,
+    nature: labels,
     persons: optionalWholeNumber(0, 100_000_000),
-    contact: words,
-    effects: words,
-    measures: words,
-    lateReason: words,
+    contact: labels,
+    effects: labels,
+    measures: labels,
+    lateReason: labels,
   })
   const schema = alsoBetween(shape, ({knownOn, knownTime, risk, riskReason}) => [
     ...(knownOn && knownTime && !hasPassed(instantOf(knownOn, knownTime), tx)

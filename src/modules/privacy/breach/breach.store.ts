@@ -17,7 +17,7 @@ export const breaches = entity('dataBreach', {
   untold: ['partsMissing'],
   page: {
     label: 'dataBreach.one',
-    words: 'dataBreach',
+    messages: 'dataBreach',
     href: breachPath,
     confidential: true,
     abilities({allow, has, provinces}) {

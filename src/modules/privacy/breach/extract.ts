@@ -1,8 +1,8 @@
 // The trail of a period as evidence. Others will read it, so it says who did what and when, and nothing of the records.
-import {actorWords, type Caller, type Deps, hasRole, translator} from '#core'
+import {actorText, type Caller, type Deps, hasRole, translator} from '#core'
 import {invalidField} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {eventFilter, eventsReached, eventWords, reachOf, recordKinds} from '#services/history'
+import {eventFilter, eventsReached, eventText, reachOf, recordKinds} from '#services/history'
 import {bangkokDay, bangkokMinute, type Day} from '#thai'
 
 /** Ways in, ways out and the officials' files. Of dockets, audits and meetings even the bare events are secret. */
@@ -26,8 +26,8 @@ export async function extractOf(deps: Deps, {actor, ability}: Pick<Caller, 'acto
     .map((event) => [
       {date: bangkokDay(event.at)},
       bangkokMinute(event.at).slice(11) + event.at.slice(16, 19),
-      actorWords(event.actor, event.accountId, t),
-      eventWords(event.type, t),
+      actorText(event.actor, event.accountId, t),
+      eventText(event.type, t),
       t(recordKinds(deps).get(event.subject)?.label ?? 'event.other'),
       hasRole(actor, 'administrator') || event.accountId === actor.accountId ? event.address : null,
       event.id,

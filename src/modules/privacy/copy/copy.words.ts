@@ -33,7 +33,7 @@ const isTold = (column: string): boolean =>
 
 const areas = once(() => readAreas('th'))
 const wordsAt = (key: string): unknown =>
-  key.split('.').reduce<unknown>((words, name) => (words as Record<string, unknown> | undefined)?.[name], areas())
+  key.split('.').reduce<unknown>((labels, name) => (labels as Record<string, unknown> | undefined)?.[name], areas())
 const isMessage = (key: string) => typeof wordsAt(key) === 'string'
 const has = (group: string, name: string) => isMessage(`held.${group}.${name}`)
 
@@ -41,7 +41,7 @@ const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + tabl
 
 /** The words that the pages of a table's records have, where it has such. */
 const kindOf = (deps: Deps, it: CopiedTable) => ({
-  words: recordKinds(deps).get(wordedAs[it.table] ?? subjectOf(it))?.words ?? it.table,
+  words: recordKinds(deps).get(wordedAs[it.table] ?? subjectOf(it))?.messages ?? it.table,
 })
 
 const wordedAs: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
@@ -116,8 +116,8 @@ function saidOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: Re
           .join(' '),
       )
       .join(', ')
-  const words = codes[`${it.table}.${column}`]
-  if (words && isMessage(`${words}.${value}`)) return t(`${words}.${value}`)
+  const keyPrefix = codes[`${it.table}.${column}`]
+  if (keyPrefix && isMessage(`${keyPrefix}.${value}`)) return t(`${keyPrefix}.${value}`)
   const said = sayValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(deps, it))
   return said ?? null
 }

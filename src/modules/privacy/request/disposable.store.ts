@@ -23,10 +23,10 @@ export const disposableRequests: Disposable = {
     (await there(db, ability).execute()).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
   async contents({db}, ids) {
     const rows = await db.selectFrom('dataRequest').selectAll().where('id', 'in', ids).execute()
-    return rows.map(({id, applicant, contact, words, answer}) => ({
+    return rows.map(({id, applicant, contact, words: text, answer}) => ({
       id,
       ids: [id],
-      words: [applicant, contact, words, answer],
+      words: [applicant, contact, text, answer],
     }))
   },
   lock: (tx, id) => requests.locked(tx, id, null),

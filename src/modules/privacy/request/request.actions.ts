@@ -38,11 +38,11 @@ const notAhead =
 export async function askToSee(tx: Tx, deps: Deps, body: Body): Promise<string> {
   const {officialId} = tx.actor
   if (officialId === null) throw forbidden()
-  const {words} = readForm(z.object({words: optionalText(4000)}), body)
+  const {words: text} = readForm(z.object({words: optionalText(4000)}), body)
   const applicant = fullName(await lockOfficial(tx.db, officialId))
   const his = (await requestsUnderWay(tx.db, tx.ability)).filter((row) => row.officialId === officialId)
   if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
-  const asked = {kind: 'see', channel: 'page', officialId, applicant, words, receivedOn: tx.today} as const
+  const asked = {kind: 'see', channel: 'page', officialId, applicant, words: text, receivedOn: tx.today} as const
   return receive(tx, deps, {...asked, unitId: await ownProvince(tx.db)})
 }
 

@@ -100,7 +100,7 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
       value ? {label: t(`dataRequest.field.${name}`), value} : [],
     ),
   })
-  const {applicant, contact, identifiedBy, words, answer, letter, officialId} = row
+  const {applicant, contact, identifiedBy, words: wording, answer, letter, officialId} = row
   const [waits, channel] = [row.state === 'waiting', t(`dataRequest.channel.${row.channel}`)]
   const badge = requestBadge(row, today, t)
   const copy = until && t(`dataRequest.copy.${hasCopy(row, today) ? row.channel : 'over'}`, {day: until})
@@ -128,7 +128,7 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
         identifiedBy,
         channel,
         receivedOn: day(row.receivedOn),
-        words,
+        words: wording,
       }),
       card('dataRequest.outcome', {answeredOn: day(row.answeredOn), letter, answer, copiedOn: day(row.copiedOn)}),
     ].filter(({facts}) => facts.length > 0),

@@ -20,7 +20,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {copyOf, zipOf} from '../copy/copy.ts'
 import {opening} from '../opening.ts'
@@ -55,7 +55,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     back = requestsPath,
     lead = '',
   ) => {
-    const [t, today] = [wordsFor(ctx), formatDay(deps.clock.today(), 'th', 'numeric')]
+    const [t, today] = [translatorFor(ctx), formatDay(deps.clock.today(), 'th', 'numeric')]
     const say = (part: string) => t(`dataRequest.form.${name}.${part}`)
     const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
     const place = {
@@ -98,7 +98,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     path: `${requestsPath}/new`,
     async show(ctx, formState) {
       if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
-      const t = wordsFor(ctx)
+      const t = translatorFor(ctx)
       form(ctx, formState, 'new', [
         field('kind', 'radios', {options: optionsOf(requestKinds, 'dataRequest.kind', t)}),
         field('from', 'radios', {options: optionsOf(applicants, 'dataRequest.from', t)}),
@@ -116,7 +116,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/answer`,
     async show(ctx, formState) {
-      const [row, t] = [await opened(ctx, deps, 'answer'), wordsFor(ctx)]
+      const [row, t] = [await opened(ctx, deps, 'answer'), translatorFor(ctx)]
       if (row.state !== 'waiting' && formState.values === null) throw conflict('dataRequest.problem.answered')
       const what = row.kind === 'correct' ? 'correct' : row.officialId ? 'copy' : 'public'
       const fields = [
@@ -182,7 +182,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
   const [row, {caller, lang}] = [await opened(ctx, deps), ctx.state]
   const {id, destroyedOn} = row
   if (destroyedOn) {
-    const t = wordsFor(ctx)
+    const t = translatorFor(ctx)
     const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
     return showDestroyed(ctx, deps, {
       subject: requestSubject,
@@ -193,7 +193,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
     })
   }
   const [attached, panels, history] = await Promise.all([
-    filesFor(deps, requestSubject, row.id, wordsFor(ctx)),
+    filesFor(deps, requestSubject, row.id, translatorFor(ctx)),
     panelsOf(deps, caller, {subject: requestSubject, id: row.id}, lang),
     timelineFor(deps, caller, requestSubject, row.id, lang),
   ])

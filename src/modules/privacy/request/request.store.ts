@@ -21,7 +21,7 @@ export const requests = entity('dataRequest', {
   untold: ['officialId', 'applicant', 'contact', 'words', 'identifiedBy', 'answer'],
   page: {
     label: 'dataRequest.one',
-    words: 'dataRequest',
+    messages: 'dataRequest',
     href: requestPath,
     confidential: true,
     abilities({allow, forbid, provinces, actor: {officialId}}) {

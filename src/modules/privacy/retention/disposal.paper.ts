@@ -69,9 +69,9 @@ export const proposedList: PaperKind = {
       document,
     }
   },
-  async ended(tx, id, {state: ending, on, words}) {
+  async ended(tx, id, {state: ending, on, words: text}) {
     const state = states[ending as keyof typeof states] ?? 'given-up'
     const changes = {state, approvedOn: state === 'approved' ? on : null}
-    await disposals.change(tx, await disposals.locked(tx, id, null), changes, state, words ? {reason: words} : {})
+    await disposals.change(tx, await disposals.locked(tx, id, null), changes, state, text ? {reason: text} : {})
   },
 }

@@ -4,7 +4,7 @@ import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, callerOf, type FormState, formPage, formRoute, listPage, type Routes, show, wordsFor} from '#web'
+import {type Ctx, callerOf, type FormState, formPage, formRoute, listPage, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {opening} from '../opening.ts'
 import * as act from './disposal.actions.ts'
@@ -64,7 +64,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
 const titleOf = (list: DisposalTable, t: Translate) => t('disposal.title', {number: listNumber(list)})
 
 async function showLists(ctx: Ctx, deps: Deps): Promise<void> {
-  const [ability, t] = [mustKnow(ctx), wordsFor(ctx)]
+  const [ability, t] = [mustKnow(ctx), translatorFor(ctx)]
   const items = (await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()).map((list) => ({
     href: disposalPath(list.id),
     name: titleOf(list, t),
@@ -102,7 +102,7 @@ async function standing(deps: Deps, list: DisposalTable, t: Translate) {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [list, {caller, lang}, t] = [await openList(ctx, deps), ctx.state, wordsFor(ctx)]
+  const [list, {caller, lang}, t] = [await openList(ctx, deps), ctx.state, translatorFor(ctx)]
   const [{lines, fateOf, said}, [paper], history, {subject}] = await Promise.all([
     standing(deps, list, t),
     decisionsOf(deps.db, disposalSubject, list.id),
@@ -156,7 +156,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string, name: 'archives' | 'reason') {
-  const [list, t] = [await openList(ctx, deps, 'keep'), wordsFor(ctx)]
+  const [list, t] = [await openList(ctx, deps, 'keep'), translatorFor(ctx)]
   if (formState.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
     throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
   const [{going, held}, back] = [await standing(deps, list, t), disposalPath(list.id)]

@@ -14,7 +14,7 @@ import {
   listPage,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {opening} from '../opening.ts'
@@ -65,7 +65,7 @@ const badgeOf = ({releasedOn}: HoldTable, t: Translate) =>
   releasedOn ? {tone: 'neutral', label: t('hold.state.released')} : {tone: 'attention', label: t('hold.state.held')}
 
 async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
-  const [ability, t] = [mustKnow(ctx), wordsFor(ctx)]
+  const [ability, t] = [mustKnow(ctx), translatorFor(ctx)]
   const rows = await holds.all(deps.db, ability).orderBy('id', 'desc').execute()
   const items = rows
     .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
@@ -97,7 +97,7 @@ async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, scope: Scope, formState: FormState): Promise<void> {
-  const [kinds, t] = [await offeredTo(ctx, deps, scope), wordsFor(ctx)]
+  const [kinds, t] = [await offeredTo(ctx, deps, scope), translatorFor(ctx)]
   if (!kinds) throw notFound()
   const options = kinds.map((value) => ({value, label: t(`retention.kind.${value}`)}))
   const kind = {name: 'kind', kind: 'radios', label: 'hold.field.kind', options} as const
@@ -125,7 +125,7 @@ async function showForm(ctx: Ctx, deps: Deps, scope: Scope, formState: FormState
 }
 
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
-  const [hold, {caller, lang}, t] = [await openHold(ctx, deps), ctx.state, wordsFor(ctx)]
+  const [hold, {caller, lang}, t] = [await openHold(ctx, deps), ctx.state, translatorFor(ctx)]
   const {events} = await timelineFor(deps, caller, holdSubject, hold.id, lang)
   const {reason, releasedOn, releaseReason} = hold
   const facts = {reason, ...(releasedOn && {releasedOn: formatDay(releasedOn, lang, 'long'), releaseReason})}
@@ -149,7 +149,7 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showRelease(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [hold, t] = [await openHold(ctx, deps, 'release'), wordsFor(ctx)]
+  const [hold, t] = [await openHold(ctx, deps, 'release'), translatorFor(ctx)]
   if (hold.releasedOn && formState.values === null) throw conflict('hold.problem.released')
   const back = holdPath(hold.id)
   const place = {

@@ -14,7 +14,7 @@ import {
   listPage,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import * as act from './disposal.actions.ts'
@@ -49,7 +49,7 @@ async function kindToList(ctx: Ctx, deps: Deps): Promise<string> {
 }
 
 async function showRunOut(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [kind, {caller, lang}, t] = [await kindToList(ctx, deps), ctx.state, wordsFor(ctx)]
+  const [kind, {caller, lang}, t] = [await kindToList(ctx, deps), ctx.state, translatorFor(ctx)]
   const {years, records} = await act.runOut(
     deps,
     {db: deps.db, ability: caller.ability, today: deps.clock.today()},

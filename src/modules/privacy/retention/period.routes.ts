@@ -12,7 +12,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm, requiredText, wholeNumber} from '#web/fields'
 import {lockRetention} from './disposal.actions.ts'
@@ -70,7 +70,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
-  const [ability, t, {db}] = [mustKnow(ctx), wordsFor(ctx), deps]
+  const [ability, t, {db}] = [mustKnow(ctx), translatorFor(ctx), deps]
   const [own, unitId, held, days] = await Promise.all([
     ownPeriods(db),
     provinceUnit(db),
@@ -110,7 +110,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{kind, years}, t] = [kindToSet(ctx), wordsFor(ctx)]
+  const [{kind, years}, t] = [kindToSet(ctx), translatorFor(ctx)]
   const own = (await ownPeriods(deps.db)).find((each) => each.kind === kind)
   const values = {least: law.leastYears, most: mostYears}
   const fields: FieldDefinition[] = [

@@ -56,7 +56,7 @@ export const periods = entity('retentionPeriod', {
   event: 'privacy.retention',
   name: namesFrom('retentionPeriod', ({kind}) => kindInWords(kind)),
   known: ['kind'],
-  page: {label: 'retention.one', words: 'retention', href: () => retentionPath, abilities},
+  page: {label: 'retention.one', messages: 'retention', href: () => retentionPath, abilities},
 })
 
 const told = {subject: disposalSubject, event: 'privacy.disposal'} as const
@@ -67,7 +67,7 @@ export const disposals = entity('disposal', {
   say: {kind: kindInWords},
   page: {
     label: 'disposal.one',
-    words: 'disposal',
+    messages: 'disposal',
     table: 'disposal',
     href: disposalPath,
     routine: [`${told.event}.listed`, `${told.event}.settled`],
@@ -88,7 +88,7 @@ export const holds = entity('legalHold', {
   name: namesFrom('legalHold', (row) => holdName(row, translator('th'))),
   untold: ['recordId', 'placedBy'],
   say: {kind: kindInWords},
-  page: {label: 'hold.one', words: 'hold', table: 'legal_hold', href: holdPath},
+  page: {label: 'hold.one', messages: 'hold', table: 'legal_hold', href: holdPath},
 })
 
 export const ownPeriods = (db: Reader) => db.selectFrom('retentionPeriod').selectAll().execute()

@@ -13,7 +13,7 @@ import {
   type Routes,
   sendWorkbook,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {alsoBetween, problemAt, readForm, requiredText, thaiDate} from '#web/fields'
 import {openLog} from './traffic.actions.ts'
@@ -46,7 +46,7 @@ export function trafficRoutes(router: Routes, deps: Deps): void {
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   mustTake(ctx)
-  const [t, today] = [wordsFor(ctx), deps.clock.today()]
+  const [t, today] = [translatorFor(ctx), deps.clock.today()]
   const lead = t('traffic.lead', {days: await readSetting(deps.db, 'traffic.keptDays', today)})
   const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.verb'), action: trafficPath, back: '/'}
   const typed = formatDay(dayNow(deps.clock), 'th', 'numeric')
@@ -58,7 +58,7 @@ async function sendLines(ctx: Ctx, deps: Deps): Promise<null> {
   const [{fromDay, toDay, reason}, {caller, lang}, t] = [
     readForm(takingInput, ctx.state.body),
     ctx.state,
-    wordsFor(ctx),
+    translatorFor(ctx),
   ]
   const log = await openLog(deps, caller)
   const [from, before] = [startOf(fromDay), startOf(addDays(toDay, 1))]

@@ -17,7 +17,7 @@ export const logs = entity('trafficLog', {
   name: null,
   page: {
     label: 'traffic.one',
-    words: 'traffic',
+    messages: 'traffic',
     abilities({allow, provinces, actor}) {
       if (hasRole(actor, 'administrator')) allow('take', logSubject)
       // the log is read only by those who watch over who takes it

@@ -15,7 +15,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.actions.ts'
@@ -117,7 +117,7 @@ async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise
   const row = await visibleFor(ctx, deps, 'propose')
   if (formState.values === null && row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
   const {lang} = ctx.state
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const name = assessmentName(row, lang, t)
   const asked = {name, back: assessmentPath(row.id), above: aboveAssessment(row, lang, t)}
   show(ctx, deps, 'form', proposalForm({...asked, routes: assessmentPaper.routes}, formState, t), formState.status)

@@ -20,7 +20,7 @@ export type Reported = {
 
 type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
 
-export const assessorWords = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
+export const assessorText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
   isSelf(row) ? 'หน่วยตรวจสอบภายในประเมินตนเอง' : `ประเมินโดย${externalKind(row.kind)?.name.th ?? row.kind}`
 
 export const assessmentTitle = (row: QualityAssessmentTable): string =>
@@ -31,7 +31,7 @@ const day = (input: string | null): string => (input ? formatDay(input, 'th', 's
 export function assessmentDocument(reported: Reported): PaperDocument {
   const {row, by, scores, actions} = reported
   return {
-    opening: `ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} (${assessorWords(row)}) ดังนี้`,
+    opening: `ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} (${assessorText(row)}) ดังนี้`,
     blocks: [
       {kind: 'facts', rows: factsOf(reported)},
       ...lines(row.summary),

@@ -8,7 +8,7 @@ import {externalKind} from './external-kind.ts'
 import {isLow, notApplicable} from './practice-score.ts'
 import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
 
-export const kindWords = ({kind}: Pick<QualityAssessmentTable, 'kind'>, lang: Lang, t: Translate): string =>
+export const kindText = ({kind}: Pick<QualityAssessmentTable, 'kind'>, lang: Lang, t: Translate): string =>
   isSelf({kind}) ? t('assessment.self') : (externalKind(kind)?.name[lang] ?? kind)
 
 export const assessmentName = (
@@ -16,7 +16,7 @@ export const assessmentName = (
   lang: Lang,
   t: Translate,
 ): string =>
-  t(isSelf(row) ? 'assessment.name' : 'assessment.nameBy', {kind: kindWords(row, lang, t), year: row.fiscalYear})
+  t(isSelf(row) ? 'assessment.name' : 'assessment.nameBy', {kind: kindText(row, lang, t), year: row.fiscalYear})
 
 const tones = {
   preparing: 'info',
@@ -54,7 +54,7 @@ export const scoreOptions = (scale: Scale, lang: Lang, t: Translate) => [
   ...(scale.notApplicable ? [{value: notApplicable, label: t('assessment.score.na')}] : []),
 ]
 
-export const bandWords = ({conclusion}: Pick<QualityAssessmentTable, 'conclusion'>, {scale}: Edition, lang: Lang) =>
+export const bandText = ({conclusion}: Pick<QualityAssessmentTable, 'conclusion'>, {scale}: Edition, lang: Lang) =>
   scale.conclusion.bands.find(({name}) => name === conclusion)?.[lang] ?? null
 
 export const aboveAssessments = (t: Translate) => [{label: t('assessment.many'), href: assessmentsPath}]

@@ -24,7 +24,7 @@ import {
   isSelf,
   mayReopen,
 } from './assessment.ts'
-import {aboveAssessments, assessmentBadge, assessmentName, bandWords} from './assessment-words.page.ts'
+import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-words.page.ts'
 import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
 import {concluded, lackForDraft} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -201,7 +201,7 @@ function resultOf(
   const scored = scores.filter(({score}) => score !== null).length
   const values = {percent: result.percent.toFixed(1), band: result.band[lang], scored, of: scores.length}
   return {
-    band: row.conclusion ? bandWords(row, by, lang) : null,
+    band: row.conclusion ? bandText(row, by, lang) : null,
     text: t(row.conclusion ? 'assessment.result' : 'assessment.soFar', values),
     percent: result.percent,
     certainty: by.scale.certainty === 'confirmed' ? null : t('assessment.scaleNote'),

@@ -13,7 +13,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {stepsOfAssessment} from '../cycle/cycle-step.store.ts'
@@ -80,7 +80,7 @@ async function showNewSelf(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const now = fiscalYearOf(deps.clock.today())
   const there = new Set((await visibleAssessments(deps.db, ability)).filter(isSelf).map((row) => row.fiscalYear))
   const years = [now, now - 1, now - 2].filter((year) => !there.has(year))
-  show(ctx, deps, 'form', newSelfForm(years, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', newSelfForm(years, formState, translatorFor(ctx)), formState.status)
 }
 
 /** Readers of assessments are told that they may not do this; for everybody else the page does not exist. */
@@ -109,7 +109,7 @@ async function showNewExternal(ctx: Ctx, deps: Deps, formState: FormState): Prom
   const now = fiscalYearOf(today)
   const year = ahead ? fiscalYearOf(ahead) : now
   const years = Array.from({length: 2 * yearsAround + 1}, (_, at) => now + yearsAround - at)
-  const form = newExternalForm({years, dueOn: ahead, year}, formState, ctx.state.lang, wordsFor(ctx))
+  const form = newExternalForm({years, dueOn: ahead, year}, formState, ctx.state.lang, translatorFor(ctx))
   show(ctx, deps, 'form', form, formState.status)
 }
 

@@ -12,7 +12,7 @@ export const assessments = entity('qualityAssessment', {
   name: 'fiscalYear',
   page: {
     label: 'quality.record.assessment',
-    words: 'assessment',
+    messages: 'assessment',
     table: 'quality_assessment',
     href: assessmentPath,
     confidential: true,

@@ -7,7 +7,7 @@ import type {Cycle} from '../cycle/cycle.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {edition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, externalPath, forms} from './assessment.ts'
-import {aboveAssessments, assessmentBadge, assessmentName, bandWords} from './assessment-words.page.ts'
+import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-words.page.ts'
 import {externalKinds} from './external-kind.ts'
 import {concluded} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -39,7 +39,7 @@ export function assessmentsPage({rows, scores, cycle}: Read, {ability, lang, tod
       kind: row.kind,
       fiscalYear: row.fiscalYear,
       badge: assessmentBadge(row, t),
-      conclusion: bandWords(row, edition(row.edition), lang),
+      conclusion: bandText(row, edition(row.edition), lang),
       percent: row.completedOn === null ? null : (percentOf(row)?.toFixed(1) ?? null),
       completedOn: row.completedOn === null ? null : formatDay(row.completedOn, lang, 'short'),
     })),

@@ -2,7 +2,7 @@
 import type {PageReader} from '#modules/audit'
 import {type Edition, edition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, isSelf} from './assessment.ts'
-import {aboveAssessments, assessmentName, bandWords} from './assessment-words.page.ts'
+import {aboveAssessments, assessmentName, bandText} from './assessment-words.page.ts'
 import {concluded, type Standing, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -60,7 +60,7 @@ export function comparisonPage({rows, scores, which}: Read, {lang, t}: PageReade
     columns: columns.map(({row, theirs, result}) => ({
       name: assessmentName(row, lang, t),
       href: assessmentPath(row.id),
-      conclusion: bandWords(row, theirs, lang),
+      conclusion: bandText(row, theirs, lang),
       percent: result?.percent.toFixed(1) ?? null,
     })),
     items: (by?.standards ?? []).map((standard) => {

@@ -11,9 +11,9 @@ import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 export const practicePath = (id: string, code: string): string => `${assessmentPath(id)}/practices/${code}`
 
 type Read = {row: QualityAssessmentTable; by: Edition; scores: readonly PracticeScoreTable[]}
-type Words = {lang: Lang; t: Translate}
+type Locale = {lang: Lang; t: Translate}
 
-export function practiceGroups({row, by, scores}: Read, {lang, t}: Words) {
+export function practiceGroups({row, by, scores}: Read, {lang, t}: Locale) {
   const found = new Map(scores.map((each) => [each.practice, each]))
   const standings = standingsOf(scores)
   const practices = Map.groupBy(practicesOf(by), ({standard}) => standard.group)
@@ -59,7 +59,7 @@ export function lacksOf({row, by, scores}: Read, t: Translate) {
   const forDraft = isHeard(row) ? [] : lacking((score) => lackForDraft(score, by.scale))
   const lacks = forDraft.length > 0 ? forDraft : lacking((score) => lackOf(score, by.scale, row.onPaper === 0))
   if (lacks.length === 0) return null
-  const words = (lack: Lack, code: string) =>
+  const textOf = (lack: Lack, code: string) =>
     t(`assessment.lack.${lack === 'remedy' && !isSelf(row) ? 'gap' : lack}`, {code})
   return {
     tone: 'info',
@@ -67,7 +67,7 @@ export function lacksOf({row, by, scores}: Read, t: Translate) {
     text: lacks.length > most ? t('assessment.lacksFirst', {count: most}) : null,
     items: lacks
       .slice(0, most)
-      .map(({practice, lack}) => ({text: words(lack, practice), href: `${practicePath(row.id, practice)}/edit`})),
+      .map(({practice, lack}) => ({text: textOf(lack, practice), href: `${practicePath(row.id, practice)}/edit`})),
   }
 }
 
@@ -82,13 +82,13 @@ export function remarksOf({row, by, scores}: Read, mayAnswer: boolean, t: Transl
     const score = scores.find(({practice}) => practice === code)
     // drafts of earlier versions went out with low scores alone
     const low = score && said === 'gap' && isLow(score.score, by.scale)
-    const words = score?.[said] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
-    if (!score || !words) return []
+    const text = score?.[said] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
+    if (!score || !text) return []
     const answered = said === 'gap' && score.answer !== null
     const href = practicePath(row.id, code)
     return [
       {
-        text: t(answered ? 'assessment.remark.answered' : 'assessment.remark.one', {code, words}),
+        text: t(answered ? 'assessment.remark.answered' : 'assessment.remark.one', {code, words: text}),
         href: said === 'gap' && mayAnswer ? `${href}/answer` : href,
       },
     ]

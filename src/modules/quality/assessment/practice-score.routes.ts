@@ -4,7 +4,17 @@ import {conflict, forbidden, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import type {Day} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, panelsOf, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  panelsOf,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {optionalChoice, optionalText, readForm} from '#web/fields'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {standingActions} from '../improvement/improvement.store.ts'
@@ -129,7 +139,7 @@ async function readPractice(ctx: Ctx, deps: Deps): Promise<PracticeRead> {
       return theirs ? [{row: each, score: theirs}] : []
     }),
     earlier: earlier.filter(({practice, assessmentId}) => practice === code && assessmentId !== row.id),
-    shown: {past, files: await filesForMany(deps, evidenceSubject, addedIds, wordsFor(ctx))},
+    shown: {past, files: await filesForMany(deps, evidenceSubject, addedIds, translatorFor(ctx))},
     panels: await panelsOf(deps, ctx.state.caller, {subject: practiceSubject, id: score.id}, ctx.state.lang),
   }
 }

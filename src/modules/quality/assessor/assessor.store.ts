@@ -6,7 +6,7 @@ export const assessors = entity('assessor', {
   subject: assessorSubject,
   event: 'quality.assessor',
   name: 'name',
-  page: {label: 'assessor.record.assessor', words: 'assessor', href: assessorPath},
+  page: {label: 'assessor.record.assessor', messages: 'assessor', href: assessorPath},
   lists: ['qualifications'],
   // his relatives, and people who only have his name, are nobody's business in the trail
   untold: ['kin', 'namesakes'],

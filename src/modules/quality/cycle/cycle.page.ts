@@ -3,7 +3,7 @@ import type {PageReader} from '#modules/audit'
 import {type Day, daysBetween, formatDay} from '#thai'
 import {type Crumb, confirmButton, type FormState, formPage} from '#web'
 import {assessmentPath, isSelf} from '../assessment/assessment.ts'
-import {kindWords} from '../assessment/assessment-words.page.ts'
+import {kindText} from '../assessment/assessment-words.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {Colleague} from '../colleagues.ts'
 import {type Cycle, standingOf} from './cycle.ts'
@@ -34,7 +34,7 @@ export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader)
   })
   const done = rows.flatMap((row) =>
     row.completedOn !== null && row.completedOn >= from
-      ? [mark(row.id, row.completedOn, kindWords(row, lang, t), 'good', assessmentPath(row.id))]
+      ? [mark(row.id, row.completedOn, kindText(row, lang, t), 'good', assessmentPath(row.id))]
       : [],
   )
   const marks = [
@@ -79,7 +79,7 @@ function state(
     text: `${t(`cycle.since.${counts}`, values)} ${t(`cycle.${key}`, {...values, days: Math.abs(daysBetween(today, dueOn))})}`,
     dueOn,
     underWay: coming
-      ? {href: assessmentPath(coming.id), label: t('cycle.underWay', {kind: kindWords(coming, lang, t)})}
+      ? {href: assessmentPath(coming.id), label: t('cycle.underWay', {kind: kindText(coming, lang, t)})}
       : null,
   }
 }
@@ -130,13 +130,13 @@ export function stepForm(
   const back = assessmentPath(assessmentId)
   const day = (value: Day | null | undefined) => (value ? formatDay(value, lang, 'numeric') : '')
   const finished = step?.doneOn ? null : (work?.doneOn ?? null)
-  const words = {
+  const labels = {
     title: t(step ? 'cycle.stepForm.edit' : 'cycle.stepForm.new'),
     lead: finished ? t('cycle.work.filledIn', {name: work?.label ?? '', day: finished}) : t('cycle.stepForm.lead'),
     verb: t('form.save'),
   }
   const page = formPage(
-    {...words, above, action: step ? stepPath(step) : `${back}/steps`, back, version: step?.version ?? 0},
+    {...labels, above, action: step ? stepPath(step) : `${back}/steps`, back, version: step?.version ?? 0},
     [
       {name: 'name', kind: 'text', label: 'cycle.stepForm.name', max: 240},
       {name: 'dueOn', kind: 'date', label: 'cycle.stepForm.dueOn'},

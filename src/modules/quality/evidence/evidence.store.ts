@@ -8,7 +8,7 @@ export const evidence = entity('standardEvidence', {
   event: 'quality.evidence',
   toldTo: 'inspect',
   name: 'standard',
-  page: {label: 'quality.record.evidence', words: 'readiness'},
+  page: {label: 'quality.record.evidence', messages: 'readiness'},
   known: ['standard'],
   // the event of a withdrawal has its reason, and who did it
   untold: ['withdrawnReason', 'withdrawnByName'],

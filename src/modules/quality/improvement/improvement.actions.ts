@@ -45,11 +45,11 @@ async function settlePlan(tx: Tx, assessmentId: string): Promise<void> {
 async function follow(
   tx: Tx,
   row: ImprovementActionTable,
-  {kind, onDay, words}: Pick<ImprovementFollowUpTable, 'kind' | 'onDay' | 'words'>,
+  {kind, onDay, words: text}: Pick<ImprovementFollowUpTable, 'kind' | 'onDay' | 'words'>,
   changes: Partial<ImprovementActionTable>,
 ): Promise<void> {
   if (onDay > tx.today) throw invalidField('onDay', 'improvement.problem.future')
-  const {said} = await followUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words})
+  const {said} = await followUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words: text})
   await improvements.change(tx, row, changes, kind, said)
 }
 
@@ -57,12 +57,12 @@ async function follow(
 export async function followUpAction(
   tx: Tx,
   id: string,
-  {outcome, onDay, words, version}: FollowUpText,
+  {outcome, onDay, words: text, version}: FollowUpText,
   uploads: readonly Upload[],
 ): Promise<void> {
   const row = await standing(tx, id, 'improve', version)
   const changes = outcome === 'done' ? {state: 'done' as const, doneOn: onDay} : {state: 'open' as const, doneOn: null}
-  await follow(tx, row, {kind: outcome, onDay, words}, changes)
+  await follow(tx, row, {kind: outcome, onDay, words: text}, changes)
   await attachAll(tx, uploads, {subject: 'ImprovementAction', subjectId: id, unitId: row.unitId})
 }
 
@@ -73,12 +73,12 @@ export async function followUpAction(
 export async function verifyAction(
   tx: Tx,
   id: string,
-  {outcome, onDay, words, version}: VerificationText,
+  {outcome, onDay, words: text, version}: VerificationText,
 ): Promise<void> {
   const row = await standing(tx, id, 'verify', version)
   if (row.state !== 'done') throw conflict('improvement.problem.notDone')
   if (await isHisOwn(tx.db, row, tx.actor.officialId)) throw forbidden('improvement.problem.own')
   const changes =
     outcome === 'closed' ? {state: 'closed' as const, closedOn: onDay} : {state: 'open' as const, doneOn: null}
-  await follow(tx, row, {kind: outcome, onDay, words}, changes)
+  await follow(tx, row, {kind: outcome, onDay, words: text}, changes)
 }

@@ -3,7 +3,7 @@ import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {filesForMany, uploadsOf} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, queryOf, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {assessmentById} from '../assessment/assessment.store.ts'
 import {colleaguesOf, isHisOwn} from '../colleagues.ts'
@@ -97,7 +97,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const assessment = await assessmentById(deps.db, row.assessmentId)
   if (!assessment) throw notFound()
   const {actor} = ctx.state.caller
-  const files = await filesForMany(deps, 'ImprovementAction', await lineageOf(deps.db, row), wordsFor(ctx))
+  const files = await filesForMany(deps, 'ImprovementAction', await lineageOf(deps.db, row), translatorFor(ctx))
   const read = {
     row,
     assessment,

@@ -8,7 +8,7 @@ const told = {subject: improvementSubject, event: 'quality.improvement'} as cons
 export const improvements = entity('improvementAction', {
   ...told,
   name: 'practice',
-  page: {label: 'improvement.one', words: 'improvement', href: improvementPath, confidential: true},
+  page: {label: 'improvement.one', messages: 'improvement', href: improvementPath, confidential: true},
   // the follow-up that changes these has its day, and the type of its event says the state
   untold: ['ownerId', 'state', 'doneOn', 'closedOn'],
 })

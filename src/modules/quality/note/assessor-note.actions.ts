@@ -3,11 +3,11 @@ import {notFound} from '#lib'
 import {notes} from './assessor-note.store.ts'
 import type {NoteInput} from './assessor-note.ts'
 
-export const writeNote = (tx: Tx, assessmentId: string, {about, words}: NoteInput): Promise<string> =>
+export const writeNote = (tx: Tx, assessmentId: string, {about, words: text}: NoteInput): Promise<string> =>
   notes.add(
     tx,
     'write',
-    {assessmentId, accountId: tx.actor.accountId ?? '', about, words, writtenAt: tx.now},
+    {assessmentId, accountId: tx.actor.accountId ?? '', about, words: text, writtenAt: tx.now},
     'written',
   )
 
@@ -18,9 +18,9 @@ async function ownNote(tx: Tx, assessmentId: string, id: string, version: number
 }
 
 export async function changeNote(tx: Tx, assessmentId: string, id: string, input: NoteInput): Promise<void> {
-  const {about, words, version} = input
+  const {about, words: text, version} = input
   const row = await ownNote(tx, assessmentId, id, version)
-  await notes.change(tx, row, {about, words, writtenAt: tx.now})
+  await notes.change(tx, row, {about, words: text, writtenAt: tx.now})
 }
 
 export async function removeNote(tx: Tx, assessmentId: string, id: string, version: number): Promise<void> {

@@ -17,10 +17,10 @@ export function notesPage(
     crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.note.title'), href: null}],
     lead: t('assessor.note.lead'),
     add: `${path}/new`,
-    items: rows.map(({id, about, words, writtenAt, version}) => ({
+    items: rows.map(({id, about, words: text, writtenAt, version}) => ({
       id,
       about: about ?? t('assessor.note.plain'),
-      words,
+      words: text,
       writtenAt,
       edit: `${path}/${id}/edit`,
       removal: confirmButton(

@@ -38,9 +38,9 @@ export function shownEvidence(standard: Standard, {past, files}: ShownRead, {abi
       ...behind
         .filter(({asks}) => asks)
         .map(({code}) => ({tone: 'attention', name: asksOf(code, t), note: t('assessment.evidence.asks'), files: []})),
-      ...addedTo(standard, past).map(({id, conforms, words, recordedByName: name}) => ({
+      ...addedTo(standard, past).map(({id, conforms, words: text, recordedByName: name}) => ({
         tone: conforms ? 'good' : 'attention',
-        name: words,
+        name: text,
         note: t('readiness.evidence.addedBy', {name}),
         files: files.get(id) ?? [],
       })),

@@ -112,13 +112,13 @@ const places: Record<keyof Records, string> = {
 }
 
 function evidenceRow(row: StandardEvidenceTable, files: ShownFile[], mayWithdraw: boolean, t: Translate) {
-  const {id, conforms, words, fromDay: from, toDay: to, withdrawnOn} = row
+  const {id, conforms, words: text, fromDay: from, toDay: to, withdrawnOn} = row
   return {
     badge: {
       tone: withdrawnOn ? 'neutral' : conforms ? 'good' : 'attention',
       label: t(`readiness.conforms.${conforms ? 'yes' : 'no'}`),
     },
-    words,
+    words: text,
     when: `${to === null ? t('readiness.evidence.since', {from}) : t('readiness.evidence.until', {from, to})} · ${t('readiness.evidence.addedBy', {name: row.recordedByName})}`,
     files,
     withdrawn: withdrawnOn

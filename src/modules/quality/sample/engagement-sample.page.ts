@@ -16,7 +16,7 @@ type Read = {
   engagements: ReadonlyMap<string, ToldEngagement>
 }
 
-const stratumWords = (strata: EngagementSampleTable['strata'], stratum: string, t: Translate): string =>
+const stratumText = (strata: EngagementSampleTable['strata'], stratum: string, t: Translate): string =>
   strata === 'kind' ? t(`audit.kind.${stratum}`) : t('assessor.sample.ofYear', {year: stratum})
 
 /** `/audit/quality/assessments/:id/sample` */
@@ -58,7 +58,7 @@ export function samplePage({assessment, sample, rows, engagements}: Read, {abili
       stratum:
         row.stratum === null || sample === null
           ? t('assessor.sample.askedFor')
-          : stratumWords(sample.strata, row.stratum, t),
+          : stratumText(sample.strata, row.stratum, t),
       reason: row.stratum === null ? row.reason : null,
       completedOn: engagement.completedOn,
       cancelled: engagement.state === 'cancelled' ? {tone: 'attention', label: t('engagement.state.cancelled')} : null,
@@ -102,7 +102,7 @@ function strataOf(sample: EngagementSampleTable, rows: readonly SampledEngagemen
   return [...strata]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([stratum, members]) => ({
-      name: stratumWords(sample.strata, stratum, t),
+      name: stratumText(sample.strata, stratum, t),
       count: members.length,
       drawn: rows.filter((row) => row.stratum === stratum && row.dropped === 0).length,
     }))

@@ -4,22 +4,22 @@ import {authorities, certainties} from '#core/rules'
 import {isDay} from '#thai'
 
 const text = z.string().trim().min(1, 'rules.load.empty')
-const words = z.strictObject({th: text, en: text})
-const named = words.extend({code: text})
+const labels = z.strictObject({th: text, en: text})
+const named = labels.extend({code: text})
 const list = <T extends z.ZodType>(of: T) => z.array(of).min(1, 'rules.load.emptyList')
 const day = z.string().refine(isDay, 'rules.load.day')
 
 const scale = z.strictObject({
   certainty: z.enum(certainties),
   notApplicable: z.boolean(),
-  levels: list(words.extend({score: z.int().min(0)})),
+  levels: list(labels.extend({score: z.int().min(0)})),
   /**
    * Of the bands whose `from` is not above the percentage of the highest possible score, the one with the highest
    * `from` applies.
    */
   conclusion: z.strictObject({
     by: z.literal('percent-of-highest'),
-    bands: list(words.extend({name: text, from: z.number().min(0).max(100)})),
+    bands: list(labels.extend({name: text, from: z.number().min(0).max(100)})),
   }),
 })
 
@@ -29,13 +29,13 @@ const scale = z.strictObject({
  */
 export const editionSchema = z.strictObject({
   edition: text,
-  name: words,
+  name: labels,
   authority: z.enum(authorities),
   use: z.enum(['assessment', 'crosswalk']),
   from: day,
   to: day.nullable(),
   citation: z.strictObject({instrument: text, facts: list(text), certainty: z.enum(certainties)}),
-  note: words,
+  note: labels,
   scale,
   parts: list(named),
   groups: list(named.extend({part: text})),

@@ -1,7 +1,7 @@
 // One's own factors. The page and its buttons ask for a fresh proof.
 
 import {type Deps, type Translate, transact} from '#core'
-import {actionRoute, type Ctx, confirmButton, type Routes, show, wordsFor} from '#web'
+import {actionRoute, type Ctx, confirmButton, type Routes, show, translatorFor} from '#web'
 import {removeFactor, renewCodes} from './factor.actions.ts'
 import {isDemanded} from './factor.store.ts'
 import {devicesIn, mostPasskeys, paths} from './factor.ts'
@@ -36,7 +36,7 @@ export function factorRoutes(router: Routes, deps: Deps): void {
 async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit))
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {owner, factors, asking} = visit
   const devices = devicesIn(factors)
   const passkeys = devices.filter(({kind}) => kind === 'passkey').length

@@ -12,7 +12,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {choice, optionalText, readForm, requiredText} from '#web/fields'
 import {accountsCrumb} from '../account.page.ts'
@@ -47,7 +47,7 @@ function idOf({params: {id = ''}}: Ctx): string {
 
 async function showAsking(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const account = await visibleAccount(deps.db, ability, idOf(ctx))
   if (!account) throw notFound()
   if (!can(ability, 'link', 'Account', account)) throw forbidden()
@@ -83,7 +83,7 @@ async function ask(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function showDecision(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const reset = await visibleReset(deps.db, ability, idOf(ctx))
   if (!reset) throw notFound()
   if (linkState(reset, deps.clock.now()) !== 'waiting') throw conflict('factor.problem.notWaiting')

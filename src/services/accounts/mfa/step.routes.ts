@@ -3,7 +3,7 @@ import encodeQR from 'qr'
 import {z} from 'zod'
 import {type Deps, type Tx, transact} from '#core'
 import {conflict, newId} from '#lib'
-import {type Ctx, type Done, type FieldDefinition, type FormState, formModel, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FieldDefinition, type FormState, formModel, show, translatorFor} from '#web'
 import {optionalText, readForm, requiredText} from '#web/fields'
 import {deviceOf} from '../device.ts'
 import {refusedNotice, sent} from '../form-page.ts'
@@ -30,7 +30,7 @@ const password: FieldDefinition = {
 
 /** What the pages of all steps have. A code is never shown again. */
 function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: FieldDefinition[], formState: FormState) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {atGate, to} = visit
   const submission = step === 'proof' ? null : newId()
   return {
@@ -49,7 +49,7 @@ async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   const visit = await visitOf(ctx, deps)
   const {atGate, owner, factors, asking, to} = visit
   if (!atGate && visit.isFresh && formState.status === 200) return ctx.redirect(to)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const notices = atGate ? await resetNotices(deps, owner.id, t, t('factor.reset.advice')) : []
   if (atGate && factors.length === 0) {
     const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
@@ -139,7 +139,7 @@ async function submitPasskey(ctx: Ctx, deps: Deps): Promise<Done | null> {
   const {asking, session} = visit
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const {key, values} = deviceOf(ctx.get('User-Agent'))
-  const name = readForm(z.object({name: optionalText(60)}), ctx.state.body).name ?? wordsFor(ctx)(key, values)
+  const name = readForm(z.object({name: optionalText(60)}), ctx.state.body).name ?? translatorFor(ctx)(key, values)
   return add(ctx, deps, visit, (tx) => addPasskey(tx, session, {answer: sent(ctx, 'answer'), name}, asking))
 }
 

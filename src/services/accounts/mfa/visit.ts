@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
-import {type Ctx, callerOf, show, wordsFor} from '#web'
+import {type Ctx, callerOf, show, translatorFor} from '#web'
 import {accountById} from '../account.store.ts'
 import {publicUrl} from '../account-link.page.ts'
 import {asOwner} from '../sign-in.actions.ts'
@@ -45,7 +45,7 @@ export async function freshVisitOf(ctx: Ctx, deps: Deps, back = paths.own): Prom
 
 /** The only page that ever shows recovery codes. */
 export function showCodes(ctx: Ctx, deps: Deps, {atGate, owner, to}: Visit, codes: string[]): null {
-  const title = wordsFor(ctx)('factor.codes.title')
+  const title = translatorFor(ctx)('factor.codes.title')
   const onward = atGate ? to : paths.own
   const model = {title, crumbs: [], accountName: owner.accountName, codes: codes.join('\n'), onward}
   show(ctx, deps, 'mfa/codes', model)

@@ -156,7 +156,7 @@ function faultOf(provider: Provider, step: Step, error: unknown): ProviderFault 
   const codes = causes.flatMap(({error, code, status}) => [error ?? code, status && `HTTP ${status}`])
   const said = [...new Set(codes.filter((code) => typeof code === 'string'))]
   const all = [...causes.map(({message}) => message), ...said].join(' ')
-  const why = reasons.find(([, words]) => words.test(all))?.[0] ?? 'unreadable'
+  const why = reasons.find(([, labels]) => labels.test(all))?.[0] ?? 'unreadable'
   const at = step === 'token' && ofToken.includes(why) ? 'check' : step
   return new ProviderFault(at, why, harmless(provider, said.join(', ')))
 }

@@ -2,7 +2,7 @@
 
 import {type Deps, offered, type Provider, transact} from '#core'
 import {conflict, forbidden, notFound, Refusal, statusOf} from '#lib'
-import {type Ctx, type Done, done, type FormState, formModel, show, wantsJson, wordsFor} from '#web'
+import {type Ctx, type Done, done, type FormState, formModel, show, translatorFor, wantsJson} from '#web'
 import {readForm} from '#web/fields'
 import {refusedNotice} from '../form-page.ts'
 import {browserOf, giveSession} from '../session-cookie.ts'
@@ -81,7 +81,7 @@ async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<v
       ? new Refusal('conflict', {key: `signOn.fault.${sentences[error.why] ?? 'untrusted'}`, values: {name}})
       : error
     if (!(refusal instanceof Refusal) || wantsJson(ctx)) throw refusal
-    const t = wordsFor(ctx)
+    const t = translatorFor(ctx)
     const page = {
       title: t('signOn.fault.title'),
       crumbs: [],
@@ -101,7 +101,7 @@ export async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Pro
     if (!provider || formState.values === null) return ctx.redirect('/sign-in')
     return explaining(ctx, deps, '/', () => Promise.reject(stale()))
   }
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const typed = {accountName: formState.values?.accountName ?? ''}
   const page = {
     title: t('signOn.proof.title'),

@@ -2,7 +2,7 @@
 import {canSome, type Deps, type Provider, type Translate} from '#core'
 import {notFound} from '#lib'
 import {maskNationalId} from '#thai'
-import {type Ctx, done, type Routes, show, wordsFor} from '#web'
+import {type Ctx, done, type Routes, show, translatorFor} from '#web'
 import {passwordsAreOff} from './offer.ts'
 import {type Person, ProviderFault, type Step, steps, type Watch, whoCame} from './provider.ts'
 import {matchOf} from './sign-on.actions.ts'
@@ -38,14 +38,14 @@ async function beginTrial(ctx: Ctx, deps: Deps): Promise<void> {
   try {
     await beginVisit(ctx, deps, provider, {to: path, trialOf})
   } catch (error) {
-    await showProvider(ctx, deps, untilFault(error, new Map(), wordsFor(ctx)))
+    await showProvider(ctx, deps, untilFault(error, new Map(), translatorFor(ctx)))
   }
 }
 
 export async function endTrial(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   const {provider} = deps.config
   if (administrator(ctx) !== visit.trialOf || !provider) throw notFound()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const seen: Seen = new Map()
   const lines = await whoCame(provider, cameAt(ctx, deps), visit, (step, values) => seen.set(step, values)).then(
     async (person) => [...steps.map((step) => passed(step, seen, t)), await matchLine(deps, provider, person, t)],
@@ -99,7 +99,7 @@ async function matchLine(deps: Deps, provider: Provider, person: Person, t: Tran
 }
 
 async function showProvider(ctx: Ctx, deps: Deps, lines: Line[]): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {provider} = deps.config
   const fact = (name: string, value: string | null, href: string | null = null) => ({
     label: t(`signOn.fact.${name}`),

@@ -15,25 +15,25 @@ type Piece = {number: string; begin: number; end: number; stream: Buffer | null}
 export function cleanPdf(bytes: Buffer): Cleaned {
   const text = bytes.toString('latin1')
   const pieces = piecesOf(bytes, text)
-  const wordsOf = ({begin, end}: Piece) => bytes.toString('latin1', begin, end)
+  const textOf = ({begin, end}: Piece) => bytes.toString('latin1', begin, end)
   const numbered = Map.groupBy(pieces, ({number}) => number)
-  const pointedAt = (words: string, by: RegExp) => [...words.matchAll(by)].map(([, number = '']) => number)
+  const pointedAt = (text: string, by: RegExp) => [...text.matchAll(by)].map(([, number = '']) => number)
   // a set that grows while it is read: the values of the information may be objects of their own
   const information = new Set(pointedAt(text, /\/Info\s{0,9}(\d{1,9})\s{1,9}\d{1,5}\s{1,9}R/g))
   for (const number of information)
     for (const piece of numbered.get(number) ?? []) {
-      const words = wordsOf(piece)
-      for (const other of pointedAt(words, /\b(\d{1,9})\s{1,9}\d{1,5}\s{1,9}R\b/g)) information.add(other)
-      bytes.fill(' ', piece.begin, piece.end).write(/^\s*<</.test(words) ? '<<>>' : '()', piece.begin)
+      const text = textOf(piece)
+      for (const other of pointedAt(text, /\b(\d{1,9})\s{1,9}\d{1,5}\s{1,9}R\b/g)) information.add(other)
+      bytes.fill(' ', piece.begin, piece.end).write(/^\s*<</.test(text) ? '<<>>' : '()', piece.begin)
     }
   let room = mostInflated
   const isHarmless = (piece: Piece): boolean => {
-    const [words, {stream}] = [wordsOf(piece), piece]
-    if (stream && /\/Subtype\s{0,9}\/XML/.test(words)) {
+    const [text, {stream}] = [textOf(piece), piece]
+    if (stream && /\/Subtype\s{0,9}\/XML/.test(text)) {
       stream.fill(' ')
-      bytes.write(words.replace(/\/Filter\s{0,9}(\/\w+|\[[^\]]{0,99}\])/, blanks), piece.begin, 'latin1')
+      bytes.write(text.replace(/\/Filter\s{0,9}(\/\w+|\[[^\]]{0,99}\])/, blanks), piece.begin, 'latin1')
     }
-    if (!stream || !words.includes('/ObjStm')) return !telling.test(withoutTags(words))
+    if (!stream || !text.includes('/ObjStm')) return !telling.test(withoutTags(text))
     const packed = inflateSync(stream, {maxOutputLength: room})
     room -= packed.length
     return !telling.test(withoutTags(packed.toString('latin1')))
@@ -50,7 +50,7 @@ export function cleanPdf(bytes: Buffer): Cleaned {
 const blanks = (found: string) => ' '.repeat(found.length)
 
 /** `/T` is who wrote a comment, but also the title of a part of a tagged document, which is often there and empty. */
-const withoutTags = (words: string) => words.replaceAll(/\/T\s{0,9}\(\)/g, '')
+const withoutTags = (text: string) => text.replaceAll(/\/T\s{0,9}\(\)/g, '')
 
 /** Every object that is not packed, also those that a later saving replaced. `begin` to `end` is without its stream. */
 function piecesOf(bytes: Buffer, text: string): Piece[] {

@@ -14,7 +14,7 @@ import {
   listPage,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {type AnswerTable, answerPath, answersPath, meaningOf, optionsOf, tableAnswers} from './answer.ts'
@@ -35,7 +35,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'TableAnswer')) throw forbidden()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const rows = await tableAnswers.all(deps.db, ability).execute()
   const units = deps.modules.map(({records}) => records?.Unit).find(Boolean)
   const unitIds = [...new Set(rows.flatMap(({unitId}) => unitId ?? []))]
@@ -74,7 +74,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const place = {
     title: row.written,
     above: [{label: t('table.answer.many'), href: answersPath}],

@@ -45,7 +45,7 @@ export const tableAnswers = entity('tableAnswer', {
   say: {answer: (_, row) => meaningOf(row, translator('th'))},
   // they follow from the word and from who answered
   untold: ['area', 'mark', 'question', 'choices'],
-  page: {label: 'table.answer.one', words: 'table', href: answerPath},
+  page: {label: 'table.answer.one', messages: 'table', href: answerPath},
 })
 
 export async function answersOf(db: Reader, {area, unitId}: Office): Promise<Answers> {

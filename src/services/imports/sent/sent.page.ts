@@ -4,7 +4,7 @@ import {can, type Translate} from '#core'
 import {type Message, newId} from '#lib'
 import {acceptedSheets, limitsSaid} from '#lib/sheets'
 import {isOfExtraColumn, openQuestions, type Question, type Reading, said} from '#lib/tables'
-import {type Ctx, type FieldDefinition, type FormState, formModel, wordsFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, formModel, translatorFor} from '#web'
 import {markOf, optionsOf} from '../answer/answer.ts'
 import {type Sent, sentPath} from './sent.ts'
 
@@ -46,7 +46,7 @@ function remarksCallout(remarks: Reading['remarks'], t: Translate) {
 /** `open`: nothing was applied yet, so that it can be read again. */
 export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formState?: FormState) {
   if (!sent?.reading?.questions.length) return null
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {questions, remarks, problems} = sent.reading
   const may = open && can(ctx.state.caller.ability, 'read', 'SentTable', sent)
   const forOffice = can(ctx.state.caller.ability, 'keep', 'TableAnswer', sent)

@@ -4,7 +4,17 @@ import {type Deps, transact} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {openQuestions, type Question} from '#lib/tables'
 import {formatInstant} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, listPage, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  listPage,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {answerTable, intakeOf} from './sent.actions.ts'
 import {fieldName, readingPanel} from './sent.page.ts'
 import {opened, type Sent, sentPath, sentTables, sentTablesPath} from './sent.ts'
@@ -22,7 +32,7 @@ export function sentRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const rows = await sentTables.all(deps.db, ctx.state.caller.ability).orderBy('id', 'desc').limit(mostListed).execute()
   const items = rows
     .flatMap((row) => opened(deps.keys, row) ?? [])
@@ -58,7 +68,7 @@ async function sentAt(ctx: Ctx, deps: Deps): Promise<Sent> {
 async function showReading(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const sent = await sentAt(ctx, deps)
   const {from} = await intakeOf(deps, ctx.state.caller, sent)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {refused} = formState
   const page = {
     title: sent.name,

@@ -2,7 +2,7 @@ import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {ledgerInFieldwork} from '../../../support/analysis.ts'
-import {wordsOf} from '../../../support/answers.ts'
+import {textOf} from '../../../support/answers.ts'
 
 /** As e-GP gives them: only the first three have a day, all of them working days. */
 const contracts = Array.from({length: 40}, (_, at) => ({
@@ -36,7 +36,7 @@ test('a test says how many rows it saw and why not the others, and is green only
     t.like(lines[kind], {state: {tone: 'good'}, coverage: {tested: 40, untested: {length: 0}}}, kind)
   t.like(lines.unusual, {state: {tone: 'neutral'}, coverage: {tested: 0, untested: [{reason: 'fewOfParty'}]}})
   t.like(lines.firstDigits, {state: {tone: 'neutral'}, coverage: {tested: 0, untested: [{reason: 'tooFew'}]}})
-  const page = await wordsOf(office.auditor, `${office.address}/tests`)
+  const page = await textOf(office.auditor, `${office.address}/tests`)
   t.regex(page, threeOfForty)
   t.notRegex(page, /ครบทั้ง|ทั้งชุดข้อมูล/)
   const history = JSON.stringify((await office.read(office.auditor, office.address)).history)
@@ -72,7 +72,7 @@ test('the result, its workbook, its working paper and its finding say the same',
   const {deps, auditor, address: path, read, run} = await ledgerInFieldwork(t, 'contracts', rows)
   const [clean, hit] = [await run('doubles'), await run('weekends')]
   for (const result of [clean, hit]) {
-    t.regex(await wordsOf(auditor, result), threeOfForty)
+    t.regex(await textOf(auditor, result), threeOfForty)
     const answer = await fetch(`${auditor.client.url}${result}/hits.xlsx`, {headers: {cookie: auditor.cookie}})
     const book = readBook(Buffer.from(await answer.arrayBuffer()))
     t.regex(utils.sheet_to_csv(Object.values(book.Sheets)[0] ?? {}), threeOfForty)
@@ -80,7 +80,7 @@ test('the result, its workbook, its working paper and its finding say the same',
   const paper = (await auditor.client.post(`${path}/results/paper`, {paperId: 'new', results: clean.slice(-26)}))
     .location
   t.regex((await read(auditor, paper ?? '')).results[0].counts, threeOfForty)
-  t.regex(await wordsOf(auditor, `${paper}/print`), threeOfForty)
+  t.regex(await textOf(auditor, `${paper}/print`), threeOfForty)
   const written = await deps.db.selectFrom('workingPaper').selectAll().executeTakeFirstOrThrow()
   t.regex(written.result ?? '', threeOfForty)
   t.notRegex(`${written.title} ${written.purpose}`, /ทั้งชุดข้อมูล/)
@@ -99,7 +99,7 @@ test('a sample by money says which rows it could not draw', async (t) => {
   t.notRegex(monetary.lead, /4 แถว/)
   t.is((await draw('random')).coverage.text, 'แถวที่มีโอกาสถูกสุ่ม 4 จาก 4 แถว')
   t.regex((await draw('strata')).remarks.join(), /มี 1 แถวที่ไม่ทราบจำนวนเงิน/)
-  t.regex(await wordsOf(auditor, `${path}/samples`), /แถวที่มีโอกาสถูกสุ่ม 2 จาก 4 แถว/)
+  t.regex(await textOf(auditor, `${path}/samples`), /แถวที่มีโอกาสถูกสุ่ม 2 จาก 4 แถว/)
 })
 
 test('a run whose rows were never counted is not green', async (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {wordsOf} from '../../../support/answers.ts'
+import {textOf} from '../../../support/answers.ts'
 import {idIn, problemsOf, read, send} from '../../../support/audit-plans.ts'
 import {auditedAgency} from '../../../support/follow-up.ts'
 import {letter, upload} from '../../../support/others.ts'
@@ -109,11 +109,11 @@ test('on paper a finding of others names its letter and its replies, and the gov
   const finding = await send(t, auditor, others, letter(agency))
   const reply = {letter: 'มห 0017.6/9', sentOn: '20/12/2569', nextDueOn: '10/1/2570', version: '1'}
   await send(t, auditor, `${finding}/source-reply`, reply)
-  const sheet = await wordsOf(governor, `${finding}/print`)
+  const sheet = await textOf(governor, `${finding}/print`)
   t.regex(sheet, /ตผ 0056\/12 ลงวันที่ 2 พฤศจิกายน.*5 พฤศจิกายน.*มห 0017\.6\/9 ลงวันที่ 20 ธันวาคม.*10 มกราคม.*ถนนสั้นกว่าแบบ/)
   t.notRegex(sheet, /แจ้งหน่วยรับตรวจเมื่อ|กระดาษทำการ|สาเหตุ|ข้อตรวจพบที่ 0/)
   t.regex(
-    await wordsOf(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
+    await textOf(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
     /ตรวจรับงานไม่ครบตามสัญญา \(ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน ตามหนังสือที่ ตผ 0056\/12\).*เกินกำหนดตอบ 5 วัน/,
   )
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {hearing, wordsOf} from '../../../support/answers.ts'
+import {hearing, textOf} from '../../../support/answers.ts'
 import {read, send} from '../../../support/audit-plans.ts'
 import {auditedAgency} from '../../../support/follow-up.ts'
 import {letter, step} from '../../../support/others.ts'
@@ -14,13 +14,13 @@ test('what was returned and what was paid in a tort case make one sum, on the bo
   await take('payment', {onDay: '7/11/2569', amount: '30,000'})
   const money = 'เสียหาย 100,000 บาท · ต้องส่งคืน 100,000 บาท · ได้คืนแล้ว 50,000 บาท (เป็นเงินชดใช้ทางละเมิด 30,000 บาท)'
   t.like(await onBoard(), {money, tort: {money: null}}, 'nobody has judged what is owed')
-  t.regex(await wordsOf(governor, `${finding}/tort`), /ส่งคืนแล้วนอกเรื่องนี้\s*20,000 บาท/)
+  t.regex(await textOf(governor, `${finding}/tort`), /ส่งคืนแล้วนอกเรื่องนี้\s*20,000 บาท/)
   await take('committee', {onDay: '10/11/2569'})
   await take('inquiry', {onDay: '1/12/2569'})
   await take('ruling', {onDay: '4/12/2569', outcome: 'liable', amount: '80,000', persons: 'ก'})
   t.like(await onBoard(), {money, tort: {money: 'ค้างชดใช้ 50,000 จาก 80,000 บาท'}})
   t.regex(
-    await wordsOf(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
+    await textOf(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
     /เรียกคืนได้แล้ว\s*50,000 บาท\s*ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด\s*30,000 บาท/,
   )
 })
@@ -44,9 +44,9 @@ for (const [how, said] of [
     const id = await office.issued({damage: '5,000'})
     const finding = `/audit/findings/${id}`
     await step(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
-    t.notRegex(await wordsOf(governor, `${finding}/tort`), said)
+    t.notRegex(await textOf(governor, `${finding}/tort`), said)
     await office.issues(await office[how](id))
-    for (const page of [`${finding}/tort`, '/audit/torts', finding]) t.regex(await wordsOf(governor, page), said, page)
+    for (const page of [`${finding}/tort`, '/audit/torts', finding]) t.regex(await textOf(governor, page), said, page)
     if (how === 'amends') t.truthy((await read(governor, '/audit/findings')).items[0].tort)
     await step(t, chief, finding, 'closed', {onDay: '15/1/2570', words: 'ไม่มีความเสียหาย'})
     t.like(await read(governor, `${finding}/tort`), {outstanding: 0, groundless: {text: null}})
@@ -63,7 +63,7 @@ test('an auditor who turns out impaired no longer keeps his case, and the head i
   const committee = {onDay: '10/11/2569', letter: 'มห 1/2', version: '2'}
   t.is((await auditor.client.post(`${tort}/steps/new/committee`, committee)).status, 403)
   t.is((await auditor.client.get(correct)).status, 403)
-  t.notRegex(await wordsOf(auditor, tort), /สงสัยผู้ควบคุมงาน/)
-  t.regex(await wordsOf(chief, tort), /ผู้ติดตามเรื่องนี้มีเหตุบั่นทอนความเป็นอิสระ.*สงสัยผู้ควบคุมงาน/)
+  t.notRegex(await textOf(auditor, tort), /สงสัยผู้ควบคุมงาน/)
+  t.regex(await textOf(chief, tort), /ผู้ติดตามเรื่องนี้มีเหตุบั่นทอนความเป็นอิสระ.*สงสัยผู้ควบคุมงาน/)
   await step(t, chief, finding, 'committee', committee)
 })

@@ -115,7 +115,7 @@ const readers: [role: Role | 'himself', kinds: string[]][] = [
 test('each role reads the kinds it needs: family and wages above all', async (t) => {
   const {as, base, official, deps} = await register(t)
   const at = deps.clock.now()
-  const words = Object.fromEntries(entryKinds.map(({name}) => [name, `คำลับ${name}`]))
+  const labels = Object.fromEntries(entryKinds.map(({name}) => [name, `คำลับ${name}`]))
   for (const [place, {name, says, fields}] of entryKinds.entries()) {
     const details = Object.fromEntries(
       fields.map((field) => [field.name, field.kind === 'select' ? field.values?.[0] : null]),
@@ -130,7 +130,7 @@ test('each role reads the kinds it needs: family and wages above all', async (t)
         kind: name,
         validFrom: '2020-01-01',
         validTo: null,
-        details: JSON.stringify({...details, [free]: words[name]}),
+        details: JSON.stringify({...details, [free]: labels[name]}),
         deed: 'added',
         reason: null,
         recordedAt: at,
@@ -149,7 +149,7 @@ test('each role reads the kinds it needs: family and wages above all', async (t)
       const may = kinds.includes(kind.name)
       const answer = await client.get(`${base}/entries/${kind.name}`)
       t.is(answer.status, may ? 200 : 404, `${role} ${kind.name}`)
-      const shown = pages.some(({text}) => text.includes(words[kind.name] ?? ''))
+      const shown = pages.some(({text}) => text.includes(labels[kind.name] ?? ''))
       t.is(shown, may && kind.narrow !== true, `${role} ${kind.name} on the file`)
       const form = await client.get(`${base}/entries/${kind.name}/new`)
       const keeps = role === 'hr-head' || (['hr-officer', 'agency-hr-clerk'].includes(role) && !kind.narrow)

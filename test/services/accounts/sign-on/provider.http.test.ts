@@ -6,7 +6,7 @@ import {clientSecret, type TestProvider} from '../../../support/provider.ts'
 import {office} from './office.ts'
 
 const once = onceOf(test)
-const words = (key: string) => translator('th')(`signOn.${key}`, {name: 'ThaiD', ...variables})
+const textOf = (key: string) => translator('th')(`signOn.${key}`, {name: 'ThaiD', ...variables})
 const minutes = (count: number) => Math.floor(Date.now() / 1000) + count * 60
 
 type Fault = [how: Partial<TestProvider>, told: string, why: string]
@@ -33,9 +33,9 @@ once('a provider that lies or fails lets nobody in: people read what to do, the 
     Object.assign(provider, {lie: null, trouble: null}, how)
     const his = browser()
     const {status, text} = await his.signOn(pid)
-    t.deepEqual([status, his.isIn(), text.includes(words(`fault.${told}`))], [409, false, true], JSON.stringify(how))
+    t.deepEqual([status, his.isIn(), text.includes(textOf(`fault.${told}`))], [409, false, true], JSON.stringify(how))
     const trial = await browser(admin.cookie).signOn(pid, '/sign-on/trial')
-    t.deepEqual([trial.status, trial.text.includes(words(`why.${why}`))], [200, true], JSON.stringify(how))
+    t.deepEqual([trial.status, trial.text.includes(textOf(`why.${why}`))], [200, true], JSON.stringify(how))
   }
   t.deepEqual(await links(), [])
   Object.assign(provider, {trouble: null, lie: {iat: minutes(-3), exp: minutes(-2)}})
@@ -48,7 +48,7 @@ once('a provider that hangs is given up, and the sign-in page never asks it', as
   provider.config.patience = 1
   t.regex((await client.get('/sign-in')).text, /เข้าสู่ระบบด้วย ThaiD/)
   t.deepEqual(provider.asked, [])
-  t.true((await browser().go('/sign-on')).text.includes(words('fault.down')))
+  t.true((await browser().go('/sign-on')).text.includes(textOf('fault.down')))
 })
 
 test('an answer counts once and only in the browser that asked, even where the provider takes a code twice', async (t) => {
@@ -58,16 +58,16 @@ test('an answer counts once and only in the browser that asked, even where the p
   const copied = client.as(his.cookies())
   const others = await other.signOn(pid, '/sign-on', '/sign-on/return')
   for (const wrong of [at.href, '/sign-on/return', '/sign-on/return?state=a&state=b&code=%00'])
-    t.true((await other.go(wrong)).text.includes(words('fault.stale')))
+    t.true((await other.go(wrong)).text.includes(textOf('fault.stale')))
   t.is((await his.go(at.href)).at.pathname, '/')
   for (const repeats of [true, false]) {
     provider.repeats = repeats
-    t.true((await copied.get(at.pathname + at.search)).text.includes(words('fault.stale')))
+    t.true((await copied.get(at.pathname + at.search)).text.includes(textOf('fault.stale')))
   }
   provider.repeats = true
-  t.true((await other.go(others.at.href)).text.includes(words('fault.untrusted')))
+  t.true((await other.go(others.at.href)).text.includes(textOf('fault.untrusted')))
   t.false(other.isIn())
-  t.true((await browser().signOn('')).text.includes(words('fault.denied')))
+  t.true((await browser().signOn('')).text.includes(textOf('fault.denied')))
 })
 
 test('the trial shows each step, signs nobody in and shows neither secret nor national id', async (t) => {
@@ -82,7 +82,7 @@ test('the trial shows each step, signs nobody in and shows neither secret nor na
   t.deepEqual(await links(), [])
   t.is((await browser(somchai.cookie).go('/sign-on/trial')).status, 404)
   deps.config.provider = {...provider.config, clientSecret: 'wrong', trialOnly: true}
-  t.true((await browser(admin.cookie).signOn(pid, '/sign-on/trial')).text.includes(words('why.client')))
+  t.true((await browser(admin.cookie).signOn(pid, '/sign-on/trial')).text.includes(textOf('why.client')))
   t.notRegex((await browser().go('/sign-on')).text, /ThaiD/)
 })
 

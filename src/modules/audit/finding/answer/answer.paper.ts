@@ -6,7 +6,7 @@ import {longDay} from '../finding.paper.ts'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
 import {answerFiles, editionOf} from './answer.ts'
 
-const words = translator('th')
+const t = translator('th')
 
 /** The latest answer to a finding, and the names of the files that came with it or with one before. */
 export type Answered = {answer: FindingResponseTable; files: string[]}
@@ -48,7 +48,7 @@ export function answerBlocks(finding: FindingTable, said: Answered | undefined, 
   ]
 }
 
-const stanceOf = ({answer}: Answered) => words(`auditee.stance.${answer.stance}`)
+const stanceOf = ({answer}: Answered) => t(`auditee.stance.${answer.stance}`)
 
 const labelled = (label: string, typed: string | null) => (typed === null ? [] : lines(`${label} ${typed}`))
 
@@ -79,7 +79,7 @@ export function answerFacts(findings: readonly FindingTable[], said: ReadonlyMap
   }
   const issued = findings.filter(({issuedOn}) => issuedOn !== null)
   const groups = Map.groupBy(issued, standOf)
-  const order = [...['disagree', 'in-part', 'agree'].map((stance) => words(`auditee.stance.${stance}`)), silent(final)]
+  const order = [...['disagree', 'in-part', 'agree'].map((stance) => t(`auditee.stance.${stance}`)), silent(final)]
   return order.flatMap((stand) => {
     const numbers = groups.get(stand)?.map(({number}) => number) ?? []
     const value = `${numbers.length} ข้อ (ข้อที่ ${numbers.join(', ')})`

@@ -1,7 +1,16 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, changing, type FieldDefinition, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  changing,
+  type FieldDefinition,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {findingStepPage} from '../finding.page.ts'
 import {findingOf} from '../finding.routes.ts'
@@ -30,7 +39,7 @@ const fields: FieldDefinition[] = [
 async function showReply(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const finding = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', finding)) throw forbidden()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const latest = (await responsesOf(deps.db, finding.id)).findLast(isConfirmed)
   if (!latest) throw conflict('answer.problem.none')
   const files = await filesForMany(deps, answerFiles, [latest.id], t)

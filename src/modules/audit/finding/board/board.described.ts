@@ -4,7 +4,7 @@ import {badge, type DescribedList, day, href, id, maybeText, text} from '#servic
 import {findingsPath} from '../finding.ts'
 import {boardStates, orders, whats} from './board.ts'
 
-const inWords = maybeText.describe('In words.')
+const inLabels = maybeText.describe('In words.')
 
 export const lists: Record<string, DescribedList> = {
   [findingsPath]: {
@@ -22,9 +22,9 @@ export const lists: Record<string, DescribedList> = {
       from: text.describe('The engagement, or the body that found it.'),
       letter: maybeText,
       reply: badge.nullable(),
-      tort: z.looseObject({words: text, money: inWords, late: z.boolean()}).nullable(),
+      tort: z.looseObject({words: text, money: inLabels, late: z.boolean()}).nullable(),
       ...{issuedOn: day.nullable(), dueOn: day.nullable(), late: z.boolean()},
-      ...{money: inWords, age: inWords, left: inWords, percent: inWords, extension: inWords},
+      ...{money: inLabels, age: inLabels, left: inLabels, percent: inLabels, extension: inLabels},
     },
   },
 }

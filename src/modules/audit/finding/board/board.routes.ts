@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {forbidden} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {type Ctx, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
 import {agencies, agenciesById} from '../../agencies.ts'
 import {readerOf} from '../../reader.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
@@ -70,5 +70,5 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
     severities: await severitiesOn(db, clock.today()),
     fetched: isFetched(ctx),
   }
-  show(ctx, deps, 'filters', boardFiltersPage(readBoardFilter(queryOf(ctx)), read, wordsFor(ctx)))
+  show(ctx, deps, 'filters', boardFiltersPage(readBoardFilter(queryOf(ctx)), read, translatorFor(ctx)))
 }

@@ -20,7 +20,7 @@ export const numeric = (day: string | null) => (day === null ? '' : formatDay(da
 export function findingForm(asked: FindingForm, formState: FormState, lang: Lang, t: Translate) {
   const {place, row} = asked
   const key = row ? 'edit' : 'new'
-  const words = {
+  const labels = {
     title: t(`finding.form.${key}.title`),
     lead: t('finding.form.lead', {title: place.engagementTitle}),
     verb: t(`finding.form.${key}.submit`),
@@ -28,7 +28,7 @@ export function findingForm(asked: FindingForm, formState: FormState, lang: Lang
   const {above, action, back} = place
   return {
     ...formPage(
-      {...words, above, action, back, version: row?.version ?? 0},
+      {...labels, above, action, back, version: row?.version ?? 0},
       fieldsOf(asked),
       formState,
       t,

@@ -10,7 +10,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {agencies, agencyOptions} from '../../agencies.ts'
@@ -106,7 +106,7 @@ const isFinding = (of: EngagementTable | FindingRow): of is FindingRow => 'sever
 /** The form of a new or an existing finding. */
 async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | FindingRow, formState: FormState) {
   const {db} = deps
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const {ability} = ctx.state.caller
   const row = isFinding(of) ? of : null
   const engagement = isFinding(of) ? await visibleEngagement(db, ability, of.engagementId ?? '') : of
@@ -160,7 +160,7 @@ async function showStep(ctx: Ctx, deps: Deps, key: keyof typeof fieldsOf, formSt
     ctx,
     deps,
     'form',
-    findingStepPage(row, {key, fields: fieldsOf[key]}, formState, wordsFor(ctx)),
+    findingStepPage(row, {key, fields: fieldsOf[key]}, formState, translatorFor(ctx)),
     formState.status,
   )
 }

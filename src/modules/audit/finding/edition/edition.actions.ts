@@ -137,26 +137,26 @@ export async function numberLetter(tx: Tx, deps: Deps, id: string, {letter}: {le
 }
 
 /** Gives the edition up. The agency never learns of it. */
-export async function dropEdition(tx: Tx, id: string, {words, version}: {words: string; version: number}) {
+export async function dropEdition(tx: Tx, id: string, {words: text, version}: {words: string; version: number}) {
   const held = await proposedEdition(tx, id, 'work', version)
   if ((await wayFor(tx, held)) === null) await requireTeam(tx, held.engagement)
-  await drop(tx, held, words, tx.actor.name)
+  await drop(tx, held, text, tx.actor.name)
   await withdrawReturned(tx, editionSubject, id)
 }
 
 /** Nobody could issue or drop an edition after its engagement is cancelled. */
-export async function dropEditionsIn(tx: Tx, engagement: EngagementTable, words: string): Promise<void> {
+export async function dropEditionsIn(tx: Tx, engagement: EngagementTable, text: string): Promise<void> {
   for (const finding of await findingsOf(tx.db, engagement.id)) {
     const edition = (await editionsOf(tx.db, finding.id)).find(isWaiting)
-    if (edition) await drop(tx, {engagement, finding, edition}, words, tx.actor.name)
+    if (edition) await drop(tx, {engagement, finding, edition}, text, tx.actor.name)
   }
 }
 
-function drop(tx: Tx, {finding, edition}: Held, words: string | null, endedByName: string | null): Promise<void> {
-  const changes = {state: 'dropped', endedOn: tx.today, endedByName, droppedWords: words} as const
+function drop(tx: Tx, {finding, edition}: Held, text: string | null, endedByName: string | null): Promise<void> {
+  const changes = {state: 'dropped', endedOn: tx.today, endedByName, droppedWords: text} as const
   return editions.change(tx, edition, changes, 'edition-dropped', {
     unitId: finding.unitId,
-    ...(words && {reason: words}),
+    ...(text && {reason: text}),
   })
 }
 
@@ -176,7 +176,7 @@ export async function sendEditionUp(
 }
 
 /** Applies what the governor did with the edition, or its recall. */
-export async function editionEnded(tx: Tx, id: string, {state, words}: Ended): Promise<void> {
+export async function editionEnded(tx: Tx, id: string, {state, words: text}: Ended): Promise<void> {
   const seen = await findingById(tx.db, (await editionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
   const held = {
@@ -185,8 +185,8 @@ export async function editionEnded(tx: Tx, id: string, {state, words}: Ended): P
     edition: await editions.locked(tx, id, null),
   }
   if (state === 'approved') return putInForce(tx, held, {way: 'governor'})
-  if (state === 'rejected') return drop(tx, held, words, null)
-  const told = {unitId: seen.unitId, ...(words && {reason: words})}
+  if (state === 'rejected') return drop(tx, held, text, null)
+  const told = {unitId: seen.unitId, ...(text && {reason: text})}
   await editions.change(tx, held.edition, {state: 'proposed'}, 'edition-came-back', told)
 }
 
@@ -232,7 +232,7 @@ async function notedOn(tx: Tx, finding: FindingTable, severity: string): Promise
 async function returnWaitingAnswer(tx: Tx, {id, unitId}: FindingTable): Promise<void> {
   const waiting = (await responsesOf(tx.db, id)).find((row) => !isConfirmed(row))
   if (!waiting || waiting.returnedOn !== null) return
-  const returnedWords = 'ข้อตรวจพบมีการแก้ไขเพิ่มเติม โปรดทบทวนคำชี้แจงตามฉบับใหม่ แล้วบันทึกอีกครั้ง'
-  const returned = {returnedByName: 'หน่วยตรวจสอบภายใน', returnedOn: tx.today, returnedWords}
-  await answers.change(tx, waiting, returned, 'response-returned', {unitId, reason: returnedWords})
+  const returnedText = 'ข้อตรวจพบมีการแก้ไขเพิ่มเติม โปรดทบทวนคำชี้แจงตามฉบับใหม่ แล้วบันทึกอีกครั้ง'
+  const returned = {returnedByName: 'หน่วยตรวจสอบภายใน', returnedOn: tx.today, returnedWords: returnedText}
+  await answers.change(tx, waiting, returned, 'response-returned', {unitId, reason: returnedText})
 }

@@ -13,7 +13,7 @@ import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import {amendable, contentOf, editionPath, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
 import {changesInWords, partInWords} from './edition.words.ts'
 
-type Words = Pick<PageReader, 'lang' | 't'>
+type Locale = Pick<PageReader, 'lang' | 't'>
 
 const tones = {proposed: 'attention', 'with-governor': 'attention', issued: 'info', dropped: 'neutral'} as const
 
@@ -26,11 +26,11 @@ const badgeOf = ({state}: FindingEditionTable, t: Translate) => ({
 })
 
 /** What both sides read of an edition (view `audit/finding/_edition`): why, what changed, and the edition before it. */
-export function shownEdition(row: FindingEditionTable, {lang, t}: Words) {
+export function shownEdition(row: FindingEditionTable, {lang, t}: Locale) {
   const {was} = contentOf(row)
   const parts = amendable.flatMap((part) => {
-    const words = partInWords(was, part, lang)
-    return words === null ? [] : [{label: t(`finding.field.${part}`), words}]
+    const text = partInWords(was, part, lang)
+    return text === null ? [] : [{label: t(`finding.field.${part}`), words: text}]
   })
   return {
     name: editionName(row, t),

@@ -13,7 +13,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {engagementById} from '../../engagement/engagement.store.ts'
@@ -69,7 +69,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
         ctx,
         deps,
         'form',
-        withdrawalForm(await revisable(ctx, deps, formState), formState, wordsFor(ctx)),
+        withdrawalForm(await revisable(ctx, deps, formState), formState, translatorFor(ctx)),
         formState.status,
       ),
     submit: (ctx) => submitNew(ctx, deps, (tx, id) => proposeWithdrawal(tx, id, readForm(withdrawal, ctx.state.body))),
@@ -122,7 +122,7 @@ async function editionOf(ctx: Ctx, {db}: Deps) {
   const finding = edition && (await inspectedFinding(db, ctx.state.caller.ability, edition.findingId))
   const engagement = finding && (await engagementById(db, finding.engagementId ?? ''))
   if (!edition || !finding || !engagement) throw notFound()
-  return {edition, finding, engagement, above: crumbsToFinding(finding, wordsFor(ctx))}
+  return {edition, finding, engagement, above: crumbsToFinding(finding, translatorFor(ctx))}
 }
 
 /** The finding, for a form that proposes an edition. A refused form is always shown again with what was typed. */
@@ -147,7 +147,7 @@ async function showAmendment(ctx: Ctx, deps: Deps, formState: FormState): Promis
     ctx,
     deps,
     'form',
-    amendmentForm({...asked, severities, usualDays, from}, formState, wordsFor(ctx)),
+    amendmentForm({...asked, severities, usualDays, from}, formState, translatorFor(ctx)),
     formState.status,
   )
 }
@@ -187,28 +187,28 @@ async function placeBelow(
   const {edition, finding, engagement, above} = await editionOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
   if (values === null && !fits(edition, finding)) throw conflict('edition.problem.notProposed')
-  const [name, back] = [editionName(edition, wordsFor(ctx)), editionPath(edition.id)]
+  const [name, back] = [editionName(edition, translatorFor(ctx)), editionPath(edition.id)]
   return {name, back, above: [...above, {label: name, href: back}], version: edition.version}
 }
 
 async function showDrop(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const place = await placeBelow(ctx, deps, 'work', formState)
-  const t = wordsFor(ctx)
-  const words = {title: t('edition.drop.title'), lead: t('edition.drop.lead'), verb: t('edition.drop.title')}
+  const t = translatorFor(ctx)
+  const labels = {title: t('edition.drop.title'), lead: t('edition.drop.lead'), verb: t('edition.drop.title')}
   const fields = [{name: 'words', kind: 'textarea', label: 'edition.drop.words', max: 4000}] as const
   show(
     ctx,
     deps,
     'form',
-    formPage({...place, ...words, action: `${place.back}/drop`}, fields, formState, t),
+    formPage({...place, ...labels, action: `${place.back}/drop`}, fields, formState, t),
     formState.status,
   )
 }
 
 async function showNumbering(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const place = await placeBelow(ctx, deps, 'work', formState, lacksLetter)
-  const t = wordsFor(ctx)
-  const words = {
+  const t = translatorFor(ctx)
+  const labels = {
     title: t('edition.numbering.title'),
     lead: t('edition.numbering.lead'),
     verb: t('edition.numbering.title'),
@@ -218,12 +218,12 @@ async function showNumbering(ctx: Ctx, deps: Deps, formState: FormState): Promis
     ctx,
     deps,
     'form',
-    formPage({...place, ...words, action: `${place.back}/letter`}, fields, formState, t),
+    formPage({...place, ...labels, action: `${place.back}/letter`}, fields, formState, t),
     formState.status,
   )
 }
 
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const asked = {...(await placeBelow(ctx, deps, 'propose', formState)), routes: editionPaper.routes}
-  show(ctx, deps, 'form', proposalForm(asked, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', proposalForm(asked, formState, translatorFor(ctx)), formState.status)
 }

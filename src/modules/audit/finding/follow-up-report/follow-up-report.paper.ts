@@ -9,7 +9,7 @@ import {whoseFinding} from '../others/others.paper.ts'
 import {replyStanding} from '../others/others.ts'
 import {mostReported, type ReportedFinding} from './follow-up-report.store.ts'
 
-const words = translator('th')
+const t = translator('th')
 const long = (day: Day) => formatDay(day, 'th', 'long')
 const short = (day: Day | null) => (day === null ? '-' : formatDay(day, 'th', 'short'))
 
@@ -33,7 +33,7 @@ export function followUpReport(all: readonly ReportedFinding[], of: Of): PaperDo
     opening: `${of.unitName}ได้ติดตามผลการดำเนินการตามข้อตรวจพบและข้อเสนอแนะ ${aboutOf(of)} ข้อมูล ณ วันที่ ${long(of.day)} มีสาระสำคัญดังนี้`,
     blocks: [
       heading('สรุปผลการติดตาม'),
-      ...(of.gap ? [{kind: 'text' as const, text: words('engagement.gap')}] : []),
+      ...(of.gap ? [{kind: 'text' as const, text: t('engagement.gap')}] : []),
       {
         kind: 'facts',
         rows: [
@@ -84,9 +84,9 @@ function tablesOf(rows: readonly ReportedFinding[], today: Day): PaperBlock[] {
             ? `${short(row.dueOn)} (เกินกำหนด)`
             : short(row.dueOn),
         ),
-        cell(standingBadge(row, words).label),
+        cell(standingBadge(row, t).label),
         figure(row.percent === null ? '-' : String(row.percent)),
-        cell([row.lastWords, replyStanding(row, undefined, today, words)?.label].filter(Boolean).join(' ') || '-'),
+        cell([row.lastWords, replyStanding(row, undefined, today, t)?.label].filter(Boolean).join(' ') || '-'),
       ]),
     },
   ])

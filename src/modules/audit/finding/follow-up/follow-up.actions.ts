@@ -109,11 +109,11 @@ export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...
  * @throws Refusal conflict: none was asked for
  */
 export async function decideExtension(tx: Tx, id: string, input: ExtensionDecision): Promise<void> {
-  const {outcome, newDueOn, words, version} = input
+  const {outcome, newDueOn, words: text, version} = input
   const finding = await findingToFollow(tx, id, 'extend', version)
   assertFollowedUp(finding)
   if (finding.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
-  const step = {onDay: tx.today, words}
+  const step = {onDay: tx.today, words: text}
   if (outcome === 'refuse' || newDueOn === null) {
     await keepFollowUp(tx, finding, 'extension-refused', step, {extensionAskedOn: null})
     return
@@ -173,7 +173,7 @@ export async function verifyFinding(
 type Said = {words: string; version: number}
 
 /** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred */
-export async function closeFinding(tx: Tx, id: string, {words, version}: Said): Promise<void> {
+export async function closeFinding(tx: Tx, id: string, {words: text, version}: Said): Promise<void> {
   const finding = await findingToFollow(tx, id, 'close', version)
   assertFollowedUp(finding)
   assertHeard(finding, tx.today)
@@ -186,7 +186,7 @@ export async function closeFinding(tx: Tx, id: string, {words, version}: Said): 
     closureVerified: 1,
     extensionAskedOn: null,
   }
-  await keepFollowUp(tx, finding, 'closed', {onDay: tx.today, words}, closed)
+  await keepFollowUp(tx, finding, 'closed', {onDay: tx.today, words: text}, closed)
   await keepInSight(tx, finding)
 }
 
@@ -194,7 +194,7 @@ export async function closeFinding(tx: Tx, id: string, {words, version}: Said): 
  * Reopens a finding that recurred or was not put right after all.
  * @throws Refusal conflict: not closed, or its engagement is closed
  */
-export async function reopenFinding(tx: Tx, id: string, {words, version}: Said): Promise<void> {
+export async function reopenFinding(tx: Tx, id: string, {words: text, version}: Said): Promise<void> {
   const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
   // locks the engagement first, in the same order as closing it does: a closed engagement has no open findings
   const engagement = seen?.engagementId ? await engagements.locked(tx, seen.engagementId, null) : undefined
@@ -209,5 +209,5 @@ export async function reopenFinding(tx: Tx, id: string, {words, version}: Said):
     doneReportedOn: null,
     percent: null,
   }
-  await keepFollowUp(tx, finding, 'reopened', {onDay: tx.today, words}, reopened)
+  await keepFollowUp(tx, finding, 'reopened', {onDay: tx.today, words: text}, reopened)
 }

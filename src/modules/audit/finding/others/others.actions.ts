@@ -126,14 +126,14 @@ export async function recordReply(tx: Tx, id: string, input: Reply, uploads: rea
     ...(input.also.every((other) => same.has(other)) ? [] : [problemAt('also', 'form.choiceUnknown')]),
   ]
   if (problems.length > 0) throw invalid(problems)
-  const {letter, sentOn, words, nextDueOn} = input
+  const {letter, sentOn, words: text, nextDueOn} = input
   for (const findingId of [id, ...input.also]) {
     const each = await findings.locked(tx, findingId, null)
     await requireUnbarred(tx, each)
-    const reply = await replies.insert(tx, {findingId, letter, sentOn, words, wasDueOn: each.replyDueOn})
+    const reply = await replies.insert(tx, {findingId, letter, sentOn, words: text, wasDueOn: each.replyDueOn})
     await findings.change(tx, each, {replyDueOn: nextDueOn}, 'source-replied', {
       ...reply.said,
-      ...(words && {reason: words}),
+      ...(text && {reason: text}),
     })
     await attachAll(tx, uploads, {subject: replyFiles, subjectId: reply.id, unitId: each.unitId})
   }

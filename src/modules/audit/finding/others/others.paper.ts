@@ -7,10 +7,10 @@ import type {FindingRow} from '../finding.store.ts'
 import {longParts} from '../finding.ts'
 import type {FindingTable, SourceReplyTable} from '../tables.ts'
 
-const words = translator('th')
+const t = translator('th')
 
 export const whoseFinding = ({source, sourceLetter}: Pick<FindingTable, 'source' | 'sourceLetter'>): string =>
-  `ข้อตรวจพบของ${words(`followUp.source.${source}`)} ตามหนังสือที่ ${sourceLetter}`
+  `ข้อตรวจพบของ${t(`followUp.source.${source}`)} ตามหนังสือที่ ${sourceLetter}`
 
 /** Its sheet for the file, without the parts that its letter does not have. */
 export function otherFindingSheet(
@@ -35,7 +35,7 @@ export function otherFindingSheet(
     blocks: [
       {kind: 'facts', rows: facts.flatMap(([label, value]) => (value ? [{label, value}] : []))},
       ...longParts.flatMap((part) =>
-        row[part] ? [heading(words(`finding.field.${part}`)), ...row[part].split(/\n+/).map((line) => text(line))] : [],
+        row[part] ? [heading(t(`finding.field.${part}`)), ...row[part].split(/\n+/).map((line) => text(line))] : [],
       ),
       ...(money.length > 0 ? [heading('จำนวนเงินที่เกี่ยวข้อง'), ...money] : []),
       ...heard,

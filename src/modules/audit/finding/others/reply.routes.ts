@@ -10,7 +10,7 @@ import {
   formRoute,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {alsoBetween, readForm} from '#web/fields'
 import {findingOf} from '../finding.routes.ts'
@@ -59,7 +59,7 @@ function showForm(
   {title, lead, end, fields, values}: Form,
   formState: FormState,
 ) {
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const back = findingPath(row.id)
   const above = [
     {label: t('followUp.board.title'), href: findingsPath},
@@ -71,7 +71,7 @@ function showForm(
 
 async function showReply(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await ofOthers(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const same = await ofSameLetter(deps.db, row)
   const options = same.map(({id, title}) => ({value: id, label: title}))
   const also: FieldDefinition = {name: 'also', kind: 'checkboxes', label: 'others.reply.also', optional: true, options}
@@ -90,7 +90,7 @@ async function showReply(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
 
 async function showWithdrawal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await ofOthers(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const last = lastReply(await repliesTo(deps.db, [row.id]))
   if (!last) throw conflict('others.problem.noReply')
   const form: Form = {

@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {readerOf} from '../../reader.ts'
 import {unitsInspected} from '../board/board.store.ts'
@@ -57,7 +57,7 @@ async function showUrgent(ctx: Ctx, deps: Deps): Promise<void> {
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, engagementId} = await findingOf(ctx, deps)
   const editions = (await editionsIssuedIn(deps.db, engagementId ?? '')).filter(({findingId}) => findingId === id)
-  await showIssued(ctx, deps, urgentLetter, id, {since: editions.map((each) => editionNote(each, wordsFor(ctx)))})
+  await showIssued(ctx, deps, urgentLetter, id, {since: editions.map((each) => editionNote(each, translatorFor(ctx)))})
 }
 
 const fields = [
@@ -70,6 +70,6 @@ async function showReport(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
   if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
   const usual = {reportedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
-  const page = findingStepPage(row, {key: 'urgent-report', fields, usual}, formState, wordsFor(ctx))
+  const page = findingStepPage(row, {key: 'urgent-report', fields, usual}, formState, translatorFor(ctx))
   show(ctx, deps, 'form', page, formState.status)
 }

@@ -2,30 +2,30 @@ import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {matrixFor} from '../matrix.actions.ts'
 import {rows} from '../matrix.store.ts'
-import {clashes, wordsOf} from '../matrix.ts'
-import type {RowWords} from '../tables.ts'
+import {clashes, labelsOf} from '../matrix.ts'
+import type {RowTexts} from '../tables.ts'
 import {libraryOf, templates} from './library.store.ts'
 import {mostTemplates} from './library.ts'
 
 /** @throws Refusal conflict: another of the unit's rows in use says the same; invalid: there are too many */
-async function assertRoom(tx: Tx, unitId: string, input: RowWords, self: string | null): Promise<void> {
+async function assertRoom(tx: Tx, unitId: string, input: RowTexts, self: string | null): Promise<void> {
   const {inUse} = await libraryOf(tx.db, tx.ability, unitId)
   const others = inUse.filter(({id, own}) => own !== null && id !== self)
   if (others.some((each) => clashes(each, input))) throw conflict('matrix.problem.inLibrary')
   if (others.length >= mostTemplates) throw invalidField('', 'matrix.problem.libraryFull', {most: mostTemplates})
 }
 
-export async function addTemplate(tx: Tx, unitId: string, input: RowWords): Promise<string> {
+export async function addTemplate(tx: Tx, unitId: string, input: RowTexts): Promise<string> {
   tx.require('keep', 'MatrixTemplate', {unitId})
   await assertRoom(tx, unitId, input, null)
-  return templates.add(tx, 'keep', {unitId, ...wordsOf(input), withdrawn: 0})
+  return templates.add(tx, 'keep', {unitId, ...labelsOf(input), withdrawn: 0})
 }
 
 /** Matrices that took it over earlier stay as they are. @throws Refusal conflict: changed meanwhile */
-export async function changeTemplate(tx: Tx, id: string, input: RowWords & {version: number}): Promise<void> {
+export async function changeTemplate(tx: Tx, id: string, input: RowTexts & {version: number}): Promise<void> {
   const row = await templates.held(tx, id, 'keep', input.version)
   await assertRoom(tx, row.unitId, input, id)
-  await templates.change(tx, row, wordsOf(input))
+  await templates.change(tx, row, labelsOf(input))
 }
 
 /** Withdraws a row from use, or restores it. @throws Refusal conflict: done already */

@@ -5,7 +5,7 @@ import type {PageReader} from '../../reader.ts'
 import {pathWith} from '../../universe/auditable.ts'
 import {wordsShown} from '../matrix-words.ts'
 import {valuesOf, wordFields} from '../row-fields.ts'
-import type {MatrixTemplateTable, RowWords} from '../tables.ts'
+import type {MatrixTemplateTable, RowTexts} from '../tables.ts'
 import {type LibraryRow, type libraryFrom, libraryPath, templatePath} from './library.ts'
 
 const subjectPath = (subject: string): string => pathWith(libraryPath, [['subject', subject]])
@@ -49,12 +49,12 @@ function itemOf(row: LibraryRow, keepsAny: boolean, {ability, t}: PageReader) {
 
 function turn({id, risk, withdrawn}: MatrixTemplateTable, t: Translate) {
   const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
-  const words = {label: t(`programme.${verb}.label`), what: t(`programme.${verb}.what`, {subject: risk})}
-  return confirmButton({action: `${templatePath(id)}/${verb}`, ...words}, t)
+  const labels = {label: t(`programme.${verb}.label`), what: t(`programme.${verb}.what`, {subject: risk})}
+  return confirmButton({action: `${templatePath(id)}/${verb}`, ...labels}, t)
 }
 
 /** `own`: the row to change; `like`: a starting row of which the unit writes its own. */
-type Asked = {own?: MatrixTemplateTable; like?: RowWords | undefined; subject?: string; subjects: string[]}
+type Asked = {own?: MatrixTemplateTable; like?: RowTexts | undefined; subject?: string; subjects: string[]}
 
 export function templatePage({own, like, subject = '', subjects}: Asked, formState: FormState, t: Translate) {
   const key = own ? 'editTemplate' : like ? 'adaptTemplate' : 'newTemplate'

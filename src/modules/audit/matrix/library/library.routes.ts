@@ -11,7 +11,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../../own-unit.ts'
@@ -76,7 +76,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const {like, subject = ''} = queryOf(ctx)
   const subjects = (await libraryOf(deps.db, ability, null)).inUse.map((row) => row.subject)
   const asked = own ? {own, subjects} : {like: startingRows().find(({id}) => id === like), subject, subjects}
-  show(ctx, deps, 'form', templatePage(asked, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', templatePage(asked, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -7,7 +7,7 @@ export const templates = entity('matrixTemplate', {
   name: namesFrom('matrixTemplate', ({subject}) => subject),
   page: {
     label: 'matrix.library.one',
-    words: 'matrix',
+    messages: 'matrix',
     href: templatePath,
     abilities({allow, units}) {
       allow('read', 'MatrixTemplate', {unitId: {$in: units('governor', 'chief-auditor', 'auditor')}})

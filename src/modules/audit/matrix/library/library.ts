@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs'
 import {once} from '#lib'
 import {inThaiOrder} from '#thai'
 import {sameRisk} from '../matrix.ts'
-import type {MatrixTemplateTable, RowWords} from '../tables.ts'
+import type {MatrixTemplateTable, RowTexts} from '../tables.ts'
 
 export const libraryPath = '/audit/matrix-library'
 export const templatePath = (id: string): string => `${libraryPath}/${id}`
@@ -11,7 +11,7 @@ export const templatePath = (id: string): string => `${libraryPath}/${id}`
 export const mostTemplates = 1000
 
 /** `own`: the unit's record of it; null for a row that came with the program. */
-export type LibraryRow = RowWords & {id: string; own: MatrixTemplateTable | null}
+export type LibraryRow = RowTexts & {id: string; own: MatrixTemplateTable | null}
 
 /** They name usual practice and cite no law: what binds an agency is for the engagement's criteria to say. */
 export const startingRows = once((): LibraryRow[] => {

@@ -16,7 +16,7 @@ import {
   queryOf,
   type Routes,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {choice, optionalBaht, optionalText, optionalThaiDate, readForm, requiredText, thaiDate} from '#web/fields'
 import {recordResult} from './measure.actions.ts'
@@ -108,7 +108,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {unitId, year} = await askedIn(ctx, deps, 'read')
   const [rows, result] = await Promise.all([measuresOf(deps.db, unitId, year), resultOf(deps.db, unitId, year - 1)])
   const mayKeep = can(ctx.state.caller.ability, 'keep', measureSubject, {unitId})
-  const page = measuresPage({year, rows, result, mayKeep, today: deps.clock.today()}, wordsFor(ctx))
+  const page = measuresPage({year, rows, result, mayKeep, today: deps.clock.today()}, translatorFor(ctx))
   show(ctx, deps, 'duties/openness/measures', page)
 }
 
@@ -146,7 +146,7 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
 const field = fieldsIn('measure')
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState, row: Measure | null): Promise<void> {
-  const [t, year] = [wordsFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, deps, 'keep')).year]
+  const [t, year] = [translatorFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, deps, 'keep')).year]
   const directory = await directoryFor(deps.db, ctx.state.caller.ability)
   const suggestions = [...directory.values()]
     .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
@@ -198,7 +198,7 @@ const score = requiredText(20)
 const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
 
 async function showResult(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{unitId, year}, t] = [await askedIn(ctx, deps, 'keep', 0), wordsFor(ctx)]
+  const [{unitId, year}, t] = [await askedIn(ctx, deps, 'keep', 0), translatorFor(ctx)]
   const row = await resultOf(deps.db, unitId, year)
   const fields = [
     ...resultParts.map((part) => field(part, 'number', {width: 'short'})),

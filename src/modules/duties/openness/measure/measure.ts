@@ -65,7 +65,7 @@ export const measures = entity('integrityMeasure', {
   say: {spent: formatBaht},
   page: {
     label: 'measure.one',
-    words: 'measure',
+    messages: 'measure',
     href: measurePath,
     abilities({allow, provinces}) {
       for (const subject of [measureSubject, resultSubject] as const) {
@@ -81,7 +81,7 @@ export const results = entity('itaResult', {
   event: 'duties.result',
   name: namesFrom('itaResult', ({fiscalYear: year}) => translator('th')('measure.resultOf', {year})),
   say: {iit: points, eit: points, oit: points, total: points},
-  page: {label: 'measure.result', words: 'measure'},
+  page: {label: 'measure.result', messages: 'measure'},
 })
 
 export const measuresOf = (db: Reader, unitId: string, year: number) =>

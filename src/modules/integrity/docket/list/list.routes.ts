@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
 import {hasLists} from '../tabs.ts'
 import {listPage} from './list.page.ts'
 import {listed} from './list.store.ts'
@@ -16,5 +16,5 @@ async function showList(ctx: Ctx, deps: Deps, list: ListName): Promise<void> {
   if (!hasLists(ability)) throw notFound()
   const asked = readAsked(list, queryOf(ctx))
   const found = await listed(deps.db, ability, asked)
-  show(ctx, deps, 'integrity/docket/index', listPage(found, asked, ability, deps.clock.today(), wordsFor(ctx)))
+  show(ctx, deps, 'integrity/docket/index', listPage(found, asked, ability, deps.clock.today(), translatorFor(ctx)))
 }

@@ -28,7 +28,7 @@ function bears(writings: readonly unknown[]) {
 }
 
 /** One more than a page shows, the latest first. Only the indexes that are in this order may find the rows. */
-export function listQuery(db: Reader, ability: Ability, {list, state}: Asked, {from, to, day, id, ...words}: Values) {
+export function listQuery(db: Reader, ability: Ability, {list, state}: Asked, {from, to, day, id, ...labels}: Values) {
   let query = db
     .selectFrom('docket')
     .where(amongFew(may(ability)))
@@ -40,8 +40,8 @@ export function listQuery(db: Reader, ability: Ability, {list, state}: Asked, {f
     query = query
       .where('receivedOn', '<=', day)
       .where((where) => where.or([where('receivedOn', '<', day), where('docket.id', '<', id)]))
-  for (const word of Map.groupBy(Object.keys(words), (name) => name.split(' ')[1]).values())
-    query = query.where(bears(word.map((name) => words[name])))
+  for (const word of Map.groupBy(Object.keys(labels), (name) => name.split(' ')[1]).values())
+    query = query.where(bears(word.map((name) => labels[name])))
   const page = query
     .select('id')
     .orderBy('receivedOn', 'desc')

@@ -8,7 +8,7 @@ export type ListName = keyof typeof lists
 export const listStates = ['open', 'ended', 'all'] as const
 
 export const atOnce = 50
-const mostWords = 6
+const maxTextLength = 6
 
 export type Asked = {
   list: ListName
@@ -25,7 +25,7 @@ export const usualState = ({q, year}: Pick<Asked, 'q' | 'year'>) => (q === '' &&
 export function readAsked(list: ListName, query: Record<string, string>): Asked {
   const words = cleanText((query.q ?? '').slice(0, 200)).split(' ')
   const sought = {
-    q: words.slice(0, mostWords).join(' '),
+    q: words.slice(0, maxTextLength).join(' '),
     year: /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : null,
   }
   const [, day = '', id = ''] = /^(.{10})_([0-9A-Z]{26})$/.exec(query.after ?? '') ?? []

@@ -37,7 +37,9 @@ export async function accusedWays(reading: Reading) {
 
 /** Holders of an office whom a statement names. Whether that concerns them is for a person to judge. */
 async function mentioned({opened, deps}: Reading): Promise<string[]> {
-  const said = opened.steps.flatMap(({kind, words}) => (kind === 'statement' || kind === 'heard' ? (words ?? []) : []))
+  const said = opened.steps.flatMap(({kind, words: text}) =>
+    kind === 'statement' || kind === 'heard' ? (text ?? []) : [],
+  )
   if (said.length === 0 || !opened.allowed.assign) return []
   const [written, watchers] = [searchText(...said), await watchersOn(deps.db, deps.clock.today())]
   return watchers.filter((one) => standsIn(written, one) && !isBarred(opened, one)).map(({name}) => name)

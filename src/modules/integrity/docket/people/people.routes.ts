@@ -1,5 +1,5 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
-import {type Ctx, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type FormState, formPage, formRoute, type Routes, show, translatorFor} from '#web'
 import {memberAdmission} from '../../resolution/admission.ts'
 import {fieldOf, readAsks} from '../../step/step-form.ts'
 import {atWork} from '../../step/step-write.ts'
@@ -35,21 +35,21 @@ async function submit(ctx: Ctx, deps: Deps, form: PeopleForm, tx: Tx, id: string
 }
 
 async function showForm(ctx: Ctx, deps: Deps, form: PeopleForm, formState: FormState): Promise<void> {
-  const [opened, t, row] = [await openDocket(ctx, deps, form.by), wordsFor(ctx), ctx.params.row ?? '']
+  const [opened, t, row] = [await openDocket(ctx, deps, form.by), translatorFor(ctx), ctx.params.row ?? '']
   const {docket} = opened
   const {ability} = ctx.state.caller
   const at = {...opened, who: null, today: deps.clock.today(), deps, db: deps.db, ability, row}
-  const [words, asks] = [`dockets.${form.name}`, Object.entries(await form.asks(at))]
+  const [keyPrefix, asks] = [`dockets.${form.name}`, Object.entries(await form.asks(at))]
   const place = {
-    title: t(`${words}.title`),
+    title: t(`${keyPrefix}.title`),
     above: docketCrumbs(docket, t),
-    lead: t(`${words}.lead`, {name: form.about?.(at) ?? ''}),
-    verb: t(`${words}.title`),
+    lead: t(`${keyPrefix}.lead`, {name: form.about?.(at) ?? ''}),
+    verb: t(`${keyPrefix}.title`),
     action: formPath(form, docket.id, row),
     back: docketPath(docket.id),
     ...(form.versioned && {version: docket.version}),
   }
-  const fields = asks.map(([name, each]) => fieldOf(name, each.field.label ?? `${words}.${name}`, each, t))
+  const fields = asks.map(([name, each]) => fieldOf(name, each.field.label ?? `${keyPrefix}.${name}`, each, t))
   const first = Object.fromEntries(asks.flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
   show(ctx, deps, 'form', formPage(place, fields, formState, t, first), formState.status)
 }

@@ -70,7 +70,7 @@ export function progressPage(read: ProgressRead, reading: Reading) {
     tiles: steps.map((step) => ({
       label: t(`calibration.progress.step.${step}`),
       value: grouped(all.waiting[step]),
-      note: dueWords(step, round, all.waiting[step] > 0 ? today : dueOn(step, round), reading),
+      note: dueText(step, round, all.waiting[step] > 0 ? today : dueOn(step, round), reading),
       href: all.waiting[step] > 0 ? waitingAt(step, null) : null,
       tone: all.waiting[step] === 0 ? 'neutral' : late.includes(step) ? 'attention' : 'info',
     })),
@@ -94,7 +94,7 @@ export function progressPage(read: ProgressRead, reading: Reading) {
   }
 }
 
-function dueWords(step: Step, round: FollowedRound, today: string, {reader: {t}}: Reading): string {
+function dueText(step: Step, round: FollowedRound, today: string, {reader: {t}}: Reading): string {
   const day = dueOn(step, round)
   const days = daysBetween(day, today)
   return days > 0 ? t('calibration.progress.late', {day, days}) : t('calibration.progress.due', {day})

@@ -157,8 +157,8 @@ function differenceOf(
     .map((field) => ({
       label: t(`official.field.${field}`),
       href: `#f-${field}`,
-      yours: inWords(field, String(body[field] ?? ''), context, t),
-      theirs: inWords(field, shown(field, row, lang), context, t),
+      yours: inText(field, String(body[field] ?? ''), context, t),
+      theirs: inText(field, shown(field, row, lang), context, t),
     }))
   return {
     title: t('official.form.changedMeanwhile'),
@@ -168,7 +168,7 @@ function differenceOf(
   }
 }
 
-function inWords(field: string, text: string, {directory}: FormContext, t: Translate): string | null {
+function inText(field: string, text: string, {directory}: FormContext, t: Translate): string | null {
   if (field === 'unitId') return directory.get(text)?.label ?? (text || null)
   if (field.startsWith('probationExtended')) return t(text === 'yes' ? 'layout.yes' : 'layout.no')
   if (field === 'absenceExcused') return t(`official.excused.${text === 'yes' || text === 'no' ? text : 'unknown'}`)

@@ -9,14 +9,14 @@ import {officialPath, postName} from '../official.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
 import type {OfficialSaid} from './read-file.ts'
 
-export type DatedWords = {t: Translate; lang: Lang; may(field: string): boolean; keeps: boolean}
+export type DatedContext = {t: Translate; lang: Lang; may(field: string): boolean; keeps: boolean}
 
 /**
  * One table for each kind with something to tell that the reader may see. `since` is null if the first day is not
  * known.
  */
-export function datedTablesOf({row, rows, directory}: OfficialSaid, words: DatedWords) {
-  const {t, may} = words
+export function datedTablesOf({row, rows, directory}: OfficialSaid, locale: DatedContext) {
+  const {t, may} = locale
   const kinds: DatedKind[] = ['posting', ...(may('salary') ? ['salary' as const] : []), 'status']
   return kinds
     .filter((kind) => tellsMore(rows[kind]))
@@ -24,30 +24,30 @@ export function datedTablesOf({row, rows, directory}: OfficialSaid, words: Dated
       kind,
       title: t(`official.dated.${kind}`),
       heading: t(`official.dated.what.${kind}`),
-      rows: tableRows(row.id, kind, rows, directory, words),
+      rows: tableRows(row.id, kind, rows, directory, locale),
     }))
 }
 
 /** A single row without a first day adds nothing to what the page shows anyway. */
 const tellsMore = (rows: readonly Dated[]): boolean => rows.length > 1 || rows[0]?.validFrom != null
 
-function tableRows(officialId: string, kind: DatedKind, all: DatedRows, directory: Directory, words: DatedWords) {
+function tableRows(officialId: string, kind: DatedKind, all: DatedRows, directory: Directory, locale: DatedContext) {
   const holding = all[kind].find(({supersededAt, pending}) => supersededAt === null && pending === 0)
   return all[kind].map((each) => ({
     id: each.id,
     since: each.validFrom,
-    ...said(kind, each, directory, words),
+    ...said(kind, each, directory, locale),
     recordedAt: each.recordedAt,
     superseded: each.supersededAt !== null,
-    state: stateOf(each, each === holding, words),
-    note: each.supersededAt ? words.t('official.dated.supersededAt', {at: each.supersededAt}) : null,
-    withdrawal: words.keeps && isForthcoming(each) ? withdrawalOf(officialId, each, words) : null,
+    state: stateOf(each, each === holding, locale),
+    note: each.supersededAt ? locale.t('official.dated.supersededAt', {at: each.supersededAt}) : null,
+    withdrawal: locale.keeps && isForthcoming(each) ? withdrawalOf(officialId, each, locale) : null,
   }))
 }
 
 const isForthcoming = ({pending, supersededAt}: Dated): boolean => pending === 1 && supersededAt === null
 
-function said(kind: DatedKind, row: DatedRows[DatedKind][number], directory: Directory, {t}: DatedWords) {
+function said(kind: DatedKind, row: DatedRows[DatedKind][number], directory: Directory, {t}: DatedContext) {
   if ('salary' in row)
     return {
       what: row.salary === null ? t('layout.none') : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`,
@@ -60,13 +60,13 @@ function said(kind: DatedKind, row: DatedRows[DatedKind][number], directory: Dir
   return {what: [post, number].filter(Boolean).join(' · '), where: directory.get(row.unitId)?.label ?? null}
 }
 
-function stateOf(row: Dated, isCurrent: boolean, {t}: DatedWords) {
+function stateOf(row: Dated, isCurrent: boolean, {t}: DatedContext) {
   if (row.supersededAt !== null) return {label: t('official.dated.superseded'), tone: 'neutral'}
   if (row.pending === 1) return {label: t('official.dated.forthcoming'), tone: 'info'}
   return isCurrent ? {label: t('official.dated.current'), tone: 'good'} : null
 }
 
-function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: Dated, {t, lang}: DatedWords) {
+function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: Dated, {t, lang}: DatedContext) {
   const day = validFrom === null ? '' : formatDay(validFrom, lang, 'long')
   return confirmButton(
     {

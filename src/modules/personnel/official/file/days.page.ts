@@ -9,10 +9,10 @@ import {type Break, breaksInFile, breaksSince, countedFrom, lastingBreak, months
 
 export type Fact = {label: string; value: string | null; href: string | null; note: string | null}
 
-type Words = {lang: Lang; t: Translate}
+type Locale = {lang: Lang; t: Translate}
 type May = (field: string) => boolean
 
-const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}: Words): Fact => ({
+const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}: Locale): Fact => ({
   label: t(`official.field.${field}`),
   value: day === null ? null : formatDay(day, lang, 'short'),
   href: null,
@@ -24,24 +24,24 @@ export function daysOf(
   row: OfficialRow,
   statuses: readonly StatusRow[],
   may: May,
-  {lang, t, today}: Words & {today: Day},
+  {lang, t, today}: Locale & {today: Day},
 ): Fact[] {
-  const words = {lang, t}
+  const locale = {lang, t}
   const breaks = breaksInFile(row.enteredOn, statuses)
   const since = (day: Day) => servedSince(day, breaksSince(day, breaks), today, t)
   const facts: Fact[] = []
   if (may('birthDate'))
     facts.push(
-      dayFact('birthDate', row.birthDate, t('official.days.age', {years: yearsOf(row.birthDate, today)}), words),
+      dayFact('birthDate', row.birthDate, t('official.days.age', {years: yearsOf(row.birthDate, today)}), locale),
     )
-  if (may('enteredOn')) facts.push(dayFact('enteredOn', row.enteredOn, since(row.enteredOn), words))
+  if (may('enteredOn')) facts.push(dayFact('enteredOn', row.enteredOn, since(row.enteredOn), locale))
   const {positionSince} = row
   if (may('positionSince'))
-    facts.push(dayFact('positionSince', positionSince, positionSince && since(positionSince), words))
+    facts.push(dayFact('positionSince', positionSince, positionSince && since(positionSince), locale))
   if (may('retiresOn') && row.retiresOn !== null) {
     const gone = lastingBreak(breaks)
     const note = gone ? null : leftOf(row.retiresOn, today, t)
-    facts.push(dayFact('retiresOn', gone ? gone.from : row.retiresOn, note, words))
+    facts.push(dayFact('retiresOn', gone ? gone.from : row.retiresOn, note, locale))
   }
   return facts
 }
@@ -69,20 +69,20 @@ export function stretchOf(from: Day, to: Day, t: Translate): string {
 }
 
 /** Probation, absence and a disciplinary case, each only if the official has one. */
-export function followedUp(row: OfficialRow, may: May, words: Words): Fact[] {
-  const {t} = words
+export function followedUp(row: OfficialRow, may: May, locale: Locale): Fact[] {
+  const {t} = locale
   const facts: Fact[] = []
   if (row.onProbationSince !== null && may('onProbationSince')) {
     const counted = t('official.days.evaluations', {count: row.probationEvaluations})
     const extended = t(row.probationExtendedAgain === 1 ? 'official.days.extendedTwice' : 'official.days.extended')
     const note = row.probationExtended === 1 ? `${counted} · ${extended}` : counted
-    facts.push(dayFact('onProbationSince', row.onProbationSince, note, words))
+    facts.push(dayFact('onProbationSince', row.onProbationSince, note, locale))
   }
   if (row.absentSince !== null && may('absentSince')) {
     const cause = row.absenceExcused === null ? 'unknown' : row.absenceExcused === 1 ? 'yes' : 'no'
-    facts.push(dayFact('absentSince', row.absentSince, t(`official.excused.${cause}`), words))
+    facts.push(dayFact('absentSince', row.absentSince, t(`official.excused.${cause}`), locale))
   }
   if (row.disciplinaryCaseOpenedOn !== null && may('disciplinaryCaseOpenedOn'))
-    facts.push(dayFact('disciplinaryCaseOpenedOn', row.disciplinaryCaseOpenedOn, null, words))
+    facts.push(dayFact('disciplinaryCaseOpenedOn', row.disciplinaryCaseOpenedOn, null, locale))
   return facts
 }

@@ -52,7 +52,7 @@ function sharedOf(
   const {row, may} = at
   const name = fullName(row)
   const path = officialPath(row.id)
-  const words = {t, lang}
+  const locale = {t, lang}
   const moment = then ?? {asOf: today, knownOn: null}
   const cards = {
     row: file.row,
@@ -62,7 +62,7 @@ function sharedOf(
     mayKeep: (kind: EntryKind) => mayKeep(caller.ability, kind, file.row),
     mayRead: (kind: EntryKind) => mayRead(caller.ability, kind, file.row),
   }
-  const story = timelineOf(storyOf(at, may, {moment: then, today}, t), words)
+  const story = timelineOf(storyOf(at, may, {moment: then, today}, t), locale)
   return {
     title: name,
     crumbs: [
@@ -75,9 +75,9 @@ function sharedOf(
     state: row.status ? stateOf(row.status) : null,
     lead: [postName(row), at.directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
-    post: postFacts(at, may, words.t),
-    entries: entryCards(cards, words),
-    entryMenu: entryMenu(cards, words),
+    post: postFacts(at, may, locale.t),
+    entries: entryCards(cards, locale),
+    entryMenu: entryMenu(cards, locale),
     print: mayPrintRecord(may) ? pathOf(`${path}/record`, momentFields(then)) : null,
     timeline: story.slice(0, openYears),
     earlier: story.length > openYears ? {years: story.slice(openYears)} : null,

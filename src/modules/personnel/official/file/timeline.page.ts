@@ -31,24 +31,24 @@ type Story = {
   more: readonly Told[]
 }
 
-type Words = {t: Translate; lang: Lang}
+type Locale = {t: Translate; lang: Lang}
 
 /** The events by year, newest first; those without a day come last. `year` is in the reader's calendar. */
-export function timelineOf(story: Story, words: Words): {year: string; items: Told[]}[] {
-  const told = [...ofService(story, words), ...ofEntries(story, words), ...story.more]
+export function timelineOf(story: Story, locale: Locale): {year: string; items: Told[]}[] {
+  const told = [...ofService(story, locale), ...ofEntries(story, locale), ...story.more]
   told.sort((a, b) => compare(b.on ?? '', a.on ?? '') || Number(a.quiet !== null) - Number(b.quiet !== null))
   const years = Map.groupBy(told, ({on}) => (on === null ? null : yearOf(on)))
-  return [...years].map(([year, items]) => ({year: yearWords(year, words), items}))
+  return [...years].map(([year, items]) => ({year: yearText(year, locale), items}))
 }
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-const yearWords = (year: number | null, {t, lang}: Words): string =>
+const yearText = (year: number | null, {t, lang}: Locale): string =>
   year === null
     ? t('entry.timeline.noDay')
     : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistOffset : year})
 
-function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t}: Words): Told[] {
+function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t}: Locale): Told[] {
   const told: Told[] = []
   if (enteredOn !== null && (moment === null || enteredOn <= moment.asOf))
     told.push({on: enteredOn, what: t('entry.timeline.entered'), note: null, quiet: null})
@@ -94,26 +94,26 @@ const noted = (note: string | null | undefined, {supersededAt, pending}: Dated, 
   null
 
 /** Events from the entries of the file. For a past moment, later corrections are left out. */
-function ofEntries({entries, moment, restsOn}: Story, words: Words): Told[] {
-  const {t} = words
+function ofEntries({entries, moment, restsOn}: Story, locale: Locale): Told[] {
+  const {t} = locale
   return entryKinds.flatMap((kind) =>
     entries
       .filter((entry) => entry.kind === kind.name)
       .map((entry): Told => {
-        const {what, beside, days} = entrySaid(kind, entry, words)
+        const {what, beside, days} = entrySaid(kind, entry, locale)
         return {
           on: entry.validFrom,
           what: t('entry.timeline.entry', {kind: t(`entry.kind.${kind.name}.one`), what}),
           note:
             [entry.validTo === null ? null : days, beside, restsOn.get(entry.entryId)].filter(Boolean).join(' · ') ||
             null,
-          quiet: moment === null && entry.supersededAt !== null ? goneWords(entry, t) : null,
+          quiet: moment === null && entry.supersededAt !== null ? goneText(entry, t) : null,
         }
       }),
   )
 }
 
-const goneWords = ({removed, supersededAt}: Entry, t: Translate): string =>
+const goneText = ({removed, supersededAt}: Entry, t: Translate): string =>
   t(removed === 1 ? 'entry.timeline.removed' : 'official.dated.supersededAt', {at: supersededAt ?? ''})
 
 /**

@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {type Ctx, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {readMoment} from '../moment/moment.page.ts'
@@ -39,7 +39,7 @@ async function showOfficials(ctx: Ctx, deps: Deps): Promise<void> {
     : await readOfficials(deps, ability, queryOf(ctx))
   const exported = canSome(ability, 'export', 'Official') ? await countToExport(deps.db, ability, read) : 0
   const can = {create: moment === null && canSome(ability, 'create', 'Official'), exported}
-  show(ctx, deps, 'personnel/official/index', officialsPage({...read, asked}, can, wordsFor(ctx)))
+  show(ctx, deps, 'personnel/official/index', officialsPage({...read, asked}, can, translatorFor(ctx)))
 }
 
 /** The list loads the filters into its own page; without scripts they are a separate page. */
@@ -51,7 +51,7 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
     scopeOf(ability, 'read'),
     directory,
     isFetched(ctx),
-    wordsFor(ctx),
+    translatorFor(ctx),
     readMoment(queryOf(ctx), deps.clock.today()).moment,
   )
   show(ctx, deps, 'filters', model)

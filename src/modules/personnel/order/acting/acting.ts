@@ -94,11 +94,7 @@ export function overlapProblems(
 }
 
 /** The power in words: of which office and unit, and the post under which its holder signs. */
-export function powerWords(
-  line: Pick<OrderLineTable, 'action' | 'details'>,
-  unit: string,
-  t: Translate,
-): string | null {
+export function powerText(line: Pick<OrderLineTable, 'action' | 'details'>, unit: string, t: Translate): string | null {
   const power = powerOf(line)
   return (
     power && t('order.acting.power', {office: t(`decision.office.${power.office}`), unit, position: power.position})

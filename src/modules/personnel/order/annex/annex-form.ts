@@ -1,11 +1,11 @@
 // The annex as offices type it. It shows the old place beside the new one, so a column is read as the new one only
 // where its heading says so, or its sender does.
-import {type Column, listedWords, type TableForm, type Words} from '#lib/tables'
+import {type Column, listedWords, type TableForm, type Vocabulary} from '#lib/tables'
 import {cleanText} from '#thai'
 import {type Columns, mostRows} from '../../workbook/listed.ts'
 import {nameAndId} from '../../workbook/name-parts.ts'
 import {everydayHeadings as everyday} from '../../workbook/officials-form.ts'
-import {levelOffTitle, levelWords, typeWords} from '../../workbook/position-words.ts'
+import {levelLabels, levelOffTitle, typeLabels} from '../../workbook/position-words.ts'
 import type {Unit} from '../../workbook/unit-lookup.ts'
 import {unitWords} from '../../workbook/unit-words.ts'
 import type {AnnexField, ReadField} from './annex.ts'
@@ -27,7 +27,7 @@ const beginsPost = /(?<!\S)(?:นัก|เจ้า|นาย|ผู้|หั�
 const beginsUnit = /(?<!\S)(?:สำนัก|สนง|ที่ทำการ|ที่ว่าการ|กลุ่ม|ฝ่าย|หน่วย|ศูนย์|กอง|กรม|กระทรวง|โรงพยาบาล)/
 
 /** Office and post in either order. A post that no word gives away is the last line. */
-function splitPlace(cell: string, unit: Words) {
+function splitPlace(cell: string, unit: Vocabulary) {
   const text = cell
     .split(/[\r\n/]/)
     .map(cleanText)
@@ -52,7 +52,7 @@ const unlessAsBefore =
       ? {[field]: ''}
       : (split?.(text, beside) ?? null)
 
-const consentWords = listedWords('consent', [
+const consentLabels = listedWords('consent', [
   {value: 'yes', label: 'มี', also: ['ยินยอม', '✓', '/']},
   {value: 'no', label: 'ไม่มี', also: ['ไม่ยินยอม']},
 ])
@@ -65,15 +65,15 @@ export function annexForm({headings, required}: Columns<AnnexField>, units: read
     toUnitId: {kind: unit, ...ofNew(office, 'ย้ายไป', 'ไปช่วยราชการที่')},
     toPositionTitle: {kind: 'term', ...ofNew(post), ...('toPositionLevel' in headings && {split: splitTitle})},
     toPositionNumber: {kind: 'code', ...ofNew('เลข(?:ที่)?ตำแหน่ง|(?:ตำแหน่ง)?เลขที่')},
-    toPositionType: {kind: typeWords, ...ofNew('ประเภท(?:ตำแหน่ง)?|ตำแหน่งประเภท')},
-    toPositionLevel: {kind: levelWords, within: 'toPositionType', ...ofNew('(?:ประเภท(?:และ)?)?ระดับ(?:ตำแหน่ง)?')},
+    toPositionType: {kind: typeLabels, ...ofNew('ประเภท(?:ตำแหน่ง)?|ตำแหน่งประเภท')},
+    toPositionLevel: {kind: levelLabels, within: 'toPositionType', ...ofNew('(?:ประเภท(?:และ)?)?ระดับ(?:ตำแหน่ง)?')},
     toSalary: {kind: 'money', ...ofNew('(?:อัตรา)?(?:เงินเดือน|ค่าจ้าง|ค่าตอบแทน)(?!ที่.*เลื่อน)', 'ให้ได้รับเงินเดือน')},
     toDepartment: {kind: 'term', ...ofNew('กรม')},
     toRegisterKeeper: {kind: 'term', ...ofNew('ผู้เก็บทะเบียนประวัติ')},
     toPayer: {kind: 'term', ...ofNew('ผู้เบิกจ่าย(?:เงินเดือน)?')},
     untilOn: {kind: 'day', ...ofNew('(?:วัน|วันที่)?สิ้นสุด(?:สัญญา(?:จ้าง)?)?', 'จนถึงวันที่', 'ถึง')},
     contractNumber: {kind: 'code', ...ofNew('เลขที่สัญญา(?:จ้าง)?|สัญญา(?:จ้าง)?เลขที่')},
-    consent: {kind: consentWords, also: ['ความยินยอม', 'การยินยอม']},
+    consent: {kind: consentLabels, also: ['ความยินยอม', 'การยินยอม']},
   }
   const own = (Object.keys(headings) as AnnexField[]).map((field) => ({
     field,

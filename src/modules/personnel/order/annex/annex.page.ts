@@ -10,7 +10,7 @@ import type {Columns} from '../../workbook/listed.ts'
 import {warningText} from '../line/line.warnings.ts'
 import {orderPath} from '../order.ts'
 import {above} from '../order-form.page.ts'
-import {renewalWords} from '../renewal/renewal.ts'
+import {renewalText} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import type {CheckedAnnex, TakenRow} from './annex.actions.ts'
 import {type AnnexField, annexesPath} from './annex.ts'
@@ -121,7 +121,7 @@ const saidBy = ({line}: TakenRow, directory: Directory, t: Translate): string =>
     }),
     line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
     directory.get(line.toUnitId ?? '')?.label,
-    renewalWords(line, t),
+    renewalText(line, t),
     line.toSalary === null ? null : t('order.changeOf.salary', {salary: line.toSalary}),
     line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
   ]

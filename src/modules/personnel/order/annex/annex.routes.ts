@@ -16,7 +16,7 @@ import {
   type Routes,
   sendWorkbook,
   show,
-  wordsFor,
+  translatorFor,
 } from '#web'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {draftSeen} from '../order.routes.ts'
@@ -42,14 +42,16 @@ export function annexRoutes(router: Routes, deps: Deps): void {
 
 async function showSend(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const order = await draftSeen(ctx, deps)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const read = {columns: await columnsOf(deps.db, order), files: await filesFor(deps, annexSubject, order.id, t)}
   show(ctx, deps, 'personnel/order/annexes', sendAnnexPage(order, read, formState, t), formState.status)
 }
 
 async function annexOf(ctx: Ctx, deps: Deps) {
   const order = await draftSeen(ctx, deps)
-  const file = (await filesFor(deps, annexSubject, order.id, wordsFor(ctx))).find(({id}) => id === ctx.params.annex)
+  const file = (await filesFor(deps, annexSubject, order.id, translatorFor(ctx))).find(
+    ({id}) => id === ctx.params.annex,
+  )
   if (!file) throw notFound()
   const {bytes, answers} = await keptTable(deps, file.id)
   return {order, file, table: await tableIn(deps, bytes, await formOf(deps.db, order), answers)}
@@ -67,7 +69,7 @@ async function showAnnex(ctx: Ctx, deps: Deps): Promise<void> {
     annex: await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table),
     directory: await directoryFor(deps.db, caller.ability),
   }
-  show(ctx, deps, 'personnel/order/annex', annexPage(order, seen, queryOf(ctx), wordsFor(ctx)))
+  show(ctx, deps, 'personnel/order/annex', annexPage(order, seen, queryOf(ctx), translatorFor(ctx)))
 }
 
 async function submitAnnex(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -84,7 +86,7 @@ async function submitAnnex(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function sendExample(ctx: Ctx, deps: Deps): Promise<void> {
   const columns = await columnsOf(deps.db, await draftSeen(ctx, deps))
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   sendWorkbook(ctx, t('annex.exampleName'), await annexExample(columns, t))
 }
 
@@ -100,6 +102,6 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   await recordSeen(deps, caller, async (tx) =>
     orders.tell(tx, order, 'annex-downloaded', {after: {refused: refused.length}}),
   )
-  const name = `${wordsFor(ctx)('import.page.refusedName')} ${file.name.replace(/\.[^.]*$/, '')}`
+  const name = `${translatorFor(ctx)('import.page.refusedName')} ${file.name.replace(/\.[^.]*$/, '')}`
   sendWorkbook(ctx, name, await refusedWorkbook(table.plain(rows.map(({row}) => row)), rows, lang))
 }

@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, type Done, type FormState, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, type Done, type FormState, formPage, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm, zodProblems} from '#web/fields'
 import {headingForm} from '../draft/draft.page.ts'
 import {headingOf} from '../draft/draft.ts'
@@ -22,7 +22,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: one,
     show: async (ctx, formState) =>
-      show(ctx, deps, 'form', headingForm(await seen(ctx, deps), [], formState, wordsFor(ctx)), formState.status),
+      show(ctx, deps, 'form', headingForm(await seen(ctx, deps), [], formState, translatorFor(ctx)), formState.status),
     submit: (ctx) => submitHeading(ctx, deps),
   })
   formRoute(router, {
@@ -80,7 +80,7 @@ async function showRemoval(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const order = await seen(ctx, deps)
   const {id, officialId} = await lineSeen(ctx, deps)
   const official = (await officialsByIds(deps.db, [officialId])).get(officialId)
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const place = {
     title: t('order.line.removeWhat', {name: official ? fullName(official) : ''}),
     lead: t('order.correction.removalLead'),

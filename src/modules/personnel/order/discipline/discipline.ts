@@ -40,7 +40,7 @@ export type DisciplinePlan = {
 }
 
 /** The cut that a line orders, for whoever pays him; null if it orders none. */
-export function payWords({details}: Pick<OrderLineTable, 'details'>, t: Translate): string | null {
+export function payText({details}: Pick<OrderLineTable, 'details'>, t: Translate): string | null {
   const {cut} = JSON.parse(details ?? '{}') as {cut?: Cut}
   return cut ? t('order.changeOf.cut', {...cut, total: cut.aMonth * cut.months}) : null
 }

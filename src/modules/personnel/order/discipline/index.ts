@@ -1,3 +1,3 @@
 export {orderDiscipline} from './discipline.actions.ts'
 export {payerOf, planDiscipline, unansweredAbsences} from './discipline.store.ts'
-export {type Discipline, type DisciplinePlan, payWords} from './discipline.ts'
+export {type Discipline, type DisciplinePlan, payText} from './discipline.ts'

@@ -6,7 +6,7 @@ import {countLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
 
 /** Official papers are in Thai for every reader. */
-const words = translator('th')
+const t = translator('th')
 
 /**
  * The text for the committee says what the order does and how many people it is about. Their names go into the list
@@ -22,7 +22,7 @@ export const offeredOrders: OfferKind = {
       orders.map(({id}) => id),
     )
     return orders.map(({id, unitId, kind, subject, effectiveOn, secret}) => {
-      const does = words(`order.kind.${kind}`)
+      const does = t(`order.kind.${kind}`)
       const from = `มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`
       return {
         id,

@@ -40,15 +40,15 @@ const paperFields = (t: Translate): FieldDefinition[] => [
 ]
 
 export function draftForm(correctable: readonly OrderTable[], start: Start, formState: FormState, t: Translate) {
-  const words = {title: t('order.draft.title'), lead: t('order.draft.lead'), verb: t('order.draft.submit')}
-  const place = {...words, above: above(t), action: ordersPath, back: ordersPath, hidden: start.hidden}
+  const labels = {title: t('order.draft.title'), lead: t('order.draft.lead'), verb: t('order.draft.submit')}
+  const place = {...labels, above: above(t), action: ordersPath, back: ordersPath, hidden: start.hidden}
   return formPage(place, headFields(correctable, t), formState, t, {...notKnownYet, ...start.values})
 }
 
 export function recordForm(correctable: readonly OrderTable[], start: Start, formState: FormState, t: Translate) {
-  const words = {title: t('order.record.title'), lead: t('order.record.lead'), verb: t('order.record.submit')}
+  const labels = {title: t('order.record.title'), lead: t('order.record.lead'), verb: t('order.record.submit')}
   const place = {
-    ...words,
+    ...labels,
     above: above(t),
     action: `${ordersPath}/recorded`,
     back: ordersPath,

@@ -1,7 +1,17 @@
 import {type Ability, canSome, type Deps, type Reader, type Translate, transact} from '#core'
 import {forbidden} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, callerOf, changing, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  type Ctx,
+  callerOf,
+  changing,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {beginWith} from '../line/line.actions.ts'
 import {officialToOrder} from '../line/line.store.ts'
@@ -41,7 +51,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/discard`,
     show: async (ctx, formState) =>
-      show(ctx, deps, 'form', discardForm(await draftSeen(ctx, deps), formState, wordsFor(ctx)), formState.status),
+      show(ctx, deps, 'form', discardForm(await draftSeen(ctx, deps), formState, translatorFor(ctx)), formState.status),
     submit: (ctx) =>
       change(ctx, deps, 'discarded', (tx, id) => discardOrder(tx, id, readForm(orderDiscard, ctx.state.body))),
   })
@@ -50,13 +60,13 @@ export function draftRoutes(router: Routes, deps: Deps): void {
 async function showHeading(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const order = await draftSeen(ctx, deps)
   const correctable = await ordersToCorrect(deps.db, ctx.state.caller.ability, offered)
-  show(ctx, deps, 'form', headingForm(order, correctable, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', headingForm(order, correctable, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showNew(ctx: Ctx, deps: Deps, form: typeof draftForm, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'Order')) throw forbidden()
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const start = await startOf(deps.db, ability, formState.values ?? ctx.query, t)
   show(ctx, deps, 'form', form(await ordersToCorrect(deps.db, ability, offered), start, formState, t), formState.status)
 }

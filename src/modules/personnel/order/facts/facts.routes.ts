@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {lineById, officialsByIds, orders} from '../order.store.ts'
 import {linePath, orderPath} from '../order.ts'
@@ -39,5 +39,5 @@ async function lineOf(ctx: Ctx, deps: Deps): Promise<LineRead> {
 async function showFacts(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const read = await lineOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'correct', 'OrderLine', read.order)) throw forbidden()
-  show(ctx, deps, 'form', lineFactsPage(read, formState, wordsFor(ctx)), formState.status)
+  show(ctx, deps, 'form', lineFactsPage(read, formState, translatorFor(ctx)), formState.status)
 }

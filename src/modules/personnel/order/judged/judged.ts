@@ -7,10 +7,10 @@ import {appointmentFactsOf, type JudgedLine, resignationFactsOf} from './judged-
 import {appointment, resignation} from './subjects.ts'
 
 /** Names of records are in Thai for every reader. */
-const words = translator('th')
+const t = translator('th')
 
 const labelOf = (line: LineRead): string =>
-  `${fullName(line)} ${words(`order.kind.${line.action}`)} ${formatDay(line.effectiveOn, 'th', 'short')}`
+  `${fullName(line)} ${t(`order.kind.${line.action}`)} ${formatDay(line.effectiveOn, 'th', 'short')}`
 
 const judgedLines = (
   subject: Subject,

@@ -37,12 +37,12 @@ export function lineFormPage(
   const fields = [...own, ...confirmationFields(formState), ...(isDraft ? [] : [reasonField])]
   const correcting = isDraft ? {} : {lead: t('order.correction.lead'), version: order.version}
   if (line) {
-    const words = {
+    const labels = {
       title: t('order.line.change', {name: line.name}),
       lead: t('order.line.changeLead'),
       verb: t('order.line.save'),
     }
-    const place = {...words, above: above(t, order), action: `${lines}/${line.row.id}/change`, back, ...correcting}
+    const place = {...labels, above: above(t, order), action: `${lines}/${line.row.id}/change`, back, ...correcting}
     return {...formPage(place, fields, formState, t, valuesOf(line.row)), search: null}
   }
   const place = {title, lead, verb: t('order.line.submit'), above: above(t, order), action: lines, back, ...correcting}

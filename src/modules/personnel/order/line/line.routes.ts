@@ -4,7 +4,17 @@ import {type Deps, type Tx, transact} from '#core'
 import {notFound, type Problem} from '#lib'
 import {paperKinds} from '#services/approvals'
 import {fullName} from '#thai'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, wordsFor} from '#web'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  type FormState,
+  formRoute,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
 import {isConfirmed} from '../../official/unusual.ts'
 import {actingForm} from '../acting/acting.page.ts'
@@ -64,7 +74,7 @@ export async function showLine(
     ...(await readFound(deps, ctx.state.caller.ability, q, named)),
     line: row && {row, name: official ? fullName(official) : ''},
   }
-  const t = wordsFor(ctx)
+  const t = translatorFor(ctx)
   const matters = [...(await paperKinds(deps.modules))].map(([value, {label}]) => ({value, label: t(label)}))
   const does = await actionSaid(deps.db, order)
   const form = actsAs(does ?? '')

@@ -2,7 +2,7 @@ import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {takeSheet} from '#services/exports'
 import {fullName} from '#thai'
-import {type Ctx, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {type Ctx, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
 import {officialsNamed} from '../../position/position.store.ts'
 import {readPlace} from '../../position/position-list.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
@@ -44,19 +44,19 @@ async function showOrders(ctx: Ctx, deps: Deps): Promise<void> {
     total: await countOrders(db, ability, filter),
     onFirst: from === null,
   }
-  show(ctx, deps, 'personnel/order/index', ordersPage(read, ctx.state.caller, wordsFor(ctx)))
+  show(ctx, deps, 'personnel/order/index', ordersPage(read, ctx.state.caller, translatorFor(ctx)))
 }
 
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const years = await yearsOfOrders(deps.db, readerOf(ctx))
   const filter = readOrderFilter(queryOf(ctx))
-  show(ctx, deps, 'filters', orderFiltersPage(filter, years, isFetched(ctx), wordsFor(ctx)))
+  show(ctx, deps, 'filters', orderFiltersPage(filter, years, isFetched(ctx), translatorFor(ctx)))
 }
 
 async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const ability = readerOf(ctx)
   const [unitId = ''] = (await directoryFor(deps.db, ability)).keys()
-  const sheet = ordersSheet(deps, ability, readOrderFilter(queryOf(ctx)), unitId, wordsFor(ctx))
+  const sheet = ordersSheet(deps, ability, readOrderFilter(queryOf(ctx)), unitId, translatorFor(ctx))
   const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])

@@ -7,13 +7,13 @@ import {officialPath, postName} from '../../official/official.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {PostingColumns} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {powerWords} from '../acting/acting.ts'
+import {powerText} from '../acting/acting.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
-import {payWords} from '../discipline/index.ts'
+import {payText} from '../discipline/index.ts'
 import {type LineWarning, warningText} from '../line/line.warnings.ts'
 import {orderPath, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
-import {renewalWords} from '../renewal/renewal.ts'
+import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type Belonging, belongingWords} from '../transfer/transfer.ts'
 
@@ -65,11 +65,11 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
     after: [
       newPost(line, row ?? {}),
       line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
-      powerWords(line, unit(line.toUnitId) ?? '', t) ?? unit(line.toUnitId),
+      powerText(line, unit(line.toUnitId) ?? '', t) ?? unit(line.toUnitId),
       ...belongingWords(read.belongings.get(line.id), t),
-      renewalWords(line, t),
+      renewalText(line, t),
       pay,
-      seesPay ? payWords(line, t) : null,
+      seesPay ? payText(line, t) : null,
       line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
     ]
       .filter(Boolean)

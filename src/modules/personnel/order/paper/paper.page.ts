@@ -7,14 +7,14 @@ import {holdingOn} from '../../official/moment/moment.store.ts'
 import {postName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {powerWords} from '../acting/acting.ts'
+import {powerText} from '../acting/acting.ts'
 import {linesOf, officialsByIds, orderById} from '../order.store.ts'
 import {kindsOfAction, orderKinds, orderPath, writtenOrder} from '../order.ts'
-import {renewalWords} from '../renewal/renewal.ts'
+import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /** Official papers are in Thai for every reader. */
-const words = translator('th')
+const t = translator('th')
 const dots = '................'
 
 type UnitOf = (id: string | null) => string
@@ -47,8 +47,8 @@ function oldPlace(posting: Partial<PostingColumns>, unitOf: UnitOf) {
 function newPlace(line: OrderLineTable, posting: Partial<PostingColumns>, unitOf: UnitOf) {
   const {toUnitId, untilOn, details} = line
   const unit = unitOf(toUnitId)
-  const power = details === null ? null : powerWords(line, unit, words)
-  const contract = details === null ? null : renewalWords(line, words)
+  const power = details === null ? null : powerText(line, unit, t)
+  const contract = details === null ? null : renewalText(line, t)
   return {
     post: joined(newPost(line, posting), power),
     number: line.toPositionNumber ?? '',
@@ -140,7 +140,7 @@ function paperOf(order: OrderTable, items: Item[], original: OrderTable | undefi
     ...(cites === null ? [] : [`อาศัยอำนาจตาม ${cites}`]),
     ...(resolutionCited === null ? [] : [`${cites === null ? 'ตาม' : 'และ'}${resolutionCited}`]),
   ]
-  const kind = words(`order.kind.${order.kind}`)
+  const kind = t(`order.kind.${order.kind}`)
   const [only] = items
   const written = `ที่ ${number ?? dots} / ${numberYear ?? dots}`
   const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''

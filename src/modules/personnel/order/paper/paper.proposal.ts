@@ -7,12 +7,12 @@ import {postName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {powerWords} from '../acting/acting.ts'
+import {powerText} from '../acting/acting.ts'
 import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {orderEnded} from '../order.actions.ts'
 import {linesOf, orderById} from '../order.store.ts'
 import {orderPath} from '../order.ts'
-import {renewalWords} from '../renewal/renewal.ts'
+import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
 import {joined, newPost, onEveOf} from './paper.page.ts'
 
@@ -38,7 +38,7 @@ export const orderPaper: PaperKind = {
 }
 
 /** Official papers are in Thai for every reader. */
-const words = translator('th')
+const t = translator('th')
 
 /** Those who only pass the paper on read this too, so it has no amounts and nothing of a secret order. */
 async function warningsBeside(db: Reader, id: string, t: Translate): Promise<string | undefined> {
@@ -61,15 +61,15 @@ async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promi
   const unitOf = (unitId: string | null) => (unitId === null ? '' : say(unitId, units.get(unitId) ?? ''))
   const nameOf = (officialId: string) => say(officialId, people.get(officialId) ?? '')
   const warningsNow = (await lineWarnings(db, order, lines)).map((each) =>
-    words('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: warningText(each, words)}),
+    t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: warningText(each, t)}),
   )
   // Warnings are frozen like names, because they also depend on other people's files. A paper from before papers had
   // warnings and old salaries is drawn without them and can still be signed, unless there is something to warn of.
   const warnings = paragraphs(say('warnings', warningsNow.join('\n')))
   const showsOldPay = frozen === undefined || 'warnings' in frozen
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
-    showsOldPay && toSalary !== null ? oldPayWords(salaries.get(officialId)?.salary) : ''
-  const kind = words(`order.kind.${order.kind}`)
+    showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
+  const kind = t(`order.kind.${order.kind}`)
   const grounds = [
     ...(order.cites === null ? [] : [{label: 'อาศัยอำนาจตาม', value: order.cites}]),
     ...(order.resolutionCited === null ? [] : [{label: 'ตาม', value: order.resolutionCited}]),
@@ -83,15 +83,15 @@ async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promi
       opening: `ขออนุมัติออกคำสั่ง${kind} เรื่อง ${order.subject} มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`,
       blocks: [
         ...(grounds.length === 0 ? [] : [{kind: 'facts' as const, rows: grounds}]),
-        ...(warnings.length === 0 ? [] : [heading(words('order.warningsHeading')), ...warnings]),
+        ...(warnings.length === 0 ? [] : [heading(t('order.warningsHeading')), ...warnings]),
         {
           kind: 'table',
           head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
           rows: lines.map((line) => [
             figure(String(line.place)),
             cell(nameOf(line.officialId)),
-            cell(joined(placeWords(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))),
-            cell(changeWords(line, oldOf(line), unitOf(line.toUnitId))),
+            cell(joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))),
+            cell(changeText(line, oldOf(line), unitOf(line.toUnitId))),
           ]),
         },
       ],
@@ -104,21 +104,21 @@ async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promi
 const numbered = (number: string | null | undefined): string => (number ? `ตำแหน่งเลขที่ ${number}` : '')
 
 /** Where somebody is on the day before the order. */
-const placeWords = (old: Partial<PostingColumns>, unit: string): string =>
+const placeText = (old: Partial<PostingColumns>, unit: string): string =>
   joined(postName(old), numbered(old.positionNumber), unit)
 
-const oldPayWords = (salary: unknown): string =>
+const oldPayText = (salary: unknown): string =>
   typeof salary === 'number' ? `เงินเดือน ${formatBaht(salary)} บาท` : 'ทะเบียนไม่มีเงินเดือนเดิม'
 
 /** What a line changes, as the text of one cell. */
-function changeWords(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {
+function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {
   const {toPositionNumber, toSalary, untilOn} = line
   return joined(
-    words(`order.kind.${line.action}`),
+    t(`order.kind.${line.action}`),
     newPost(line, old),
     numbered(toPositionNumber),
-    powerWords(line, unit, words) ?? unit,
-    renewalWords(line, words),
+    powerText(line, unit, t) ?? unit,
+    renewalText(line, t),
     toSalary === null ? '' : `เงินเดือน ${formatBaht(toSalary)} บาท`,
     untilOn === null ? '' : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
   )

@@ -36,7 +36,7 @@ export const renewalOf = ({action, details}: Pick<OrderLineTable, 'action' | 'de
   action !== 'renew' || details === null ? null : (JSON.parse(details) as Renewal)
 
 /** The number of the new contract in words; null if the line renews none. */
-export function renewalWords(line: Pick<OrderLineTable, 'action' | 'details'>, t: Translate): string | null {
+export function renewalText(line: Pick<OrderLineTable, 'action' | 'details'>, t: Translate): string | null {
   const number = renewalOf(line)?.contractNumber ?? null
   return number === null ? null : t('order.renewal.contract', {number})
 }

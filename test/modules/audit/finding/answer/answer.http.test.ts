@@ -1,13 +1,13 @@
 import test from 'ava'
 import {conductOn, conductRows} from '#modules/audit'
 import {findingCollectors} from '#modules/quality/readiness/finding-collectors.ts'
-import {disagreement, hearing, sentFile, wordsOf} from '../../../../support/answers.ts'
+import {disagreement, hearing, sentFile, textOf} from '../../../../support/answers.ts'
 import {problemsOf, read, send, takenNote} from '../../../../support/audit-plans.ts'
 import {samples} from '../../../../support/files.ts'
 import {answer} from '../../../../support/follow-up.ts'
 import {documentOf} from '../../../../support/word.ts'
 
-const bare = (words: string) => words.replace(/<[^>]+>|[\s\u200b\u2060]/g, '')
+const bare = (text: string) => text.replace(/<[^>]+>|[\s\u200b\u2060]/g, '')
 
 test('the governor reads under each finding what the agency said and the reply, on his page, in print and in Word', async (t) => {
   const office = await hearing(t)
@@ -16,14 +16,14 @@ test('the governor reads under each finding what the agency said and the reply, 
   await answers(agreed)
   await answers(disputed, disagreement, 'หนังสืออำเภอ.txt')
   await office.replies(disputed)
-  t.regex(await wordsOf(governor, `${report}/print`), /ข้อตรวจพบที่ 3: ยังไม่ได้ชี้แจง/, 'it still has time')
+  t.regex(await textOf(governor, `${report}/print`), /ข้อตรวจพบที่ 3: ยังไม่ได้ชี้แจง/, 'it still has time')
   await office.bring({responseDueOn: '2027-01-14'})
   const paper = await office.sendsUp()
   const word = await fetch(`${governor.client.url}${report}/print?as=word`, {headers: {cookie: governor.cookie}})
   const forms = {
-    page: await wordsOf(governor, paper),
-    slip: await wordsOf(governor, `${paper}/print`),
-    print: await wordsOf(governor, `${report}/print`),
+    page: await textOf(governor, paper),
+    slip: await textOf(governor, `${paper}/print`),
+    print: await textOf(governor, `${report}/print`),
     word: await documentOf(new Uint8Array(await word.arrayBuffer())),
   }
   const inOrder = [
@@ -41,8 +41,8 @@ test('the governor reads under each finding what the agency said and the reply, 
     'ข้อตรวจพบที่ 3: ไม่ได้ชี้แจง',
     '14 มกราคม พ.ศ. 2570',
   ]
-  for (const [form, words] of Object.entries(forms)) {
-    let rest = bare(words)
+  for (const [form, text] of Object.entries(forms)) {
+    let rest = bare(text)
     for (const each of inOrder) {
       t.true(rest.includes(bare(each)), `${form}: ${each}`)
       rest = rest.slice(rest.indexOf(bare(each)))
@@ -69,7 +69,7 @@ test('an objection holds the report up until the auditors reply, and the agency 
   await office.replies(id, '<b>คงข้อตรวจพบ</b>')
   t.is(await blocks(), '')
   t.regex((await contact.client.get(`/audits/findings/${id}`)).text, /&lt;b&gt;คงข้อตรวจพบ/)
-  t.regex(await wordsOf(contact, '/audits'), /ผู้ตรวจสอบตอบคำชี้แจงเมื่อ/)
+  t.regex(await textOf(contact, '/audits'), /ผู้ตรวจสอบตอบคำชี้แจงเมื่อ/)
   await office.sendsUp()
   const now = await read(auditor, reply)
   const changed = await auditor.client.post(reply, {
@@ -87,13 +87,13 @@ test('an answer that comes while the report waits stands beside it, and the repo
   await office.bring({responseDueOn: '2027-01-14'})
   const paper = await office.sendsUp()
   const {document} = await read(governor, paper)
-  t.notRegex(await wordsOf(governor, paper), /ไม่อยู่ในรายงาน/)
+  t.notRegex(await textOf(governor, paper), /ไม่อยู่ในรายงาน/)
   await office.answers(id, disagreement)
   await office.replies(id)
-  t.regex(await wordsOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*ไม่เห็นด้วย.*เก็บไว้ที่อำเภอ.*ตรวจที่อำเภอแล้ว/)
+  t.regex(await textOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*ไม่เห็นด้วย.*เก็บไว้ที่อำเภอ.*ตรวจที่อำเภอแล้ว/)
   t.deepEqual((await read(governor, paper)).document, document)
   await send(t, governor, `${paper}/signature`, takenNote)
-  t.regex(await wordsOf(governor, `${report}/print`), /มีคำชี้แจงที่ไม่อยู่ในรายงานนี้: ไม่เห็นด้วย/)
+  t.regex(await textOf(governor, `${report}/print`), /มีคำชี้แจงที่ไม่อยู่ในรายงานนี้: ไม่เห็นด้วย/)
   t.deepEqual((await read(governor, `${report}/print`)).document, document)
 })
 
@@ -139,6 +139,6 @@ test('the files of an answer reach the auditors with its confirmation, and stay 
   t.is((await head.client.post(`${path}/confirmation`, {version: '1'})).status, 409, 'it is not what he read')
   await send(t, head, `${path}/confirmation`, {version: '2'})
   t.deepEqual(await opens(kept.href), [200, 200, 200, 404])
-  t.regex(await wordsOf(auditor, `/audit/findings/${id}`), /หนึ่ง\.txt/)
+  t.regex(await textOf(auditor, `/audit/findings/${id}`), /หนึ่ง\.txt/)
   t.is((await contact.client.post(removals[0].action)).status, 409)
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {disagreement, hearing, wordsOf} from '../../../../support/answers.ts'
+import {disagreement, hearing, textOf} from '../../../../support/answers.ts'
 import {approval, ordered, read, send} from '../../../../support/audit-plans.ts'
 
 test('a withdrawal after the governor’s order stands beside that order, and its letter gets its number', async (t) => {
@@ -12,24 +12,24 @@ test('a withdrawal after the governor’s order stands beside that order, and it
   await send(t, governor, `${paper}/signature`, ordered)
   const edition = await office.withdraws(id)
   const notice = `/audits/${engagementId}`
-  t.notRegex(await wordsOf(contact, notice), /ถอนภายหลัง/)
+  t.notRegex(await textOf(contact, notice), /ถอนภายหลัง/)
   const asked = await send(t, chief, `${edition}/proposal`, {route: 'governor', note: ''})
-  t.regex(await wordsOf(governor, asked), /ข้อสั่งการที่ให้ไว้.*ให้เรียกเงินคืน.*เฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้/)
+  t.regex(await textOf(governor, asked), /ข้อสั่งการที่ให้ไว้.*ให้เรียกเงินคืน.*เฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้/)
   const numbered = (who: typeof chief, letter: string, version: number) =>
     who.client.post(`${edition}/letter`, {letter, version: String(version)})
   t.is((await numbered(chief, 'ก', 2)).status, 409, 'not approved yet')
   await send(t, governor, `${asked}/signature`, approval)
-  t.regex(await wordsOf(governor, paper), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ให้เรียกเงินคืน/)
-  t.regex(await wordsOf(governor, `${paper}/print`), /ข้อตรวจพบที่ 1 ถอนภายหลัง/)
-  t.regex(await wordsOf(contact, notice), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ให้เรียกเงินคืน/)
+  t.regex(await textOf(governor, paper), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ให้เรียกเงินคืน/)
+  t.regex(await textOf(governor, `${paper}/print`), /ข้อตรวจพบที่ 1 ถอนภายหลัง/)
+  t.regex(await textOf(contact, notice), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ให้เรียกเงินคืน/)
 
   const {version} = (await read(chief, `${edition}/letter`)).form
   t.is((await numbered(governor, 'ก', version)).status, 403)
   t.is((await numbered(chief, '', version)).status, 422)
   t.is((await numbered(chief, 'มห 0017.6/77', version)).status, 303)
   t.is((await numbered(chief, 'มห 0017.6/78', version)).status, 409, 'in a second tab')
-  t.regex(await wordsOf(chief, `${edition}/print`), /มห 0017\.6\/77/)
-  t.regex(await wordsOf(contact, `/audits/findings/${id}`), /มห 0017\.6\/77/)
+  t.regex(await textOf(chief, `${edition}/print`), /มห 0017\.6\/77/)
+  t.regex(await textOf(contact, `/audits/findings/${id}`), /มห 0017\.6\/77/)
 })
 
 test('the days to answer an amendment are the office’s own, and the form says so', async (t) => {
@@ -46,7 +46,7 @@ test('the days to answer an amendment are the office’s own, and the form says 
 test('the sheet of a finding prints the answer, the reply and why it was amended or withdrawn', async (t) => {
   const office = await hearing(t)
   const id = await office.issued()
-  const sheet = () => wordsOf(office.governor, `/audit/findings/${id}/print`)
+  const sheet = () => textOf(office.governor, `/audit/findings/${id}/print`)
   await office.issues(await office.amends(id))
   t.regex(await sheet(), /พบใบสำคัญเพิ่ม 3 รายการ.*ยังไม่ได้ชี้แจง/)
   await office.answers(id, disagreement)

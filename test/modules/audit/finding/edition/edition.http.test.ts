@@ -2,7 +2,7 @@ import test from 'ava'
 import {conductRows} from '#modules/audit'
 import {figuresOf} from '#modules/audit/annual-report/annual-report-figures.store.ts'
 import {judgedFinding} from '#modules/audit/finding/judged/judged.ts'
-import {disagreement, hearing, wordsOf} from '../../../../support/answers.ts'
+import {disagreement, hearing, textOf} from '../../../../support/answers.ts'
 import {approval, problemsOf, read, send, sendBack, takenNote} from '../../../../support/audit-plans.ts'
 import {finding} from '../../../../support/findings.ts'
 import {answer} from '../../../../support/follow-up.ts'
@@ -15,7 +15,7 @@ test('an amendment reaches the agency once a second person issues it, with what 
   const theirs = `/audits/findings/${id}`
   await office.answers(id)
   const edition = await office.amends(id, {toReturn: '9,000'})
-  t.notRegex(await wordsOf(contact, theirs), /9 รายการ|พบใบสำคัญเพิ่ม/)
+  t.notRegex(await textOf(contact, theirs), /9 รายการ|พบใบสำคัญเพิ่ม/)
   t.is((await contact.client.get(edition)).status, 404)
   t.regex(await blocks(), /รอสอบทาน 1 ข้อ/)
   for (const who of [auditor, governor]) t.is((await who.client.post(`${edition}/issue`, {version: '1'})).status, 403)
@@ -31,12 +31,12 @@ test('an amendment reaches the agency once a second person issues it, with what 
     {label: 'สภาพที่พบ', before: 'เบิกจ่าย 12 รายการโดยไม่มีใบสำคัญ', after: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'},
     {label: 'ต้องส่งคืน', before: '12,500.50 บาท', after: '9,000 บาท'},
   ])
-  t.true(shown.earlier.parts.some(({words}: {words: string}) => words.includes('12 รายการ')))
-  t.regex(await wordsOf(chief, `${edition}/print`), /มห 0017\.6\/9.*แก้ไขเป็น 9,000 บาท.*10 กุมภาพันธ์ พ\.ศ\. 2570/)
+  t.true(shown.earlier.parts.some(({words: text}: {words: string}) => text.includes('12 รายการ')))
+  t.regex(await textOf(chief, `${edition}/print`), /มห 0017\.6\/9.*แก้ไขเป็น 9,000 บาท.*10 กุมภาพันธ์ พ\.ศ\. 2570/)
   t.regex(await blocks(), /ยังไม่ได้รับคำชี้แจง/, 'it agreed to other words')
   await office.answers(id, answer({action: 'เรียกคืน 9,000 บาท'}))
   t.like(await read(contact, theirs), {changed: null, earlier: [{toEdition: '(ชี้แจงต่อข้อตรวจพบฉบับที่ 1)'}]})
-  const report = await wordsOf(governor, await office.sendsUp())
+  const report = await textOf(governor, await office.sendsUp())
   t.regex(report, /9 รายการ.*แก้ไขเพิ่มเติมเป็นฉบับที่ 2.*พบใบสำคัญเพิ่ม 3 รายการ.*เรียกคืน 9,000 บาท/)
 })
 
@@ -60,7 +60,7 @@ test('the agency has its time anew, and its silence leaves its earlier objection
   await deps.db.updateTable('finding').set({answerDueOn: '2027-01-14'}).execute()
   t.regex(await blocks(), /ยังไม่ได้ตอบคำชี้แจง/)
   await office.replies(id)
-  const report = await wordsOf(governor, await office.sendsUp())
+  const report = await textOf(governor, await office.sendsUp())
   t.regex(report, /ไม่เห็นด้วย \(ต่อฉบับที่ 1\) หน่วยรับตรวจไม่ได้ชี้แจงข้อตรวจพบฉบับที่ 2.*เก็บไว้ที่อำเภอ/)
   await office.answers(id)
 })
@@ -89,20 +89,20 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
   await send(t, contact, `/audits/findings/${id}/response`, disagreement)
   await office.issues(await office.withdraws(id, chief), office.auditor)
   t.like(await read(contact, `/audits/findings/${id}`), {answer: null, waiting: null, awaitsHead: null})
-  t.regex(await wordsOf(contact, `/audits/findings/${id}`), /ถอนแล้วเมื่อ.*ได้รับยกเว้นแล้ว/)
+  t.regex(await textOf(contact, `/audits/findings/${id}`), /ถอนแล้วเมื่อ.*ได้รับยกเว้นแล้ว/)
   t.is((await contact.client.post(`/audits/findings/${id}/response`, answer({version: '1'}))).status, 409)
   for (const [who, list] of [
     [contact, '/audits'],
     [chief, '/audit/findings'],
     [chief, `${path}/follow-up/print`],
   ] as const) {
-    const words = await wordsOf(who, list)
-    t.deepEqual([words.includes('เรื่องที่ผิด'), words.includes('เรื่องที่คงไว้')], [false, true], list)
+    const text = await textOf(who, list)
+    t.deepEqual([text.includes('เรื่องที่ผิด'), text.includes('เรื่องที่คงไว้')], [false, true], list)
   }
   t.deepEqual(await judgedFinding.facts(deps, {ids: [id]}, null), [])
   t.like(await figuresOf(deps.db, unit, 2570, '2027-01-15'), {issued: 1, toReturn: 1_250_050})
   t.is((await conductRows(deps.db, unit, '2026-10-01', '2027-01-15')).findings.length, 1)
-  const report = await wordsOf(governor, await office.sendsUp())
+  const report = await textOf(governor, await office.sendsUp())
   t.regex(report, /ข้อตรวจพบ 1 ข้อ.*ข้อตรวจพบที่ 2 เรื่องที่คงไว้.*ถอนภายหลังส่งร่างรายงาน ข้อตรวจพบที่ 1 เรื่องที่ผิด.*ได้รับยกเว้นแล้ว/)
   t.notRegex(report, /25,001/)
 })
@@ -124,7 +124,7 @@ test('the head of the unit is one of the two, and one who is alone looks again, 
   t.is(await issue(third, first), 403)
   await send(t, chief, `${first}/drop`, {words: 'หลักฐานยังไม่พอ', version: '1'})
   t.like(await office.rowOf(id), {state: 'issued', edition: null})
-  t.notRegex(await wordsOf(office.contact, `/audits/findings/${id}`), /ยกเว้น|หลักฐานยังไม่พอ/)
+  t.notRegex(await textOf(office.contact, `/audits/findings/${id}`), /ยกเว้น|หลักฐานยังไม่พอ/)
   const second = await office.withdraws(id, chief)
   t.is(await issue(chief, second), 403)
   const others = [auditor.accountId, third.accountId]
@@ -133,7 +133,7 @@ test('the head of the unit is one of the two, and one who is alone looks again, 
   t.regex((await read(chief, second)).waits, /18 ม\.ค\. 2570/)
   await deps.db.updateTable('findingEdition').set({proposedOn: '2027-01-12'}).execute()
   t.is(await issue(chief, second), 303)
-  t.regex(await wordsOf(office.governor, await office.sendsUp()), /ผู้เสนอทบทวนซ้ำด้วยตนเอง/)
+  t.regex(await textOf(office.governor, await office.sendsUp()), /ผู้เสนอทบทวนซ้ำด้วยตนเอง/)
 })
 
 test('an amendment is complete, changes something and waits alone; a dropped one is begun again', async (t) => {
@@ -201,11 +201,11 @@ test('a report on its way is recalled first; what the governor has decided on is
 
   const withdrawal = await office.withdraws(id)
   const asked = await up(withdrawal)
-  t.regex(await wordsOf(governor, asked), /ขอถอนข้อตรวจพบที่ 1.*ได้รับยกเว้นแล้ว/)
+  t.regex(await textOf(governor, asked), /ขอถอนข้อตรวจพบที่ 1.*ได้รับยกเว้นแล้ว/)
   t.is((await auditor.client.get(asked)).status, 200)
   await send(t, governor, `${asked}/signature`, approval)
   t.like(await rowOf(id), {state: 'withdrawn'})
-  t.regex(await wordsOf(chief, `${withdrawal}/print`), /ผู้ว่าราชการจังหวัดได้อนุมัติให้ถอน/)
+  t.regex(await textOf(chief, `${withdrawal}/print`), /ผู้ว่าราชการจังหวัดได้อนุมัติให้ถอน/)
 
   await send(t, office.head, `/audits/findings/${other}/progress`, {words: 'เสร็จแล้ว', percent: '100'})
   await send(t, governor, `${await up(await office.amends(other, {dueOn: '30/6/2570'}))}/signature`, approval)
@@ -213,5 +213,5 @@ test('a report on its way is recalled first; what the governor has decided on is
   await office.answers(other)
   t.truthy((await read(contact, `/audits/findings/${other}`)).progress)
   t.deepEqual(await read(governor, `${report}/print`), issued)
-  t.regex(await wordsOf(governor, `${report}/print`), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ข้อตรวจพบที่ 2 แก้ไขเพิ่มเติมภายหลัง/)
+  t.regex(await textOf(governor, `${report}/print`), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ข้อตรวจพบที่ 2 แก้ไขเพิ่มเติมภายหลัง/)
 })
