@@ -107,12 +107,12 @@ onceOf(test)('nobody finds in any form what he may not read on the page of its r
   const as = (account: string): Promise<Client> => signedIn(deps, nobody, account)
   const secrets = await secretsIn(deps, await as('member'))
   const told: string[] = []
-  const kept = new Map<string, number>()
+  const cache = new Map<string, number>()
   for (const {account} of demoPeople) {
     const client = await as(account)
     const hidden: Secret[] = []
     for (const secret of secrets) if (!(await client.get(secret.page)).text.includes(secret.words)) hidden.push(secret)
-    for (const {what} of hidden) kept.set(what, (kept.get(what) ?? 0) + 1)
+    for (const {what} of hidden) cache.set(what, (cache.get(what) ?? 0) + 1)
     for (const address of asked(secrets))
       for (const text of await textsAt(client, address))
         for (const {what, words: wording} of hidden)
@@ -120,7 +120,7 @@ onceOf(test)('nobody finds in any form what he may not read on the page of its r
   }
   t.deepEqual([...new Set(told)], [])
   for (const {what} of secrets) {
-    const count = kept.get(what) ?? 0
+    const count = cache.get(what) ?? 0
     t.true(count > 0 && count < demoPeople.length, `${what} is kept from ${count} of ${demoPeople.length}`)
   }
 })

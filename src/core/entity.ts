@@ -1,7 +1,7 @@
 // A noun: records that have a page and a history of their own, seen as far as the reader's ability reaches.
 import type {SelectQueryBuilder} from 'kysely'
-import {keptFor, notFound} from '#lib'
-import {keptQuery} from './db/cached-query.ts'
+import {cacheFor, notFound} from '#lib'
+import {cachedQuery} from './db/cached-query.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
 import {type Ability, type Action, canSome, type Subject} from './permissions/ability.ts'
@@ -57,8 +57,8 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
       .selectFrom(table as 'any')
       .where(visible<Subject>(ability, action, subject, table))
   const withId = (db: Reader, ability: Ability, id: string) => seen(db, ability).selectAll().where('id', '=', id)
-  const keptOne = keptFor<Ability, (db: Reader, values: {id: string}) => Promise<unknown[]>>(1)
-  const oneFor = (ability: Ability) => keptOne(ability, '', () => keptQuery((db, {id}) => withId(db, ability, id)))
+  const cachedOne = cacheFor<Ability, (db: Reader, values: {id: string}) => Promise<unknown[]>>(1)
+  const oneFor = (ability: Ability) => cachedOne(ability, '', () => cachedQuery((db, {id}) => withId(db, ability, id)))
 
   const names: Names = async (db, ids, lang) => {
     if (typeof name === 'function') return name(db, ids, lang)

@@ -1,13 +1,13 @@
 // Caches bound to an object that lives for a while, such as an ability: they disappear with it.
 
 /** Makes each value once for an object and a key; keeps at most `most` keys for each object. */
-export function keptFor<O extends object, T>(most: number): (of: O, key: string, make: () => T) => T {
-  const kept = new WeakMap<O, Map<string, T>>()
+export function cacheFor<O extends object, T>(most: number): (of: O, key: string, make: () => T) => T {
+  const cache = new WeakMap<O, Map<string, T>>()
   return (of, key, make) => {
-    let known = kept.get(of)
+    let known = cache.get(of)
     if (!known) {
       known = new Map()
-      kept.set(of, known)
+      cache.set(of, known)
     }
     const found = known.get(key)
     if (found !== undefined) return found
@@ -22,13 +22,13 @@ export function keptFor<O extends object, T>(most: number): (of: O, key: string,
  * Caches what `read` returns for as long as the stamp stays the same. The stamp must be read first, and be changed in
  * the same transaction as the data it stands for. Keeps at most `most` answers for each database.
  */
-export function keptWhile<T>(
+export function cacheWhile<T>(
   most: number,
 ): (db: object, key: string, stamp: number, read: () => Promise<T>) => Promise<T> {
-  const kept = new WeakMap<object, Map<string, {stamp: number; value: T}>>()
+  const cache = new WeakMap<object, Map<string, {stamp: number; value: T}>>()
   return async (db, key, stamp, read) => {
-    const known = kept.get(db) ?? new Map<string, {stamp: number; value: T}>()
-    kept.set(db, known)
+    const known = cache.get(db) ?? new Map<string, {stamp: number; value: T}>()
+    cache.set(db, known)
     const found = known.get(key)
     if (found?.stamp === stamp) return found.value
     const value = await read()
@@ -51,17 +51,17 @@ const mostCounts = 20
  * longer than 20 ms. `kept` wraps a query that counts, of the whole database or of one record in it; after `forget`,
  * which is called when something has changed, all these queries count again.
  */
-export function keptCounts() {
+export function cachedCounts() {
   let changes = 0
   return {
     forget(): void {
       changes += 1
     },
     kept<Db extends object, T>(read: (db: Db, of: string) => Promise<T>): (db: Db, of?: string) => Promise<T> {
-      const kept = new WeakMap<Db, Map<string, Counts<T>>>()
+      const cache = new WeakMap<Db, Map<string, Counts<T>>>()
       return (db, of = '') => {
-        const known = kept.get(db) ?? new Map<string, Counts<T>>()
-        kept.set(db, known)
+        const known = cache.get(db) ?? new Map<string, Counts<T>>()
+        cache.set(db, known)
         const found = known.get(of)
         if (found && found.change === changes && performance.now() < found.until) return found.counts
         if (known.size >= mostCounts) known.clear()

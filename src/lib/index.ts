@@ -1,4 +1,4 @@
-export {keptCounts, keptFor, keptWhile} from './cache.ts'
+export {cachedCounts, cacheFor, cacheWhile} from './cache.ts'
 export {type Clock, clockAt, clockOn, dayBegan, systemClock} from './clock.ts'
 export {blindIndex, openBytes, seal, sealBytes, unseal} from './encryption.ts'
 export {codeOf, idPattern, idsOf, newId} from './ids.ts'

@@ -1,23 +1,23 @@
 import test from 'ava'
 import {buildAbility, nobody, reaches} from '#core'
-import {keptFor, keptWhile} from '#lib'
+import {cacheFor, cacheWhile} from '#lib'
 
 test('what is made for an object and a key is made once, and anew for another', (t) => {
-  const kept = keptFor<object, string>(2)
+  const cache = cacheFor<object, string>(2)
   let made = 0
   const make = () => `${++made}`
   const [one, other] = [{}, {}]
-  const found = [kept(one, 'a', make), kept(one, 'a', make), kept(one, 'b', make), kept(other, 'a', make)]
+  const found = [cache(one, 'a', make), cache(one, 'a', make), cache(one, 'b', make), cache(other, 'a', make)]
   t.deepEqual(found, ['1', '1', '2', '3'])
-  t.is(kept(one, 'c', make), '4', 'more than may be kept: begun anew')
-  t.is(kept(one, 'a', make), '5')
+  t.is(cache(one, 'c', make), '4', 'more than may be kept: begun anew')
+  t.is(cache(one, 'a', make), '5')
 })
 
 test('what a stamp stands for is read anew when the stamp is another', async (t) => {
-  const kept = keptWhile<number>(10)
+  const cache = cacheWhile<number>(10)
   const db = {}
   let read = 0
-  const ask = (stamp: number) => kept(db, 'year', stamp, async () => ++read)
+  const ask = (stamp: number) => cache(db, 'year', stamp, async () => ++read)
   t.deepEqual([await ask(1), await ask(1), await ask(2), await ask(2)], [1, 1, 2, 2])
 })
 

@@ -37,14 +37,14 @@ function lied(token: string, lie: NonNullable<TestProvider['lie']>): string {
 }
 
 function inMemory(): Adapter {
-  const kept = new Map<string, AdapterPayload>()
+  const cache = new Map<string, AdapterPayload>()
   return {
-    upsert: async (id, payload) => void kept.set(id, payload),
-    find: async (id) => kept.get(id),
-    findByUid: async (uid) => [...kept.values()].find((each) => each.uid === uid),
+    upsert: async (id, payload) => void cache.set(id, payload),
+    find: async (id) => cache.get(id),
+    findByUid: async (uid) => [...cache.values()].find((each) => each.uid === uid),
     findByUserCode: async () => undefined,
-    consume: async (id) => void kept.set(id, {...kept.get(id), consumed: Date.now() / 1000}),
-    destroy: async (id) => void kept.delete(id),
+    consume: async (id) => void cache.set(id, {...cache.get(id), consumed: Date.now() / 1000}),
+    destroy: async (id) => void cache.delete(id),
     revokeByGrantId: async () => {},
   }
 }

@@ -28,14 +28,14 @@ export const usualRoutes: PaperKind['routes'] = [
 
 /** Purchases and hirings: two matters that work in the same way. */
 export function purchases(routes: PaperKind['routes'] = usualRoutes): Purchases {
-  const kept = new Map<string, Paper>()
+  const cache = new Map<string, Paper>()
   const ended: Ended[] = []
   const kind: PaperKind = {
     label: 'audit.charter.one',
     subject: 'Purchase',
     routes,
     href: (id) => `/purchases/${id}`,
-    draw: async (_, id) => kept.get(id) ?? null,
+    draw: async (_, id) => cache.get(id) ?? null,
     async ended(_, __, how) {
       ended.push(how)
     },
@@ -45,7 +45,7 @@ export function purchases(routes: PaperKind['routes'] = usualRoutes): Purchases 
     make(unitId, amount, asks) {
       const id = newId()
       const document = {opening: 'ขออนุมัติจัดซื้อ', blocks: [{kind: 'text' as const, text: `รายการ ${id}`}], closing: ''}
-      kept.set(id, {
+      cache.set(id, {
         unitId,
         unitName: '',
         title: `ขออนุมัติจัดซื้อ ${id.slice(-4)}`,
@@ -56,8 +56,8 @@ export function purchases(routes: PaperKind['routes'] = usualRoutes): Purchases 
       return id
     },
     change(id, changes) {
-      const paper = kept.get(id)
-      if (paper) kept.set(id, {...paper, ...changes})
+      const paper = cache.get(id)
+      if (paper) cache.set(id, {...paper, ...changes})
     },
     ended,
   }

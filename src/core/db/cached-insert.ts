@@ -5,22 +5,22 @@ import {keepText} from './cached-texts.ts'
 import type {Database, Writer} from './database.ts'
 import {isServer, overwriting, updating} from './dialect.ts'
 
-const kept = new Map<string, CompiledQuery>()
+const cache = new Map<string, CompiledQuery>()
 
 /** Inserts one row into a table that is written to all the time. Its rows must always have the same columns. */
-export async function insertKept<T extends keyof Database & string>(
+export async function insertCached<T extends keyof Database & string>(
   db: Writer,
   table: T,
   row: Insertable<Database[T]>,
 ): Promise<void> {
   const key = `${isServer(db)} ${table}`
-  let query = kept.get(key)
+  let query = cache.get(key)
   if (!query) {
     query = db
       .insertInto(table)
       .values(row as never)
       .compile()
-    kept.set(key, query)
+    cache.set(key, query)
   }
   await db.executeQuery({...query, parameters: Object.values(row as object)})
 }

@@ -17,17 +17,17 @@ type Built<R> = {query: CompiledQuery<R>; at: [number, string][]; rowOf: ((row: 
  * Turns a query into a function of its values. `build` is called once for each kind of database and each combination of
  * given values. It gets placeholders, and must pass each one into the query unchanged.
  */
-export function keptQuery<V extends Values, R>(
+export function cachedQuery<V extends Values, R>(
   build: (db: Reader, value: V) => Compilable<R>,
 ): (db: Reader, values: V) => Promise<R[]> {
-  const kept = new Map<string, Built<R>>()
+  const cache = new Map<string, Built<R>>()
   return async (db, values) => {
     const given = Object.keys(values).filter((name) => values[name] !== undefined)
     const shape = `${isServer(db)} ${given.join()}`
-    let found = kept.get(shape)
+    let found = cache.get(shape)
     if (!found) {
       found = built(build(db, Object.fromEntries(given.map((name) => [name, mark + name])) as V))
-      kept.set(shape, found)
+      cache.set(shape, found)
     }
     const parameters = [...found.query.parameters]
     for (const [index, name] of found.at) parameters[index] = values[name]

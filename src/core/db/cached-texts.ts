@@ -9,4 +9,4 @@ export function keepText(text: string): void {
   texts.add(text)
 }
 
-export const isKept = (text: string): boolean => texts.has(text)
+export const isCached = (text: string): boolean => texts.has(text)

@@ -21,7 +21,7 @@ import {sharedView} from './dialect-shared-view.ts'
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
 
 /** Prepared statements are kept by their text, because preparing one costs ten times as much as running it. */
-const keptStatements = 400
+const maxCachedStatements = 400
 
 type RowOf = (values: unknown[]) => unknown
 /** `rowOf` is null for a statement that returns no rows. `inCamelCase` is made when it is first asked for. */
@@ -39,7 +39,7 @@ function statement(handle: Handle, text: string): Statement {
   if (kept) return kept
   const prepared = handle.db.prepare(text)
   const made = {prepared, rowOf: rowMaker(prepared)}
-  if (handle.statements.size >= keptStatements) {
+  if (handle.statements.size >= maxCachedStatements) {
     const oldest = handle.statements.keys().next().value
     if (oldest !== undefined) handle.statements.delete(oldest)
   }

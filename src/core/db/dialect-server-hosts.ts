@@ -2,7 +2,7 @@
 // cluster is passed over for a while.
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
 import type {Pool, PoolConnection} from 'mysql2'
-import {isKept} from './cached-texts.ts'
+import {isCached} from './cached-texts.ts'
 
 /** Errors that mean this host cannot serve now and the next one should be tried. */
 const elsewhere =
@@ -75,7 +75,7 @@ function furnish(host: Host, connection: PoolConnection): Known {
   const its: Known = {usedAt: 0, plainly: query}
   const ask: Ask = (text, values, told) => {
     its.usedAt = Date.now()
-    const run = typeof text === 'string' && isKept(text) ? execute : query
+    const run = typeof text === 'string' && isCached(text) ? execute : query
     if (typeof told !== 'function') return run(text, values)
     const noted: Told = (error, ...rest) => {
       if (error) passOver(host, error)

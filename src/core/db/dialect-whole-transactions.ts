@@ -16,7 +16,7 @@ export const wholeTransactions = (dialect: Dialect, isMinor: (error: unknown) =>
 })
 
 function guarded(driver: Driver, isMinor: (error: unknown) => boolean): Driver {
-  const kept = new WeakMap<DatabaseConnection, Held>()
+  const cache = new WeakMap<DatabaseConnection, Held>()
   const hold = (inner: DatabaseConnection): Held => {
     const held: Held = {
       inner,
@@ -39,8 +39,8 @@ function guarded(driver: Driver, isMinor: (error: unknown) => boolean): Driver {
     init: () => driver.init(),
     async acquireConnection() {
       const inner = await driver.acquireConnection()
-      const held = kept.get(inner) ?? hold(inner)
-      kept.set(inner, held)
+      const held = cache.get(inner) ?? hold(inner)
+      cache.set(inner, held)
       return held
     },
     async beginTransaction(connection, settings) {

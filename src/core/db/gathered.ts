@@ -20,7 +20,7 @@ import type {Database} from './database.ts'
 
 type Waiting = {query: CompiledQuery; columns: string[]; told: PromiseWithResolvers<QueryResult<unknown>>}
 
-const kept = new WeakMap<Kysely<Database>, Kysely<Database>>()
+const cache = new WeakMap<Kysely<Database>, Kysely<Database>>()
 const gathers = new WeakSet<object>()
 
 export const isGathered = (db: object): boolean => gathers.has(db)
@@ -30,12 +30,12 @@ export const isGathered = (db: object): boolean => gathers.has(db)
  * nothing else is left to do goes out as one statement. Handwritten statements go out by themselves.
  */
 export function gathered(db: Kysely<Database>): Kysely<Database> {
-  const known = kept.get(db)
+  const known = cache.get(db)
   if (known) return known
   const executor = gathering(db)
   // of these only the executor is used for reading
   const made = new Kysely<Database>({executor, config: {}, dialect: {}, driver: {}} as never)
-  kept.set(db, made)
+  cache.set(db, made)
   gathers.add(made)
   return made
 }

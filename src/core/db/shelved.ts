@@ -5,7 +5,7 @@ import type {Kysely} from 'kysely'
 import {newId} from '#lib'
 import {inBatches} from './batches.ts'
 import {insertMany} from './cached-insert.ts'
-import {keptQuery} from './cached-query.ts'
+import {cachedQuery} from './cached-query.ts'
 import type {Reader, Writer} from './database.ts'
 import {bothOf, inOrder, packShelves, type Shelves, soughtFor, trigramsOf, unpackShelves} from './shelves.ts'
 
@@ -36,8 +36,8 @@ export function shelvesIn(table: string, number = 0) {
   const noted = new WeakMap<object, Noted>()
   const rows = (db: Reader) => (db as unknown as Kysely<Record<string, TrigramTable>>).selectFrom(table)
   const lists = (db: Reader) => rows(db).select(['trigram', 'shelves'])
-  const among = keptQuery((db, all: Record<string, number>) => lists(db).where('trigram', 'in', Object.values(all)))
-  const between = keptQuery((db, {from, to}: {from: number; to: number}) =>
+  const among = cachedQuery((db, all: Record<string, number>) => lists(db).where('trigram', 'in', Object.values(all)))
+  const between = cachedQuery((db, {from, to}: {from: number; to: number}) =>
     lists(db).where('trigram', '>=', from).where('trigram', '<=', to),
   )
 

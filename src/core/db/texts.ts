@@ -15,19 +15,19 @@ export type TextsQuery<R> = {plain: string; piece: {text: string; width: number;
 type RowOf<R> = (texts: string[], at: number) => R
 
 /** Queries by shape. Lists have few shapes, but combinations of filters can make many. */
-const kept = new Map<string, unknown>()
-const mostKept = 500
+const cache = new Map<string, unknown>()
+const maxCached = 500
 
 /**
  * The query for a shape, built the first time it is needed. Begin the shape with the name of the list, so that lists do
  * not mix.
  */
-export function keptTextsQuery<R>(shape: string, make: () => TextsQuery<R>): TextsQuery<R> {
-  const known = kept.get(shape) as TextsQuery<R> | undefined
+export function cachedTextsQuery<R>(shape: string, make: () => TextsQuery<R>): TextsQuery<R> {
+  const known = cache.get(shape) as TextsQuery<R> | undefined
   if (known) return known
   const made = make()
-  if (kept.size >= mostKept) kept.clear()
-  kept.set(shape, made)
+  if (cache.size >= maxCached) cache.clear()
+  cache.set(shape, made)
   return made
 }
 

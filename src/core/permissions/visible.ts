@@ -1,7 +1,7 @@
 // Turns CASL's rules into a condition for a list, so that one row and a thousand follow the same rules.
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import type {Ability, Action, Subject} from './ability.ts'
 import {always, type ConditionSource, never, readCondition, toSql} from './conditions.ts'
 
@@ -63,7 +63,7 @@ export function branchesOf(rules: ReturnType<Ability['rulesFor']>): Branch[] | n
 
 type Reached = ReadonlyMap<string, ReadonlySet<string>> | 'all'
 
-const keptReach = keptFor<Ability, Reached>(100)
+const cachedReach = cacheFor<Ability, Reached>(100)
 
 function reachOf(ability: Ability, action: Action, subject: Subject, field?: string): Reached {
   const rules = ability.rulesFor(action, subject, field)
@@ -85,7 +85,7 @@ export function reaches<S extends Subject>(
   known: Readonly<Record<string, string>>,
   field?: string,
 ): boolean {
-  const reached = keptReach(ability, `${action} ${subject} ${field}`, () => reachOf(ability, action, subject, field))
+  const reached = cachedReach(ability, `${action} ${subject} ${field}`, () => reachOf(ability, action, subject, field))
   if (reached === 'all') return true
   let any = false
   for (const [field, values] of reached) {

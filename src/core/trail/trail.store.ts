@@ -1,7 +1,7 @@
 // The trail's tables: rows are added and never changed. Payloads are kept apart, so that personal data can be deleted.
 import {hash} from 'node:crypto'
 import {newId, someBytes} from '#lib'
-import {insertKept, insertMany} from '../db/cached-insert.ts'
+import {insertCached, insertMany} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import type {Happening} from './event.ts'
 import type {EventTable} from './tables.ts'
@@ -14,8 +14,8 @@ export async function appendEvents(db: Writer, origin: Origin, happenings: Happe
   const payloads = made.flatMap((each) => (each.payload ? [each.payload] : []))
   const [only] = made
   if (only && made.length === 1) {
-    await insertKept(db, 'event', only.event)
-    if (only.payload) await insertKept(db, 'eventPayload', only.payload)
+    await insertCached(db, 'event', only.event)
+    if (only.payload) await insertCached(db, 'eventPayload', only.payload)
   } else {
     await insertMany(
       db,

@@ -4,7 +4,7 @@ import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {leftService, readableNationalId} from '#modules/personnel'
 import {exportIntake} from '#modules/personnel/liaison/comparison.actions.ts'
-import {differencesFor, officialsKept} from '#modules/personnel/liaison/comparison.store.ts'
+import {differencesFor, editableOfficials} from '#modules/personnel/liaison/comparison.store.ts'
 import {decide} from '#modules/personnel/liaison/difference.actions.ts'
 import {keyOrders} from '#modules/personnel/liaison/keying.actions.ts'
 import {ordersToKey} from '#modules/personnel/liaison/keying.store.ts'
@@ -14,7 +14,7 @@ import {addDays} from '#thai'
 
 /** The people of one unit as DPIS has them: one is missing, two have an older salary, one another surname. */
 async function exportOf({db, keys}: Deps, {ability, actor}: Caller): Promise<Uint8Array> {
-  const all = (await officialsKept(db, ability)).filter(
+  const all = (await editableOfficials(db, ability)).filter(
     (row) => row.status !== leftService && row.id !== actor.officialId,
   )
   const [largest = []] = [...Map.groupBy(all, ({unitId}) => unitId).values()].sort((a, b) => b.length - a.length)

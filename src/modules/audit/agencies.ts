@@ -17,14 +17,14 @@ export type Agency = {
   ofProvincialOffice: boolean
 }
 
-type Kept = {list: Agency[]; byId: ReadonlyMap<string, Agency>; auditUnitIds: string[]}
+type CachedAgencies = {list: Agency[]; byId: ReadonlyMap<string, Agency>; auditUnitIds: string[]}
 
-const kept = new WeakMap<object, Kept>()
+const cache = new WeakMap<object, CachedAgencies>()
 
 /** Cached until the directory of units changes. */
-async function known(db: Reader, ability: Ability): Promise<Kept> {
+async function known(db: Reader, ability: Ability): Promise<CachedAgencies> {
   const directory = await directoryFor(db, ability)
-  let found = kept.get(directory)
+  let found = cache.get(directory)
   if (!found) {
     const list = [...directory.values()].map(({id, label, name, closedOn, officeId}) => ({
       id,
@@ -36,7 +36,7 @@ async function known(db: Reader, ability: Ability): Promise<Kept> {
     }))
     const auditUnitIds = [...directory.values()].flatMap(({id, kind}) => (kind === 'audit-unit' ? [id] : []))
     found = {list, byId: new Map(list.map((agency) => [agency.id, agency])), auditUnitIds}
-    kept.set(directory, found)
+    cache.set(directory, found)
   }
   return found
 }

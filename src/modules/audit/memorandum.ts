@@ -8,7 +8,7 @@ import {
   officeNames,
   type Paper,
   postOf,
-  unkeptDecided,
+  unarchivedDecided,
   wentOut,
 } from '#services/approvals'
 import type {Drawn, PaperForm} from '#services/documents'
@@ -33,7 +33,7 @@ export const memorandum = ({matter, subject, back, draw}: Memorandum): PaperForm
     const content = proposed ? {...proposed, document: contentOf(proposed)} : await draw(db, id, today)
     return content && memoToGovernor(deps, db, content, {day: proposed?.proposedOn ?? today, back: back(id)})
   },
-  unkept: unkeptDecided(matter),
+  unkept: unarchivedDecided(matter),
 })
 
 /** A memorandum of the audit unit, signed by its head. */

@@ -4,7 +4,7 @@ import {forbidden} from '#lib'
 import {type AuditUnit, auditUnits} from './auditor/auditor.store.ts'
 
 /** Cached by ability: abilities are rebuilt whenever units change. */
-const kept = new WeakMap<Ability, Map<string, AuditUnit[]>>()
+const cache = new WeakMap<Ability, Map<string, AuditUnit[]>>()
 
 /** The open audit units for which the reader may do this. */
 export async function ownAuditUnits<S extends Subject>(
@@ -13,8 +13,8 @@ export async function ownAuditUnits<S extends Subject>(
   action: Action<S>,
   subject: S,
 ): Promise<AuditUnit[]> {
-  const found = kept.get(ability) ?? new Map<string, AuditUnit[]>()
-  kept.set(ability, found)
+  const found = cache.get(ability) ?? new Map<string, AuditUnit[]>()
+  cache.set(ability, found)
   const known = found.get(`${action} ${subject}`)
   if (known) return known
   const units = (await auditUnits(db)).filter((each) => can(ability, action, subject, each))

@@ -1,5 +1,5 @@
 import type {Ability} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import type {PanelsFor} from '#web'
 import {awaitsCheck} from './check.store.ts'
 import {judgedOf} from './judged.ts'
@@ -9,7 +9,7 @@ import {pressing} from './result.ts'
 import {type Knowable, mostOfRecords, type OfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
 
-const knowable = keptFor<Ability, Knowable>(50)
+const knowable = cacheFor<Ability, Knowable>(50)
 
 /** For up to this many other records, results that are in order are shown singly; for more, only their number. */
 const fewOthers = 6

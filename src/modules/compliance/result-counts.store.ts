@@ -22,19 +22,19 @@ const stampOf = (db: Reader) =>
     .select(['turn', sql<string | null>`(select max(id) from check_pending)`.as('mark')])
     .execute()
 
-const kept = new WeakMap<Ability, {stamp: string; by: Map<string, unknown>}>()
+const cache = new WeakMap<Ability, {stamp: string; by: Map<string, unknown>}>()
 
 /** Caches what was read of the results for a reader, as long as none of them can have changed. */
-export async function keptWhileUnchanged<T>(
+export async function cachedWhileUnchanged<T>(
   db: Reader,
   ability: Ability,
   name: string,
   read: () => Promise<T>,
 ): Promise<T> {
   const stamp = JSON.stringify(await stampOf(db))
-  const before = kept.get(ability)
+  const before = cache.get(ability)
   const known = before?.stamp === stamp ? before : {stamp, by: new Map<string, unknown>()}
-  if (known !== before) kept.set(ability, known)
+  if (known !== before) cache.set(ability, known)
   if (!known.by.has(name)) known.by.set(name, await read())
   return known.by.get(name) as T
 }
@@ -49,7 +49,7 @@ export const knownCounts = (
   ability: Ability,
   among: readonly Outcome[] = byUrgency,
 ): Promise<readonly ResultCount[]> =>
-  keptWhileUnchanged(db, ability, `counts ${among}`, async () => {
+  cachedWhileUnchanged(db, ability, `counts ${among}`, async () => {
     const rows = await db
       .selectFrom('ruleResult')
       .select([

@@ -1,8 +1,8 @@
 import type {Expression, Kysely, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {byIndex, type Database, keptQuery, matches, type Reader} from '#core'
+import {byIndex, cachedQuery, type Database, matches, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {addDays, type Day} from '#thai'
 import {byUrgency} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
@@ -148,12 +148,12 @@ const mostUrgent = (db: Reader, {subjects, visible}: Knowable) =>
     .orderBy('ruleResult.ruleId')
     .limit(sql.lit(mostOfRecords))
 
-const ofOne = keptFor<Knowable, (db: Reader, values: {id: string}) => Promise<ResultRow[]>>(1)
+const ofOne = cacheFor<Knowable, (db: Reader, values: {id: string}) => Promise<ResultRow[]>>(1)
 
 function resultsOf(db: Reader, {known, ids}: OfRecords): Promise<ResultRow[]> {
   const among = (db: Reader, ids: unknown) => mostUrgent(db, known).where('ruleResult.subjectId', 'in', ids as string[])
   if (typeof ids !== 'string') return among(db, ids).execute()
-  return ofOne(known, '', () => keptQuery((db, {id}) => among(db, [id])))(db, {id: ids})
+  return ofOne(known, '', () => cachedQuery((db, {id}) => among(db, [id])))(db, {id: ids})
 }
 
 /** Results of these records, the most urgent first; for a single record, all of them. */

@@ -76,13 +76,13 @@ export const undecidable = (id: string, rules: readonly Rule[], facts: readonly 
   }))
 
 /** The part of a stored result that shows whether a new one is the same. */
-export type Kept = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' | 'digest'>
+export type StoredResult = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' | 'digest'>
 
 /** The difference between new and stored results: results that are new, rows that differ, rows without a result. */
 export type Difference = {added: Found[]; differing: Map<string, Found>; gone: string[]}
 
 /** Compares new results with the stored ones of the same records and rules; rows by their ids. */
-export function differenceOf(stored: readonly Kept[], found: readonly Found[]): Difference {
+export function differenceOf(stored: readonly StoredResult[], found: readonly Found[]): Difference {
   const before = new Map(stored.map((row) => [keyOf(row), row]))
   const difference: Difference = {added: [], differing: new Map(), gone: []}
   for (const each of found) {

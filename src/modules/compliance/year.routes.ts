@@ -5,7 +5,7 @@ import {type Ctx, type Routes, show} from '#web'
 import {checkState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
 import {readingOf} from './reading.ts'
-import {keptWhileUnchanged, knownCounts} from './result-counts.store.ts'
+import {cachedWhileUnchanged, knownCounts} from './result-counts.store.ts'
 import {visibleResults} from './visible-results.store.ts'
 import {type YearRead, yearLines, yearPage} from './year.page.ts'
 import {begun, breachesOn, countsOn, mended} from './year.store.ts'
@@ -40,7 +40,7 @@ async function readOf(ctx: Ctx, deps: Deps, {year, asOf, source}: Year): Promise
   const {db} = deps
   const {ability} = ctx.state.caller
   if (source === 'none') return nothing
-  return keptWhileUnchanged(db, ability, `year ${year} ${source}`, async () => {
+  return cachedWhileUnchanged(db, ability, `year ${year} ${source}`, async () => {
     const visible = visibleResults(db, deps, ability)
     if (source === 'checked')
       return {

@@ -94,7 +94,7 @@ export const finder =
     return row
   }
 
-export const keptProvince =
+export const editableProvince =
   ({db}: Deps, subject: 'ControlReport' | 'RiskPlan') =>
   async (ctx: Ctx): Promise<string> => {
     const unitId = await provinceFor(db, ctx.state.caller.ability)

@@ -1,9 +1,9 @@
 import {
   type Ability,
+  cachedQuery,
   can,
   canSome,
   entity,
-  keptQuery,
   namesFrom,
   type Reader,
   type RecordKind,
@@ -108,7 +108,7 @@ export const dutyOfYear = (db: Reader, unitId: string, kind: DutyKind, fiscalYea
     .where('fiscalYear', '=', fiscalYear)
     .executeTakeFirst()
 
-const withId = keptQuery((db, {id}: {id: string}) => db.selectFrom('duty').selectAll().where('id', '=', id))
+const withId = cachedQuery((db, {id}: {id: string}) => db.selectFrom('duty').selectAll().where('id', '=', id))
 
 export async function dutyById(db: Reader, id: string): Promise<DutyTable> {
   const [duty] = await withId(db, {id})

@@ -1,7 +1,7 @@
 // Sessions are rows, so that any number of programs can serve the same people.
 
 import type {Kysely} from 'kysely'
-import {type Database, keptQuery, type Reader, together, type Writer} from '#core'
+import {cachedQuery, type Database, type Reader, together, type Writer} from '#core'
 import {type Clock, hashToken, newId, newToken} from '#lib'
 import {readSetting, saidOf, settingFrom} from '#services/settings'
 import type {Day} from '#thai'
@@ -46,7 +46,7 @@ export async function openSession(
 type Asked = {today: Day; [hash: `hash${number}`]: string}
 
 /** Reads the office's limits with the sessions: whichever program changes them, they apply from the next request. */
-const sessionsByHash = keptQuery((db: Reader, {today, ...hashes}: Asked) =>
+const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: Asked) =>
   db
     .selectFrom('session')
     .innerJoin('account', 'account.id', 'session.accountId')

@@ -54,11 +54,11 @@ export async function forgive(db: Writer, own: Counted[], shared: Counted[], now
       .execute()
 }
 
-const longestKept = 86_400_000
+const retentionMs = 86_400_000
 
 /** Removes failures that no longer count and returns how many. */
 export async function removeOldFailures(db: Writer, now: string): Promise<number> {
-  const before = new Date(Date.parse(now) - longestKept).toISOString()
+  const before = new Date(Date.parse(now) - retentionMs).toISOString()
   const {numDeletedRows} = await db.deleteFrom('signInFailure').where('lastAt', '<', before).executeTakeFirst()
   return Number(numDeletedRows)
 }

@@ -12,7 +12,7 @@ export const sessionCookie = 'mukda_session'
 
 type Known = {actor: Actor; ability: Ability}
 
-const keptCallers = 2000
+const maxCachedCallers = 2000
 
 /** Sets `state.account` and `state.caller` from the session cookie; without one, nobody is signed in. */
 export function whoAsks(deps: Deps): Middleware {
@@ -39,7 +39,7 @@ export function whoAsks(deps: Deps): Middleware {
     // grants begin and end with days, so an ability is kept for one day only
     const key = `${id} ${session.accessVersion} ${today}`
     const found = known.get(key) ?? (await meet(deps, session, today))
-    if (known.size >= keptCallers) known.clear()
+    if (known.size >= maxCachedCallers) known.clear()
     known.set(key, found)
     ctx.state.account = {id, name, lang, officialId, sessionId}
     ctx.state.caller = {...ctx.state.caller, ...found}

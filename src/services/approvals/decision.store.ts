@@ -91,7 +91,7 @@ export const decisionsOf = (db: Reader, subject: string, subjectId: string): Pro
     .execute()
 
 /** For `PaperForm.unkept`: the records whose paper of this matter went out. The matter is also the name of the form. */
-export const unkeptDecided =
+export const unarchivedDecided =
   (matter: string) =>
   (db: Reader, after: string, most: number): Promise<{id: string; on: Day}[]> =>
     db

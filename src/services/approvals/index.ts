@@ -10,7 +10,7 @@ import {records} from './records.ts'
 
 export {propose, recordOnPaper, sign, withdrawPaper, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
-export {decisionsOf, knownDecision, lastWords, openDecision, stepsOf, unkeptDecided} from './decision.store.ts'
+export {decisionsOf, knownDecision, lastWords, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
 export {contentOf, decisionPath, hashOf, paperKinds, proposal, wentOut} from './decision.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {

@@ -2,7 +2,7 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {dropSteps, insertSteps, updateDecision, updateStep} from './decision.store.ts'
 import {contentOf, currentRound, hashOf, namesOf, paperKind, readsTheSame, type Signature, wentOut} from './decision.ts'
@@ -71,7 +71,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
   const office = ended === 'returned' ? null : step.office
   const how = {decisionId: decision.id, state: ended, on: signedOn, office, words: text, signature}
   await kind.ended(tx, decision.subjectId, how, deps)
-  if (kind.printed && wentOut(ended)) await keepIssued(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
+  if (kind.printed && wentOut(ended)) await archiveIssued(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
   await close(tx, decision, ended, signedOn)
 }
 

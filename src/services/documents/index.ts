@@ -6,8 +6,8 @@ import {later} from '#lib'
 
 export {lengthOf} from './column-widths.ts'
 export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition} from './enclosure.ts'
-export {unkeptIn} from './issued.store.ts'
-export {type Drawn, keepIssued, type Named, type PaperForm, showIssued} from './issued.ts'
+export {unarchivedIn} from './issued.store.ts'
+export {archiveIssued, type Drawn, type Named, type PaperForm, showIssued} from './issued.ts'
 export {qrPicture} from './qr.ts'
 export {readSheet, write} from './sheet-html.ts'
 export {fileName, type Note, noFrame, type PaperPage, showDocument, wordType} from './show-document.ts'
@@ -18,6 +18,6 @@ export const wordFile = later(async () => (await import('./word/word.ts')).wordF
 export const documents: Module = {
   name: 'documents',
   jobs: {
-    'documents.keep-earlier': async (deps, run) => (await import('./keep-earlier.ts')).keepEarlier(deps, run),
+    'documents.keep-earlier': async (deps, run) => (await import('./keep-earlier.ts')).archiveEarlier(deps, run),
   },
 }

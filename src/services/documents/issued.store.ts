@@ -9,7 +9,7 @@ export type Sent = {id: string; on: Day}
  * @param only further columns with their values
  * @param key the column that names the record
  */
-export const unkeptIn =
+export const unarchivedIn =
   (
     kind: string,
     table: string,

@@ -35,7 +35,7 @@ type Issued = {on: Day; reason?: string | null; afterwards?: boolean}
  * Keeps a paper as it goes out, within the work that sends it. If it was kept before and says something else now, it is
  * the next edition.
  */
-export async function keepIssued(tx: Tx, deps: Deps, form: PaperForm, subjectId: string, issued: Issued) {
+export async function archiveIssued(tx: Tx, deps: Deps, form: PaperForm, subjectId: string, issued: Issued) {
   const drawn = await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined)
   if (!drawn) throw notFound()
   const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...noFrame}, 'th')))

@@ -2,12 +2,12 @@
 
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {keepIssued} from './issued.ts'
+import {archiveIssued} from './issued.ts'
 
 const atOnce = 20
 
 /** What cannot be drawn any more is shown as before, from its record. The payload's `only` names the kinds to keep. */
-export const keepEarlier: JobRunner = async (deps, run) => {
+export const archiveEarlier: JobRunner = async (deps, run) => {
   const {caller, signal} = run
   let kept = 0
   const forms = await Promise.all(deps.modules.flatMap(({sends}) => (sends ? [sends()] : [])))
@@ -18,7 +18,7 @@ export const keepEarlier: JobRunner = async (deps, run) => {
       const sent = await form.unkept(deps.db, after, atOnce)
       for (const {id, on} of sent) {
         const keep = transact(deps, caller, async (tx) => {
-          await keepIssued(tx, deps, form, id, {on, afterwards: true})
+          await archiveIssued(tx, deps, form, id, {on, afterwards: true})
           const after = {paper: form.name, day: on}
           tx.record({type: 'documents.paper.kept', subject: 'Job', subjectId: run.id, unitId: null, after})
         })

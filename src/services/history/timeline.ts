@@ -1,6 +1,6 @@
 // The history of one record for its own page.
 import {type Ability, actorText, type Caller, type Deps, type Translate, translator} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
 import {readableOf, recordKinds} from './reach.store.ts'
@@ -17,7 +17,7 @@ export type TimelineEvent = {
 }
 
 const shown = mostOfRecord - 1
-const keptEvents = keptFor<Ability, ReturnType<typeof eventsOfRecords> | null>(200)
+const cachedEvents = cacheFor<Ability, ReturnType<typeof eventsOfRecords> | null>(200)
 
 /** Distinguishes looking at a record from changing it. */
 export const toneOf = (type: string) => (/\.(viewed|revealed|downloaded|exported)$/.test(type) ? 'info' : 'neutral')
@@ -37,7 +37,7 @@ export async function timelineFor(
   const kinds = recordKinds(deps)
   const kind = kinds.get(subject)
   const {routine = []} = kind ?? {}
-  const eventsOf = keptEvents(ability, subject, () => {
+  const eventsOf = cachedEvents(ability, subject, () => {
     const readable = readableOf(deps.db, ability, kind)
     return readable && eventsOfRecords(ability, subject, readable, routine)
   })

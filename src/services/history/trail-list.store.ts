@@ -1,7 +1,7 @@
 // Finds the newest events that a reader may see, without going through everybody else's.
 
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, type Database, type EventTable, keptQuery, type Reader} from '#core'
+import {type Ability, cachedQuery, type Database, type EventTable, type Reader} from '#core'
 import {namesSealedFile, payloadOf} from './file-names.store.ts'
 import type {Reached} from './reach.store.ts'
 import {unlessOthersReading} from './readings.store.ts'
@@ -129,7 +129,7 @@ export const mostOfRecord = 21
 
 /** Finds the newest events of a record with their payloads, if it is readable. `but`: types that are passed over. */
 export function eventsOfRecords(ability: Ability, subject: string, readable: Expression<string>, but: string[]) {
-  const newest = keptQuery((db, {id}: {id: string}) =>
+  const newest = cachedQuery((db, {id}: {id: string}) =>
     db
       .selectFrom('event')
       .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')

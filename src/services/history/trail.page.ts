@@ -1,5 +1,5 @@
 import {actorText, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
-import {keptFor, type Problem} from '#lib'
+import {cacheFor, type Problem} from '#lib'
 import {formatDay, type Lang} from '#thai'
 import {formModel} from '#web'
 import type {Change} from './changes.ts'
@@ -105,10 +105,12 @@ const optionsOf = (values: string[], textOf: (value: string) => string, lang: La
   values.map((value) => ({value, label: textOf(value)})).sort((a, b) => a.label.localeCompare(b.label, lang))
 
 /** Some three hundred types of events, the same for everybody. */
-const keptTypes = keptFor<Kinds, Option[]>(2)
+const cachedTypes = cacheFor<Kinds, Option[]>(2)
 
 function filtersOf({filter, kinds, subjects, problems, lang}: TrailList, t: Translate) {
-  const types = keptTypes(kinds, lang, () => optionsOf(eventTypes(kinds.values()), (type) => eventText(type, t), lang))
+  const types = cachedTypes(kinds, lang, () =>
+    optionsOf(eventTypes(kinds.values()), (type) => eventText(type, t), lang),
+  )
   const form = formModel(
     {
       submission: null,

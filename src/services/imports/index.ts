@@ -5,7 +5,15 @@ import {sentTables} from './sent/sent.ts'
 export {answersOf, markOf, type Office, remember} from './answer/answer.ts'
 export {type AtColumn, atColumns, saidAt, versionSeen} from './previewed.ts'
 export {refusedWorkbook} from './refused-workbook.ts'
-export {dropTable, keepReading, keptTable, keptUntil, receiveTable, refuseUnread, tableIn} from './sent/sent.actions.ts'
+export {
+  dropTable,
+  keepReading,
+  receiveTable,
+  refuseUnread,
+  retainedUntil,
+  storedTable,
+  tableIn,
+} from './sent/sent.actions.ts'
 export type {Intake, Taken} from './sent/sent.intake.ts'
 export {readingPanel, tableField} from './sent/sent.page.ts'
 export {type About, sentOf} from './sent/sent.ts'

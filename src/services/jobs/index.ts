@@ -16,11 +16,11 @@ export {type HoldTable, holdsOn, unlessCopiesHeld} from './legal-hold.store.ts'
 export {renewKeys} from './renew-keys.ts'
 export {type Jobs, runJobs, startJobs} from './start-jobs.ts'
 
-const keptDays = 90
+const retentionDays = 90
 
 /** A job's payload and result may name people, so they are not kept for ever. */
 const forgetOldJobs: JobRunner = async (deps) => {
-  const before = new Date(Date.parse(deps.clock.now()) - keptDays * 86_400_000).toISOString()
+  const before = new Date(Date.parse(deps.clock.now()) - retentionDays * 86_400_000).toISOString()
   return {forgotten: await forgetJobs(deps.db, before)}
 }
 

@@ -3,7 +3,7 @@
 /** `most` at once; one more after every `seconds`. */
 export type Rate = {most: number; seconds: number}
 
-const mostKept = 20_000
+const maxSenders = 20_000
 
 /** Instants are in milliseconds. */
 export function allowance({most, seconds}: Rate) {
@@ -19,7 +19,7 @@ export function allowance({most, seconds}: Rate) {
       wholeAt.delete(key)
       // those who came longest ago stand first
       for (const [other, whole] of wholeAt) {
-        if (whole > now && wholeAt.size < mostKept) break
+        if (whole > now && wholeAt.size < maxSenders) break
         wholeAt.delete(other)
       }
       wholeAt.set(key, at)

@@ -34,7 +34,7 @@ import {
 } from './register.page.ts'
 import {
   countsOf,
-  keptProvince,
+  editableProvince,
   numbersOf,
   type RegisterRow,
   visibleRegister,
@@ -104,7 +104,7 @@ async function showRegisters(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function begin(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unitId = await provinceKept(ctx, deps)
+  const unitId = await requireEditableProvince(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await beginYear(tx, unitId, registerYear(tx.today))
     return registersPath
@@ -112,8 +112,8 @@ async function begin(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'register.said.begun'}, created: true}
 }
 
-async function provinceKept(ctx: Ctx, deps: Deps): Promise<string> {
-  const unitId = await keptProvince(deps.db, ctx.state.caller.ability)
+async function requireEditableProvince(ctx: Ctx, deps: Deps): Promise<string> {
+  const unitId = await editableProvince(deps.db, ctx.state.caller.ability)
   if (unitId === null) throw forbidden()
   return unitId
 }
@@ -124,7 +124,7 @@ async function showNewKind(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 }
 
 async function submitKind(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unitId = await provinceKept(ctx, deps)
+  const unitId = await requireEditableProvince(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     registerPath(await addKind(tx, unitId, readForm(newKind, ctx.state.body), registerYear(tx.today))),
   )

@@ -149,7 +149,7 @@ export async function nextOrderNumber(db: Reader, unitId: string, year: number):
 }
 
 /** The province whose registers an ability keeps; null where there is none. */
-export async function keptProvince(db: Reader, ability: Ability): Promise<string | null> {
+export async function editableProvince(db: Reader, ability: Ability): Promise<string | null> {
   const provinces = db
     .selectFrom('unit')
     .select('id as unitId')

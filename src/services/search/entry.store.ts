@@ -5,9 +5,9 @@ import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysel
 import {
   type Ability,
   amongFew,
+  cachedQuery,
   changeMany,
   inBatches,
-  keptQuery,
   lockRow,
   overwriteMany,
   type Reader,
@@ -15,7 +15,7 @@ import {
   type TrigramTable,
   type Writer,
 } from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {type Day, type Lang, searchText} from '#thai'
 import {leadingOf, startOf} from './search.ts'
 import {firstDay, loose, lotsOf, shelfOf} from './shelf.ts'
@@ -64,9 +64,9 @@ const shelvedAtOnce = 2000
 export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
   const {kind, may, part, table, rows} = about
   const shelves = shelvesIn('searchTrigram', part)
-  const queryFor = (ability: Ability) => keptQuery((db, values: Values) => entriesQuery(db, about, ability, values))
-  const withIds = keptQuery((db, ids: Values) => rows(db).where(`${table}.id`, 'in', Object.values(ids)))
-  const kept = keptFor<Ability, ReturnType<typeof queryFor>>(1)
+  const queryFor = (ability: Ability) => cachedQuery((db, values: Values) => entriesQuery(db, about, ability, values))
+  const withIds = cachedQuery((db, ids: Values) => rows(db).where(`${table}.id`, 'in', Object.values(ids)))
+  const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(1)
   return {
     kind,
     may,
@@ -74,7 +74,7 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
     async find(db, ability, question) {
       const {words, limit, lang} = question
       const asked = {...startOf(question), from: question.from ?? '', limit, ...numbered('word', words)}
-      const query = kept(ability, '', () => queryFor(ability))
+      const query = cache(ability, '', () => queryFor(ability))
       const on = (lot: Iterable<number>) => query(db, {...asked, ...numbered('shelf', lot)})
       // the loose ones first, so that one which is shelved meanwhile is seen twice rather than never
       const fresh = await on([loose])
@@ -166,7 +166,7 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, shelves: ReturnType<
       rows(db)
         .where(column, 'in', ids)
         .$if(writtenAt !== undefined, (query) => query.where(writtenAt ?? '', '=', now)) as Rows<R>
-    return {subject, column, of, ofOne: keptQuery((db, {one, now}: {one: string; now: string}) => of(db, [one], now))}
+    return {subject, column, of, ofOne: cachedQuery((db, {one, now}: {one: string; now: string}) => of(db, [one], now))}
   })
   return {
     part,

@@ -1,13 +1,13 @@
 // Asks the sources of all slices, and keeps their index.
 import {type Ability, type Deps, letOthersIn, type Module, transact} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import type {Hit, Kind, Question, Source} from './source.ts'
 
-const kept = keptFor<readonly Module[], Promise<Source[]>>(1)
+const cache = cacheFor<readonly Module[], Promise<Source[]>>(1)
 
 export const sourcesOf = ({modules}: Pick<Deps, 'modules'>): Promise<Source[]> =>
-  kept(modules, '', async () => (await Promise.all(modules.map(({search}) => search?.sources(modules) ?? []))).flat())
+  cache(modules, '', async () => (await Promise.all(modules.map(({search}) => search?.sources(modules) ?? []))).flat())
 
 /** The first hits of one kind. */
 export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, question: Question): Promise<Hit[]> {

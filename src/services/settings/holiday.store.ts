@@ -51,18 +51,18 @@ const stampOf = (db: Reader) =>
     .select(sql<string | null>`(select max(id) from holiday_year)`.as('year'))
     .execute()
 
-const kept = new WeakMap<object, {stamp: string; calendar: Calendar}>()
+const cache = new WeakMap<object, {stamp: string; calendar: Calendar}>()
 
 /** The office's calendar. One small query each time; the calendar is rebuilt only after a change. */
 export async function holidayCalendar(db: Reader): Promise<Calendar> {
   const stamp = JSON.stringify(await stampOf(db))
   // a database and all its transactions share one adapter
   const key = db.getExecutor().adapter
-  const known = kept.get(key)
+  const known = cache.get(key)
   if (known?.stamp === stamp) return known.calendar
   const lines = holidayLines(shippedHolidays(), await officeHolidays(db))
   const days = lines.filter(({removed}) => !removed).map(({day, nameTh}) => ({day, name: nameTh}))
   const calendar = calendarOf(days, await holidayYears(db))
-  kept.set(key, {stamp, calendar})
+  cache.set(key, {stamp, calendar})
   return calendar
 }

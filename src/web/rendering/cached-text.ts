@@ -7,7 +7,7 @@ import {join} from 'node:path'
  * A text that takes long to make, kept for the next start where Node keeps the code it compiled. It is made anew when
  * its `sources` have changed, or the module that makes it (`import.meta.url`).
  */
-export function keptText(name: string, module: string, sources: readonly string[], make: () => string): string {
+export function cachedText(name: string, module: string, sources: readonly string[], make: () => string): string {
   const folder = getCompileCacheDir()
   if (!folder) return make()
   const key = hash('sha256', [readFileSync(new URL(module), 'utf8'), ...sources].join('\0'))

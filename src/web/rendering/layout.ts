@@ -1,6 +1,6 @@
 // The frame around every page: navigation, the reader's name, and a message after a change.
 import {type Ability, type Caller, type Deps, langs, translator} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import {takeSaid, takeSaved} from './flash.ts'
 import type {NavEntry} from './navigation.ts'
@@ -53,15 +53,15 @@ type Entry = {label: string; href: string; icon: string; addresses: string[]}
 type Rail = {label: string; href: string; icon: string; current: boolean}[]
 
 /** The menu of an ability, kept as long as the ability itself. */
-const keptMenu = keptFor<Ability, Entry[]>(langs.length)
-const keptRail = keptFor<Ability, Rail>(50)
+const cachedMenu = cacheFor<Ability, Entry[]>(langs.length)
+const cachedRail = cacheFor<Ability, Rail>(50)
 
 function navigation(ctx: Ctx, deps: Deps): Rail {
   const {lang, caller} = ctx.state
-  const menu = keptMenu(caller.ability, lang, () => menuOf(ctx, deps))
+  const menu = cachedMenu(caller.ability, lang, () => menuOf(ctx, deps))
   const at = placeOf(ctx.path, menu)
   const make = () => menu.map(({label, href, icon}) => ({label, href, icon, current: href === at}))
-  return keptRail(caller.ability, `${lang} ${at}`, make)
+  return cachedRail(caller.ability, `${lang} ${at}`, make)
 }
 
 function menuOf(ctx: Ctx, deps: Deps): Entry[] {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {keepEarlier} from '#services/documents/keep-earlier.ts'
+import {archiveEarlier} from '#services/documents/keep-earlier.ts'
 import type {JobRun} from '#services/jobs'
 import {consoleCaller} from '../../support/console.ts'
 import {engagementOffice, stages} from '../../support/engagement-walk.ts'
@@ -37,7 +37,7 @@ test('a notice sent before letters were kept is drawn by the job after an upgrad
   const {deps, people, engagement} = await engagementOffice(t)
   await deps.db.updateTable('engagement').set({notifiedOn: '2027-01-10', noticeLetter: 'มห 9'}).execute()
   const run = {id: newId(), caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
-  t.deepEqual(await keepEarlier(deps, run), {kept: 1})
+  t.deepEqual(await archiveEarlier(deps, run), {kept: 1})
   const page = (await people.chief.client.get(`${engagement}/notice/print`)).text
   t.regex(page, /มห 9/)
   t.regex(page, /จัดทำขึ้นภายหลังจากข้อมูลของวันนั้น/)

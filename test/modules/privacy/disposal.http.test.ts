@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {system} from '#core'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {periodOf} from '#modules/damrongtham/report/report.ts'
-import {keptUntil, offeredKinds, runOutBy} from '#modules/privacy/retention/retention.ts'
+import {offeredKinds, retainedUntil, runOutBy} from '#modules/privacy/retention/retention.ts'
 import {storeFile} from '#services/files'
 import {verifyTrail} from '#services/history'
 import {planJob, runJobs} from '#services/jobs'
@@ -43,7 +43,7 @@ test('a record has run out on the day after its last, also around 29 February', 
     fc.integer({min: -2, max: 2}),
     (days, years, off) => {
       const endedOn = addDays('2024-02-26', days % 2 ? days : days % 7)
-      const today = addDays(keptUntil(endedOn, years), off)
+      const today = addDays(retainedUntil(endedOn, years), off)
       t.is(endedOn <= runOutBy(today, years), off > 0, `${endedOn} ${years} ${today}`)
     },
   )

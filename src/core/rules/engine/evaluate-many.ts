@@ -125,7 +125,7 @@ class Plain implements SubjectEvaluation {
 
   get reasons(): readonly Reason[] {
     const {version} = this.#candidate.period
-    return keptReasons(this.#rule, reasonsOf(this.#candidate, closuresOf(version)))
+    return storedReasons(this.#rule, reasonsOf(this.#candidate, closuresOf(version)))
   }
 
   /** `reasons` is a getter and not an own property, so JSON would leave it out. */
@@ -137,8 +137,8 @@ class Plain implements SubjectEvaluation {
 const confirmed = (id: string, rule: Rule, evaluation: Evaluation): SubjectEvaluation => ({
   id,
   ...evaluation,
-  reasons: keptReasons(rule, evaluation.reasons),
+  reasons: storedReasons(rule, evaluation.reasons),
 })
 
-const keptReasons = (rule: Rule, reasons: readonly Reason[]): readonly Reason[] =>
+const storedReasons = (rule: Rule, reasons: readonly Reason[]): readonly Reason[] =>
   reasons.map((reason) => (rule.subject.facts[reason.fact]?.confidential ? {...reason, actual: null} : reason))

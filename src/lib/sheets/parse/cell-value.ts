@@ -16,7 +16,7 @@ export type SheetContext = {
   kept: Map<string, string>
 }
 
-const mostKept = 10_000
+const maxCached = 10_000
 
 /**
  * A formula counts as its last value; one that was never calculated is a bad cell. Null stands for a missing element.
@@ -31,8 +31,8 @@ export function cellOf(
   if (value === null || (value === '' && type !== 'str'))
     return formula === null ? null : {bad: 'formula', text: `=${formula}`}
   if (type === 's') return sharedText(value, context.strings)
-  if (type === 'inlineStr') return keptText(value, context.kept)
-  if (type === 'str') return value === '' ? null : keptText(unescapeText(value), context.kept)
+  if (type === 'inlineStr') return cachedText(value, context.kept)
+  if (type === 'str') return value === '' ? null : cachedText(unescapeText(value), context.kept)
   if (type === 'b') return value === '1' || value === 'true' ? 'TRUE' : 'FALSE'
   if (type === 'e') return {bad: 'error', text: value}
   if (type === 'd') return isoDay(value)
@@ -56,11 +56,11 @@ export function numberCell(number: number, format: NumberFormat | undefined, fro
 }
 
 /** The same few words occur in thousands of cells, so one copy serves them all. */
-export function keptText(text: string, kept: Map<string, string>): string {
+export function cachedText(text: string, kept: Map<string, string>): string {
   const known = kept.get(text)
   if (known !== undefined) return known
   const own = ownCopy(text)
-  if (kept.size < mostKept) kept.set(own, own)
+  if (kept.size < maxCached) kept.set(own, own)
   return own
 }
 

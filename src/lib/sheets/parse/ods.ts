@@ -1,6 +1,6 @@
 // Reads an OpenDocument spreadsheet (.ods) as it inflates.
 import {type Cell, encrypted, isoDay, type Limits, plainDigits, type Sheet} from '#lib/sheets'
-import {keptText, numberCell} from './cell-value.ts'
+import {cachedText, numberCell} from './cell-value.ts'
 import {readFormat} from './number-format.ts'
 import {odsStyles} from './ods-styles.ts'
 import {SheetBuilder} from './sheet-builder.ts'
@@ -124,7 +124,7 @@ class Content implements XmlSink {
     const times = countIn(attributes, 'table:number-columns-repeated', 1)
     const value =
       (lines === 0 && uncalculated(attributes)) ||
-      cellOf(attributes, keptText(text, this.#kept), this.styles.isBuddhist(style))
+      cellOf(attributes, cachedText(text, this.#kept), this.styles.isBuddhist(style))
     this.built.add(this.#column, value, struck || this.styles.isStruck(style), times)
     if (attributes.includes('-spanned'))
       this.built.merge({

@@ -73,7 +73,7 @@ export type Coverage = {tested: number; untested: {reason: Reason; rows: number}
 export type Found = Summary & {hits: Iterable<Hit>}
 
 /** A hit as it is stored: `count` and `amount` are of all its rows, `lines` may be only the first. */
-export type KeptHit = Pick<Hit, 'note'> & {lines: number[]; count: number; amount: number}
+export type StoredHit = Pick<Hit, 'note'> & {lines: number[]; count: number; amount: number}
 
 type OfLedger = {engagementId: string; id: string}
 export const testsPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/tests`

@@ -6,7 +6,7 @@ import {rowsAt} from '../ledger/ledger.store.ts'
 import {isTied, type LedgerField, ledgerPath} from '../ledger/ledger.ts'
 import {rowColumns} from '../ledger/rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
-import {isSample, type KeptHit, type Part, type ResultKind} from './analysis.ts'
+import {isSample, type Part, type ResultKind, type StoredHit} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {amountField} from './book.ts'
 import {ages} from './days.ts'
@@ -17,7 +17,7 @@ import type {LedgerResultTable} from './tables.ts'
 
 export type ResultRead = {ledger: LedgerTable; result: LedgerResultTable}
 export type Locale = {lang: Lang; t: Translate}
-export type NumberedHit = KeptHit & {number: number}
+export type NumberedHit = StoredHit & {number: number}
 
 export const numberedHits = (result: LedgerResultTable): NumberedHit[] =>
   hitsOf(result).map((hit, at) => ({...hit, number: at + 1}))

@@ -6,8 +6,8 @@ import {
   type Coverage,
   type Found,
   isSample,
-  type KeptHit,
   type ResultKind,
+  type StoredHit,
   type Summary,
   type Terms,
 } from './analysis.ts'
@@ -17,8 +17,8 @@ import {coverageIn} from './coverage.ts'
 import {ledgerTests} from './ledger-tests.ts'
 import {drawFrom} from './samples.ts'
 
-export const mostKeptRows = 5000
-const mostKeptOfHit = 500
+export const maxStoredRows = 5000
+const maxStoredPerHit = 500
 const hitsATime = 5000
 
 export type Outcome = {
@@ -26,7 +26,7 @@ export type Outcome = {
   rowCount: number
   amount: number | null
   summary: Summary
-  hits: KeptHit[]
+  hits: StoredHit[]
   coverage: Coverage
 }
 
@@ -66,7 +66,7 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
   const isSummed = book.amount.length > 0 && (isSample(kind) || !ledgerTests[kind].unsummed)
   const seen = new Uint8Array(book.count + 1)
   const all = {hitCount: 0, rowCount: 0, amount: 0}
-  let kept: KeptHit[] = []
+  let kept: StoredHit[] = []
   /** A smaller hit has no chance to be kept. */
   let least = 0
   for (const {lines, note} of hits) {
@@ -80,7 +80,7 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
       all.amount += size
     }
     if (amount >= least) {
-      const first = Iterator.from(lines).take(mostKeptOfHit).toArray()
+      const first = Iterator.from(lines).take(maxStoredPerHit).toArray()
       kept.push({lines: first, count: lines.length, amount, ...(note && {note})})
     }
     if (++all.hitCount % hitsATime > 0) continue
@@ -94,11 +94,11 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
 }
 
 /** Puts the largest hits first, and returns as many as may be kept. */
-function largest(hits: KeptHit[]): KeptHit[] {
+function largest(hits: StoredHit[]): StoredHit[] {
   hits.sort((a, b) => b.amount - a.amount || (a.lines[0] ?? 0) - (b.lines[0] ?? 0))
   let rows = 0
   return hits.filter(({lines}) => {
     rows += lines.length
-    return rows <= mostKeptRows
+    return rows <= maxStoredRows
   })
 }

@@ -26,7 +26,7 @@ import {hitTable, numberedHits} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
 import {findingFromHit, putInPaper, takeFromPaper} from './in-paper.actions.ts'
 import {toPaperForm} from './in-paper.page.ts'
-import {mostKeptRows} from './outcome.ts'
+import {maxStoredRows} from './outcome.ts'
 import {ledgerRoute, readLedger, resultOf, testedLedger} from './read-ledger.ts'
 import {hitsAsked, resultPage} from './result.page.ts'
 import {findingsFrom, paperChoices, papersWith, progressOf, resultsOf} from './result.store.ts'
@@ -117,7 +117,7 @@ async function submitPaper(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, said: {key: 'analysis.said.inPaper'}}
 }
 
-const ofHit = z.object({hit: wholeNumber(1, mostKeptRows)})
+const ofHit = z.object({hit: wholeNumber(1, maxStoredRows)})
 
 async function submitFinding(ctx: Ctx, deps: Deps): Promise<Done> {
   const read = await endedResult(ctx, deps)

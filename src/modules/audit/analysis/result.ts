@@ -9,9 +9,9 @@ import {
   type Asked,
   type Coverage,
   isSample,
-  type KeptHit,
   type Reason,
   type ResultKind,
+  type StoredHit,
   type Summary,
 } from './analysis.ts'
 import {shapeOf} from './book.store.ts'
@@ -26,7 +26,7 @@ export const askedOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'pa
   parameters: JSON.parse(parameters),
 })
 
-export const hitsOf = ({hits}: Pick<LedgerResultTable, 'hits'>): KeptHit[] => JSON.parse(hits ?? '[]')
+export const hitsOf = ({hits}: Pick<LedgerResultTable, 'hits'>): StoredHit[] => JSON.parse(hits ?? '[]')
 export const summaryOf = ({summary}: Pick<LedgerResultTable, 'summary'>): Summary => JSON.parse(summary ?? '{}')
 
 export const storedOutcome = ({summary, hits, coverage, ...counts}: Outcome) => ({
@@ -37,7 +37,7 @@ export const storedOutcome = ({summary, hits, coverage, ...counts}: Outcome) => 
 })
 
 /** Whether every hit is stored with all its rows. */
-export const isWhole = ({hitCount}: Pick<LedgerResultTable, 'hitCount'>, hits: readonly KeptHit[]): boolean =>
+export const isWhole = ({hitCount}: Pick<LedgerResultTable, 'hitCount'>, hits: readonly StoredHit[]): boolean =>
   hits.length === hitCount && hits.every(({lines, count}) => lines.length === count)
 
 /** Stands for a result, with the rows in which it was found, in what a signature covers. */
@@ -119,7 +119,7 @@ export function outcomeText(ledger: LedgerTable, result: Counted & Covered, t: T
   return `${tested === 0 && !result.hitCount ? t('analysis.state.noRows') : countsOf(result, t)} · ${text}`
 }
 
-export const noteOf = (kind: ResultKind, {note}: Pick<KeptHit, 'note'>, t: Translate): string | null =>
+export const noteOf = (kind: ResultKind, {note}: Pick<StoredHit, 'note'>, t: Translate): string | null =>
   note ? t(`analysis.kind.${kind}.note`, note) : null
 
 const repeatsCoverage = /\.(?:noSeries|noHolidays|noClass)$/

@@ -5,12 +5,12 @@ import {
   askTexts,
   branches,
   byIndex,
+  cachedTextsQuery,
   isServer,
-  keptTextsQuery,
   type Reader,
   textsQuery,
 } from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {withAgency} from '../agency.store.ts'
 import type {PlanItemTable} from '../tables.ts'
 import type {EngagementTable} from './tables.ts'
@@ -57,10 +57,10 @@ type Reached = {condition: Condition; index: string}
 
 const marks = (values: readonly string[]) => values.map(() => '?').join(', ')
 
-const keptReach = keptFor<Ability, Reached>(20)
+const cachedReach = cacheFor<Ability, Reached>(20)
 
 const reachedBy = (db: Reader, ability: Ability, units: readonly string[]): Reached =>
-  keptReach(ability, `${isServer(db)} ${units.join()}`, () => readReach(db, ability, units))
+  cachedReach(ability, `${isServer(db)} ${units.join()}`, () => readReach(db, ability, units))
 
 /**
  * Engagements of the reader's units, and those he reviews as a peer.
@@ -136,7 +136,7 @@ export async function listEngagements(
   if (before !== null) conditions.push(['id < ?', before])
   const where = conditions.map(([text]) => text).join(' and ')
   const [years, ...ofYears] = yearsOf(db, reached)
-  const query = keptTextsQuery(`engagements|${isServer(db)}|${limit}|${index}|${where}`, () => {
+  const query = cachedTextsQuery(`engagements|${isServer(db)}|${limit}|${index}|${where}`, () => {
     const columns = {
       ...shown,
       years: `(select group_concat(year) from (${years}) as every)`,

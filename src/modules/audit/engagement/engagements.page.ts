@@ -1,5 +1,5 @@
 import {type Ability, canSome, type Translate} from '#core'
-import {idPattern, keptFor} from '#lib'
+import {cacheFor, idPattern} from '#lib'
 import {type Day, fiscalYearOf, formatDay, fullName} from '#thai'
 import {confirmButton, filtersPage} from '#web'
 import type {Agency} from '../agencies.ts'
@@ -64,7 +64,7 @@ type Read = Named & {
  * The filter and years of a page, the same for all readers with the same permissions. Abilities are rebuilt when units
  * change.
  */
-const keptFrame = keptFor<Ability, Frame>(100)
+const cachedFrame = cacheFor<Ability, Frame>(100)
 
 type Frame = ReturnType<typeof makeFrame>
 
@@ -73,7 +73,7 @@ function frameOf(read: Read, reader: PageReader): Frame {
   // not cached, because an auditor's name can change
   if (filter.officialId !== undefined) return makeFrame(read, reader)
   const key = `${reader.lang} ${reader.today} ${fieldsOf(filter).join()} ${years.join()} ${outside} ${leads} ${unopened.length}`
-  return keptFrame(reader.ability, key, () => makeFrame(read, reader))
+  return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
 }
 
 function makeFrame(read: Read, {ability, today, t}: PageReader) {
@@ -131,7 +131,7 @@ function itemsOf(rows: ListedEngagement[], {agencies, filter}: Read, {lang, t}: 
   }))
 }
 
-const cachedLabels = keptFor<Translate, ReturnType<typeof makeLabels>>(1)
+const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
 const rowWords = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
 /** The words that every row needs, looked up once. */

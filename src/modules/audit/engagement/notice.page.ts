@@ -2,7 +2,7 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
-import {type Named, type PaperForm, unkeptIn} from '#services/documents'
+import {type Named, type PaperForm, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
@@ -49,7 +49,7 @@ export const noticeLetter: PaperForm = {
     const to = await addresseeOf(deps, db, engagement)
     return {model: noticeSheet(engagement, file, names, to), named: await partiesOf(deps, db, engagement)}
   },
-  unkept: unkeptIn('audit-notice', 'engagement', 'notifiedOn'),
+  unkept: unarchivedIn('audit-notice', 'engagement', 'notifiedOn'),
 }
 
 /** The head of the audited agency, by his title. */

@@ -3,7 +3,7 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {agencies} from '../agencies.ts'
 import {issueFindings} from '../finding/draft/draft.actions.ts'
@@ -103,7 +103,7 @@ export async function issueNotice(
   const row = await engagementFor(tx, id, 'lead', version)
   await comeInto(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
   await keepSent(tx, row, 'notice', letter, onDay)
-  await keepIssued(tx, deps, noticeLetter, id, {on: onDay})
+  await archiveIssued(tx, deps, noticeLetter, id, {on: onDay})
 }
 
 export async function startFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
@@ -132,7 +132,7 @@ export async function issueDraft(
   await comeInto(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
   await issueFindings(tx, row, onDay)
   await keepSent(tx, row, 'draft-report', letter, onDay)
-  await keepIssued(tx, deps, draftReportLetter, id, {on: onDay})
+  await archiveIssued(tx, deps, draftReportLetter, id, {on: onDay})
 }
 
 export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {

@@ -4,7 +4,7 @@ import {type Deps, transact} from '#core'
 import {notFound, Refusal} from '#lib'
 import {inWorker, unpack} from '#lib/sheets'
 import {type CellProblem, openQuestions} from '#lib/tables'
-import {keepReading, keptTable} from '#services/imports'
+import {keepReading, storedTable} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {deleteSomeRows, insertRows, ledgers} from './ledger.store.ts'
 import {ledgerPath} from './ledger.ts'
@@ -45,7 +45,7 @@ export const readLedger: JobRunner = async (deps, run) => {
 }
 
 async function readFile(deps: Deps, {id, kind}: LedgerTable) {
-  const {bytes, answers} = await keptTable(deps, id)
+  const {bytes, answers} = await storedTable(deps, id)
   const fileHash = hash('sha256', bytes)
   const task = {bytes, kind, answers, today: deps.clock.today()}
   return {

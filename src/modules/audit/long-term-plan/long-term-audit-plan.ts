@@ -56,18 +56,18 @@ export type LongTermItemInput = Omit<z.output<ReturnType<typeof longTermItemInpu
 
 export const itemYears = ({years}: {years: string}): number[] => JSON.parse(years) as number[]
 
-type Kept = Span & Pick<LongTermAuditPlanTable, 'id' | 'state'>
+type StoredPlan = Span & Pick<LongTermAuditPlanTable, 'id' | 'state'>
 
 /** In force, or waiting for a decision. */
-export const isLive = ({state}: Pick<Kept, 'state'>): boolean =>
+export const isLive = ({state}: Pick<StoredPlan, 'state'>): boolean =>
   state === 'approved' || state === 'proposed' || state === 'draft'
 
 /** The plan in force that an edition beginning in this year replaces. */
-export const inForceFrom = <P extends Kept>(plans: readonly P[], fromYear: number): P | undefined =>
+export const inForceFrom = <P extends StoredPlan>(plans: readonly P[], fromYear: number): P | undefined =>
   plans.find((plan) => plan.state === 'approved' && plan.fromYear === fromYear)
 
 /** The first current plan that covers some of these years already. */
-export const inTheWay = <P extends Kept>(plans: readonly P[], {fromYear, toYear}: Span, but: readonly string[]) =>
+export const inTheWay = <P extends StoredPlan>(plans: readonly P[], {fromYear, toYear}: Span, but: readonly string[]) =>
   plans.find((plan) => isLive(plan) && !but.includes(plan.id) && plan.fromYear <= toYear && fromYear <= plan.toYear)
 
 type Listed = {what: string; agencyName: string; agencyClosedOn: string | null}

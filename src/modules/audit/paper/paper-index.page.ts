@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {formModel} from '#web'
 import type {EngagementHead} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
@@ -78,12 +78,12 @@ export function papersPage({engagement, writes, rows, counts, filter, onFirst}: 
 }
 
 /** There are few variants, the same for all readers, so each is built only once. */
-const keptFields = keptFor<Translate, ReturnType<typeof makeFields>>(50)
+const cachedFields = cacheFor<Translate, ReturnType<typeof makeFields>>(50)
 
 function filtersOf(action: string, filter: AskedFilter, t: Translate) {
   const {procedure, ...chosen} = filter
   const keep = procedure ? [{name: 'procedure', value: procedure}] : []
-  const fields = keptFields(t, Object.entries(chosen).join(), () => makeFields(chosen, t))
+  const fields = cachedFields(t, Object.entries(chosen).join(), () => makeFields(chosen, t))
   return {action, count: Object.keys(filter).length, keep, fields}
 }
 
@@ -127,10 +127,10 @@ function itemsOf(rows: ListedPaper[], t: Translate) {
 
 type Badges = Record<WorkingPaperTable['state'], ReturnType<typeof stateBadge>>
 
-const keptBadges = keptFor<Translate, Badges>(1)
+const cachedBadges = cacheFor<Translate, Badges>(1)
 
 const rowBadges = (t: Translate): Badges =>
-  keptBadges(t, '', () => ({
+  cachedBadges(t, '', () => ({
     draft: stateBadge('draft', t),
     prepared: stateBadge('prepared', t),
     reviewed: stateBadge('reviewed', t),

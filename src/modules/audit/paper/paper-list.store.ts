@@ -1,5 +1,5 @@
 // Lists of an engagement's working papers, ordered by reference and without their long texts.
-import {type Ability, askPlainly, askTexts, isServer, keptTextsQuery, type Reader, reaches, textsQuery} from '#core'
+import {type Ability, askPlainly, askTexts, cachedTextsQuery, isServer, type Reader, reaches, textsQuery} from '#core'
 import type {AuditProcedureTable, WorkingPaperTable} from '../engagement/tables.ts'
 
 const notes = '(select count(*) from review_note where paper_id = working_paper.id and cleared_at is null)'
@@ -59,7 +59,7 @@ function conditionsOf({engagementId, state, mine, procedure, notes: open, after}
 }
 
 const queryOf = (db: Reader, where: string, limit: number) =>
-  keptTextsQuery(`papers|${isServer(db)}|${limit}|${where}`, () =>
+  cachedTextsQuery(`papers|${isServer(db)}|${limit}|${where}`, () =>
     textsQuery<ListedPaper>(
       db,
       {columns: shown, order: ['referenceKey'], numbers: ['procedurePosition', 'openNotes']},

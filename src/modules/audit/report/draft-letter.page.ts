@@ -1,7 +1,7 @@
 // The letter that sends the agency the draft report.
 
 import {letterheadOf, memo, officeNames, type PaperBlock, type PaperDocument, postOf} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
@@ -33,7 +33,7 @@ export const draftReportLetter: PaperForm = {
     const model = {...sheet, signer: postOf('unit-head', names), back: reportPath(id)}
     return {model, named: await partiesOf(deps, db, engagement)}
   },
-  unkept: unkeptIn('draft-report', 'engagement', 'draftIssuedOn'),
+  unkept: unarchivedIn('draft-report', 'engagement', 'draftIssuedOn'),
 }
 
 /** The letter to the agency, with all findings and the date by which to answer. */

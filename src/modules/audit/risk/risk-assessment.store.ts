@@ -1,5 +1,5 @@
 import {entity, inBatches, lockRow, namesFrom, type Reader, unlessThere, upsert, type Writer} from '#core'
-import {conflict, keptWhile} from '#lib'
+import {cacheWhile, conflict} from '#lib'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 
 export const riskAssessments = entity('riskAssessment', {
@@ -85,8 +85,8 @@ async function readHeat(db: Reader, unitId: string, year: number) {
 
 export type Heat = Awaited<ReturnType<typeof readHeat>>[number]
 
-const keptHeat = keptWhile<Heat[]>(50)
+const cachedHeat = cacheWhile<Heat[]>(50)
 
 /** The same, cached until something in the year changes. */
 export const heatOf = (db: Reader, {unitId, fiscalYear, stamp}: RiskAssessmentTable): Promise<Heat[]> =>
-  keptHeat(db, `${unitId} ${fiscalYear}`, stamp, () => readHeat(db, unitId, fiscalYear))
+  cachedHeat(db, `${unitId} ${fiscalYear}`, stamp, () => readHeat(db, unitId, fiscalYear))

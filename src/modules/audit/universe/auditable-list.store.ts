@@ -5,15 +5,15 @@ import {
   askPlainly,
   askTexts,
   byIndex,
+  cachedTextsQuery,
   isServer,
-  keptTextsQuery,
   partOf,
   type Reader,
   reaches,
   type Shown,
   textsQuery,
 } from '#core'
-import {keptWhile} from '#lib'
+import {cacheWhile} from '#lib'
 import {writingsOf} from '#thai'
 import type {AuditableTable} from '../tables.ts'
 import type {UniverseFilter, UniversePlace} from './auditable.ts'
@@ -120,7 +120,7 @@ async function walk<R>(
 ): Promise<R[]> {
   if (!reaches(ability, 'read', 'Auditable', {unitId})) return []
   const where = whereOf(conditions)
-  const query = keptTextsQuery(`${name}|${isServer(db)}|${limit}|${where}`, () => {
+  const query = cachedTextsQuery(`${name}|${isServer(db)}|${limit}|${where}`, () => {
     const along = `auditable${byIndex(db, index)} where ${where}`
     const order = shows.order.map((column) => `${column}${direction}`).join(', ')
     return textsQuery(db, shows, (selected) => `select ${selected} from ${along} order by ${order} limit ${limit}`)
@@ -141,8 +141,8 @@ const after = ({unitId, conditions}: Asked, from: UniversePlace | null): Asked =
 
 const keyOf = ({conditions}: Asked, limit: number) => `${limit} ${whereOf(conditions)} ${valuesOf(conditions).join()}`
 
-const keptFirst = keptWhile<ListedAuditable[]>(200)
-const keptCount = keptWhile<number>(500)
+const cachedFirst = cacheWhile<ListedAuditable[]>(200)
+const cachedCount = cacheWhile<number>(500)
 
 /** Ordered by agency and name. The first page, which everybody opens, is cached until the year's stamp changes. */
 export async function listAuditables(
@@ -153,7 +153,7 @@ export async function listAuditables(
 ): Promise<ListedAuditable[]> {
   if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return []
   const read = () => walk(db, ability, listed, after(asks, from), limit)
-  return stamp === null || from !== null ? read() : keptFirst(db, keyOf(asks, limit), stamp, read)
+  return stamp === null || from !== null ? read() : cachedFirst(db, keyOf(asks, limit), stamp, read)
 }
 
 /** The same, with all columns of a workbook. */
@@ -188,5 +188,5 @@ export async function countAuditables(
     const [found] = await askPlainly<{count: number}>(db, text, valuesOf(asks.conditions))
     return Number(found?.count ?? 0)
   }
-  return stamp === null ? read() : keptCount(db, keyOf(asks, most), stamp, read)
+  return stamp === null ? read() : cachedCount(db, keyOf(asks, most), stamp, read)
 }

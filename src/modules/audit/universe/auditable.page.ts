@@ -1,5 +1,5 @@
 import {can, type Translate} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {confirmButton, type FieldDefinition, type FormState, formPage, type Option} from '#web'
@@ -19,7 +19,7 @@ export const levelTones = {high: 'danger', medium: 'attention', low: 'good'} as 
 
 export function riskBadge(risk: number | null, basis: PlanningBasis, t: Translate) {
   if (risk === null) return null
-  const badges = keptBadges(t, String(basis.highFrom), () => [])
+  const badges = cachedBadges(t, String(basis.highFrom), () => [])
   const known = badges[risk]
   if (known) return known
   const level = levelOf(risk, basis)
@@ -29,7 +29,7 @@ export function riskBadge(risk: number | null, basis: PlanningBasis, t: Translat
 }
 
 /** Cached by risk, because every row of a list has one and there are at most 500 values. */
-const keptBadges = keptFor<Translate, ({tone: string; label: string} | undefined)[]>(10)
+const cachedBadges = cacheFor<Translate, ({tone: string; label: string} | undefined)[]>(10)
 
 const baht = (satang: number | null, t: Translate) =>
   satang === null ? null : t('audit.baht', {amount: formatBaht(satang)})

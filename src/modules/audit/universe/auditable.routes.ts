@@ -39,7 +39,7 @@ import {
   yearForm,
 } from './auditable.ts'
 import {auditablesToExport, countAuditables, listAuditables, mostCounted, pageSize} from './auditable-list.store.ts'
-import {keptTrackRecords, readTrackRecords} from './track-record.store.ts'
+import {cachedTrackRecords, readTrackRecords} from './track-record.store.ts'
 import {universeFiltersPage, universePage} from './universe.page.ts'
 import {universeAsked} from './universe-asked.ts'
 import {someLeftToCopy} from './universe-copy.store.ts'
@@ -82,7 +82,7 @@ async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {
   const model = universePage(
     {
       rows: await listAuditables(deps.db, ability, asks, {from, limit: pageSize + 1, stamp}),
-      trackOf: await keptTrackRecords(deps.db, unit.id, years),
+      trackOf: await cachedTrackRecords(deps.db, unit.id, years),
       filter,
       counted: narrowed
         ? await countAuditables(deps.db, ability, asks, {most: mostCounted + 1, stamp})

@@ -1,6 +1,6 @@
 // Reads what a unit knows of the things it has audited. Whoever may read its universe may read all of this.
 import {atOnce, inBatches, type Reader, withEvents} from '#core'
-import {keptWhile} from '#lib'
+import {cacheWhile} from '#lib'
 import {openStates} from '../finding/follow-up/follow-up.ts'
 import type {AuditableTable} from '../tables.ts'
 import {lineOf} from './auditable.ts'
@@ -89,11 +89,11 @@ export async function readTrackRecords(db: Reader, unitId: string): Promise<Trac
   return trackRecords({audits, others, kin: await kinOf(db, [...lines])})
 }
 
-const kept = keptWhile<TrackOf>(10)
+const cache = cacheWhile<TrackOf>(10)
 
 /** The same, cached until the stamp of any of the unit's years changes. */
-export const keptTrackRecords = (db: Reader, unitId: string, years: readonly {stamp: number}[]): Promise<TrackOf> =>
-  kept(
+export const cachedTrackRecords = (db: Reader, unitId: string, years: readonly {stamp: number}[]): Promise<TrackOf> =>
+  cache(
     db,
     unitId,
     years.reduce((sum, {stamp}) => sum + stamp, 0),

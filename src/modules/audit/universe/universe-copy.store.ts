@@ -1,6 +1,6 @@
 // Finds what a year's universe can still copy from the previous year.
 import type {Ability, Reader} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {agenciesById} from '../agencies.ts'
 import type {AuditableTable} from '../tables.ts'
 import {auditablesOfYear} from './auditable.store.ts'
@@ -23,7 +23,7 @@ export async function leftToCopy(
 }
 
 /** Cached for each directory of agencies until one of the two years changes. */
-const kept = keptFor<object, Promise<boolean>>(50)
+const cache = cacheFor<object, Promise<boolean>>(50)
 
 type Year = {fiscalYear: number; things: number; stamp: number}
 
@@ -38,5 +38,5 @@ export async function someLeftToCopy(
   if (before === undefined || before.things === 0) return false
   const agencies = await agenciesById(db, ability)
   const key = `${unitId} ${year.fiscalYear} ${before.stamp} ${year.stamp}`
-  return kept(agencies, key, async () => (await leftToCopy(db, ability, unitId, year.fiscalYear)).length > 0)
+  return cache(agencies, key, async () => (await leftToCopy(db, ability, unitId, year.fiscalYear)).length > 0)
 }

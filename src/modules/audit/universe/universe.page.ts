@@ -1,6 +1,6 @@
 // The page of a fiscal year's universe, with search, filters and paging.
 import type {Ability, Translate} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {formatBaht, formatDay} from '#thai'
 import {confirmButton, filtersPage} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
@@ -39,7 +39,7 @@ type ListRead = {
  * The filter and years of a page, the same for all readers with the same permissions. Abilities are rebuilt when units
  * change.
  */
-const keptFrame = keptFor<Ability, Frame>(100)
+const cachedFrame = cacheFor<Ability, Frame>(100)
 
 type Frame = ReturnType<typeof makeFrame>
 
@@ -47,7 +47,7 @@ function frameOf(read: ListRead, reader: PageReader): Frame {
   const {filter, years, counted} = read
   if (filter.text !== undefined) return makeFrame(read, reader)
   const key = `${reader.lang} ${filterFields(filter).join()} ${years.join()} ${counted}`
-  return keptFrame(reader.ability, key, () => makeFrame(read, reader))
+  return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
 }
 
 function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: PageReader) {
@@ -150,7 +150,7 @@ function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, 
   })
 }
 
-const cachedLabels = keptFor<Translate, ReturnType<typeof makeLabels>>(1)
+const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
 const rowWords = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
 /** The words that every row needs, looked up once. */

@@ -21,7 +21,7 @@ export async function agendaOf(tx: Tx, meetingId: string): Promise<MeetingTable>
 }
 
 /** The item, locked for this change. @throws Refusal not-found, forbidden; conflict: somebody else changed it */
-export async function itemKept(tx: Tx, meetingId: string, id: string, version: number | null) {
+export async function editableItem(tx: Tx, meetingId: string, id: string, version: number | null) {
   const row = await items.held(tx, id, 'keep', null)
   if (row.meetingId !== meetingId) throw notFound()
   if (version !== null) assertUnchanged(row, version)
@@ -29,7 +29,7 @@ export async function itemKept(tx: Tx, meetingId: string, id: string, version: n
 }
 
 async function waitingItem(tx: Tx, meetingId: string, id: string, version: number | null) {
-  const row = await itemKept(tx, meetingId, id, version)
+  const row = await editableItem(tx, meetingId, id, version)
   if (row.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
   return row
 }

@@ -6,7 +6,7 @@ import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, p
 import {readForm} from '#web/fields'
 import {meetingPath, reasonForm, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
-import {isFirstShown, keptMeetingOf, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, isFirstShown, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
@@ -36,7 +36,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/edit`,
     show: async (ctx, formState) => {
-      const {row, item} = await keptItemOf(ctx, deps, formState)
+      const {row, item} = await editableItemOf(ctx, deps, formState)
       const parties = await partiesOf(deps.db, [item.id])
       const page = itemFormPage({row, item, parties, part: ''}, formState, meetingReader(ctx, deps))
       show(ctx, deps, 'form', page, formState.status)
@@ -59,7 +59,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/withdrawal`,
     show: async (ctx, formState) => {
-      const place = await keptItemOf(ctx, deps, formState)
+      const place = await editableItemOf(ctx, deps, formState)
       show(ctx, deps, 'form', withdrawalFormPage(place, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: async (ctx) => {
@@ -72,7 +72,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/papers`,
     show: async (ctx, formState) => {
-      const place = await keptItemOf(ctx, deps, null)
+      const place = await editableItemOf(ctx, deps, null)
       show(ctx, deps, 'form', papersFormPage(place, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
@@ -87,7 +87,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       ),
   })
   actionRoute(router, `${one}/papers/:file/removal`, async (ctx) => {
-    const {item} = await keptItemOf(ctx, deps, null)
+    const {item} = await editableItemOf(ctx, deps, null)
     const files = await filesFor(deps, itemSubject, item.id, meetingReader(ctx, deps).t)
     return changeOfItem(ctx, deps, 'agenda.said.paperRemoved', (tx, meetingId, id) =>
       removePaper(tx, {meetingId, id, file: String(ctx.params.file)}, files),
@@ -131,15 +131,15 @@ export async function itemOf(ctx: Ctx, deps: Deps) {
 /**
  * The same for whoever keeps it. @throws Refusal conflict when the form is first shown for an item already dealt with
  */
-async function keptItemOf(ctx: Ctx, deps: Deps, formState: FormState | null) {
-  await keptMeetingOf(ctx, deps)
+async function editableItemOf(ctx: Ctx, deps: Deps, formState: FormState | null) {
+  await editableMeetingOf(ctx, deps)
   const {row, item} = await itemOf(ctx, deps)
   if (formState && isFirstShown(formState) && item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
   return {row, item, number: itemNumbers(await itemPlaces(deps.db, row.id)).get(item.id) ?? ''}
 }
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await keptMeetingOf(ctx, deps)
+  const row = await editableMeetingOf(ctx, deps)
   const part = agendaParts.find((each) => each === ctx.query.part) ?? '4'
   const fromRoom = (formState.values?.from ?? ctx.query.from) === 'room'
   const page = itemFormPage({row, item: null, parties: [], part, fromRoom}, formState, meetingReader(ctx, deps))
@@ -147,7 +147,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await keptMeetingOf(ctx, deps)
+  const {id} = await editableMeetingOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     itemPath({id: await addItem(tx, id, readForm(itemForm, ctx.state.body)), meetingId: id}),
   )

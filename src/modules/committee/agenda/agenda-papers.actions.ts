@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {invalidField, type Keys, notFound} from '#lib'
 import {removeFile, type ShownFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
-import {agendaOf, itemKept, tellChange} from './agenda-item.actions.ts'
+import {agendaOf, editableItem, tellChange} from './agenda-item.actions.ts'
 import {itemSubject} from './agenda-item.ts'
 import {laterItems} from './papers.store.ts'
 
@@ -18,7 +18,7 @@ export async function addPapers(
   uploads: readonly Upload[],
 ): Promise<void> {
   await agendaOf(tx, meetingId)
-  const row = await itemKept(tx, meetingId, id, null)
+  const row = await editableItem(tx, meetingId, id, null)
   if (uploads.length === 0) throw invalidField('files', 'form.required')
   const later = await laterItems(tx.db, id)
   const sealing = [row, ...later].every(({secrecy}) => secrecy === 'open') ? {} : {sealWith: keys}
@@ -37,7 +37,7 @@ export async function removePaper(
   files: readonly Pick<ShownFile, 'id' | 'name' | 'sealed'>[],
 ): Promise<void> {
   await agendaOf(tx, meetingId)
-  const row = await itemKept(tx, meetingId, id, null)
+  const row = await editableItem(tx, meetingId, id, null)
   const paper = files.find((each) => each.id === file)
   if (!paper) throw notFound()
   await removeFile(tx, file)

@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {conflict, invalid, newId, type Problem} from '#lib'
 import {meetings} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
-import {agendaOf, itemKept} from './agenda-item.actions.ts'
+import {agendaOf, editableItem} from './agenda-item.actions.ts'
 import {items} from './agenda-item.store.ts'
 import {copiesOf, insertCopies, returnCopies} from './item-copy.store.ts'
 import {type GivingInput, type ReturnInput, withoutCopy} from './item-copy.ts'
@@ -14,7 +14,7 @@ import {recusalsOf} from './recusal.store.ts'
  */
 export async function giveCopies(tx: Tx, meetingId: string, itemId: string, input: GivingInput): Promise<void> {
   const meeting = await agendaOf(tx, meetingId)
-  const item = await itemKept(tx, meetingId, itemId, null)
+  const item = await editableItem(tx, meetingId, itemId, null)
   if (item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
   const copies = await copiesOf(tx.db, itemId)
   const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
@@ -49,7 +49,7 @@ export async function giveCopies(tx: Tx, meetingId: string, itemId: string, inpu
  */
 export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, input: ReturnInput): Promise<void> {
   await meetings.held(tx, meetingId, 'keep', null)
-  const item = await itemKept(tx, meetingId, itemId, null)
+  const item = await editableItem(tx, meetingId, itemId, null)
   const back = (await copiesOf(tx.db, itemId)).filter(
     ({id, returnedOn}) => returnedOn === null && input.copyIds.includes(id),
   )

@@ -5,7 +5,7 @@ import {type Ctx, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {enclosureSheet} from '../meeting/agenda.paper.ts'
 import {isOver} from '../meeting/meeting.ts'
-import {isFirstShown, keptMeetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, isFirstShown, meetingReader} from '../meeting/meeting-reading.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {changeOfItem, itemOf} from './agenda-item.routes.ts'
 import {itemPlaces} from './agenda-item.store.ts'
@@ -58,7 +58,7 @@ export function copyRoutes(router: Routes, deps: Deps): void {
 }
 
 async function copiesFor(ctx: Ctx, deps: Deps) {
-  await keptMeetingOf(ctx, deps)
+  await editableMeetingOf(ctx, deps)
   const {row, item} = await itemOf(ctx, deps)
   return {row, item, copies: await copiesOf(deps.db, item.id)}
 }

@@ -9,7 +9,7 @@ import {settleAccess} from './member-access.actions.ts'
  * Locks the committee for a change by its secretary.
  * @throws Refusal not-found; forbidden; conflict when it is closed
  */
-export async function committeeKept(tx: Tx, id: string): Promise<CommitteeTable> {
+export async function editableCommittee(tx: Tx, id: string): Promise<CommitteeTable> {
   const row = await committees.held(tx, id, 'keep', null)
   if (row.closedOn !== null) throw conflict('committee.problem.isClosed')
   return row
@@ -20,7 +20,7 @@ export const establishCommittee = (tx: Tx, input: NewCommittee): Promise<string>
   committees.add(tx, 'keep', input, 'established')
 
 export async function changeCommittee(tx: Tx, id: string, {version, ...changes}: CommitteeChange): Promise<void> {
-  const row = await committeeKept(tx, id)
+  const row = await editableCommittee(tx, id)
   assertUnchanged(row, version)
   await committees.change(tx, row, changes)
 }
@@ -30,7 +30,7 @@ export async function changeCommittee(tx: Tx, id: string, {version, ...changes}:
  * `closedOn`
  */
 export async function closeCommittee(tx: Tx, id: string, {closedOn, reason, version}: CommitteeClosure): Promise<void> {
-  const row = await committeeKept(tx, id)
+  const row = await editableCommittee(tx, id)
   assertUnchanged(row, version)
   if (closedOn > tx.today) throw invalidField('closedOn', 'committee.problem.notYet')
   if (row.establishedOn !== null && closedOn < row.establishedOn)

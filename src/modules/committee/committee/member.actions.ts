@@ -6,7 +6,7 @@ import {postAllowed} from '#modules/personnel'
 import {accountIdOf} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {committeeKept} from './committee.actions.ts'
+import {editableCommittee} from './committee.actions.ts'
 import type {MemberEnd, TermRenewal} from './committee.ts'
 import {kindOn} from './committee-kind.ts'
 import {seatsOf} from './member.store.ts'
@@ -68,7 +68,7 @@ const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
  * @throws Refusal invalid at the field: an unknown person, already a member, or a seat that is taken
  */
 export async function nameMember(tx: Tx, id: string, asked: Asked, input: NewMember): Promise<void> {
-  const committee = await committeeKept(tx, id)
+  const committee = await editableCommittee(tx, id)
   const who = await whoIs(tx, asked, input)
   const {fromDay} = input
   const seats = await seatsOf(tx.db, [id])
@@ -132,7 +132,7 @@ async function standingSeat(tx: Tx, committeeId: string, id: string, version: nu
 type Changing = {asked: Asked; given: MemberChange}
 
 export async function changeMember(tx: Tx, id: string, seatId: string, {asked, given: input}: Changing): Promise<void> {
-  const committee = await committeeKept(tx, id)
+  const committee = await editableCommittee(tx, id)
   const seat = await standingSeat(tx, id, seatId, input.version)
   const {letter, fromDay, ministry} = input
   const toDay = input.toDay ?? lastDayOf(committee, asked, undefined, fromDay)
@@ -151,7 +151,7 @@ export async function changeMember(tx: Tx, id: string, seatId: string, {asked, g
 
 /** Gives the holder of a seat another term and keeps the old one on record. @throws Refusal invalid at `fromDay` */
 export async function renewMember(tx: Tx, id: string, seatId: string, input: TermRenewal): Promise<void> {
-  const committee = await committeeKept(tx, id)
+  const committee = await editableCommittee(tx, id)
   const seat = await standingSeat(tx, id, seatId, input.version)
   const {fromDay, letter} = input
   if (fromDay <= seat.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
@@ -174,7 +174,7 @@ export async function endMember(
   seatId: string,
   {lastDay, reason, version}: MemberEnd,
 ): Promise<void> {
-  const committee = await committeeKept(tx, id)
+  const committee = await editableCommittee(tx, id)
   const seat = await seatSeen(tx, id, seatId, version)
   const isFollowed = (await seatsOf(tx.db, [id])).some(({replacesId}) => replacesId === seat.id)
   if (isFollowed) throw conflict('committee.problem.endedAlready')

@@ -1,6 +1,6 @@
 import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound} from '#lib'
-import {itemKept} from '../agenda/agenda-item.actions.ts'
+import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {type MeetingRow, meetings} from '../meeting/meeting.store.ts'
@@ -87,7 +87,7 @@ const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; t
 export async function correctVote(tx: Tx, id: string, itemId: string, input: VoteCorrection): Promise<void> {
   const {room} = await roomOf(tx, id)
   await assertUnconfirmed(tx, id)
-  const item = await itemKept(tx, id, itemId, input.version)
+  const item = await editableItem(tx, id, itemId, input.version)
   const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
   if (!resolution) throw notFound()
   tx.require('keep', resolutionSubject, resolution)

@@ -4,7 +4,7 @@ import {type Ctx, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {changeOfItem} from '../agenda/agenda-item.routes.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
-import {changeOfMeeting, isFirstShown, keptMeetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {changeOfMeeting, editableMeetingOf, isFirstShown, meetingReader} from '../meeting/meeting-reading.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
 import {ballotsOf} from '../resolution/resolution.store.ts'
@@ -16,7 +16,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: recordPath(':id'),
     show: async (ctx, formState) => {
-      const row = await keptMeetingOf(ctx, deps)
+      const row = await editableMeetingOf(ctx, deps)
       const reader = meetingReader(ctx, deps)
       if (isFirstShown(formState)) await assertOpen(ctx, deps, row)
       show(ctx, deps, 'form', recordPage(await readSitting(deps, row, reader), formState, reader), formState.status)

@@ -1,7 +1,7 @@
 // An agenda that members already have is a further edition once an item is added, changed or withdrawn.
 
 import type {Deps, Recorded, Tx} from '#core'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {agenda} from './agenda.paper.ts'
 
 export const keepChangedAgenda =
@@ -10,5 +10,5 @@ export const keepChangedAgenda =
     const ids = items.map(({subjectId}) => subjectId)
     const meetings = tx.db.selectFrom('agendaItem').select('meetingId').where('id', 'in', ids)
     const called = tx.db.selectFrom('meeting').select('id').where('state', '=', 'called').where('id', 'in', meetings)
-    for (const {id} of await called.execute()) await keepIssued(tx, deps, agenda, id, {on: tx.today})
+    for (const {id} of await called.execute()) await archiveIssued(tx, deps, agenda, id, {on: tx.today})
   }

@@ -1,7 +1,7 @@
 // ระเบียบวาระการประชุม: the agenda as an A4 paper, in the five parts used by every office (SB-02, SB-04).
 
 import {translator} from '#core'
-import {type Named, type PaperForm, unkeptIn, withheld} from '#services/documents'
+import {type Named, type PaperForm, unarchivedIn, withheld} from '#services/documents'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers, itemPath, parts, secrecies} from '../agenda/agenda-item.ts'
@@ -40,7 +40,7 @@ export const agenda: PaperForm = {
     const items = (await allItems(db, id)).filter(({toldOn}) => row.state === 'draft' || toldOn !== null)
     return {model: agendaSheet(row, items), named: [committeeOf(row)]}
   },
-  unkept: unkeptIn('agenda', 'meeting', 'noticeSentOn'),
+  unkept: unarchivedIn('agenda', 'meeting', 'noticeSentOn'),
 }
 
 export const committeeOf = ({committeeId, committeeName}: MeetingRow): Named => ({

@@ -1,6 +1,6 @@
 // หนังสือเชิญประชุม: the letter that calls the members to a meeting, or tells them that it is postponed.
 import {officeNames} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {afterWord} from '../committee/committee.ts'
@@ -18,7 +18,7 @@ export const invitation: PaperForm = {
     const {office} = await officeNames(deps, db, row.unitId)
     return {model: invitationSheet(row, office, secrecyMark(await allItems(db, id))), named: [committeeOf(row)]}
   },
-  unkept: unkeptIn('invitation', 'meeting', 'noticeSentOn'),
+  unkept: unarchivedIn('invitation', 'meeting', 'noticeSentOn'),
 }
 
 function invitationSheet(row: MeetingRow, office: string, secrecy: string | null) {

@@ -28,7 +28,7 @@ export const mayKeep = (row: MeetingRow, {ability}: Pick<MeetingReader, 'ability
   can(ability, 'keep', meetingSubject, row)
 
 /** The same, but only for whoever keeps the meeting. */
-export async function keptMeetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
+export async function editableMeetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
   const row = await meetingOf(ctx, deps)
   if (!mayKeep(row, ctx.state.caller)) throw forbidden()
   return row

@@ -44,7 +44,7 @@ import {
   postponementFormPage,
   replyFormPage,
 } from './meeting-form.page.ts'
-import {changeOfMeeting, isFirstShown, keptMeetingOf, mayKeep, meetingOf, meetingReader} from './meeting-reading.ts'
+import {changeOfMeeting, editableMeetingOf, isFirstShown, mayKeep, meetingOf, meetingReader} from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
 import {postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
 import {nowPage} from './now.page.ts'
@@ -68,7 +68,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/edit`,
     show: async (ctx, formState) => {
-      const row = await keptMeetingOf(ctx, deps)
+      const row = await editableMeetingOf(ctx, deps)
       if (isFirstShown(formState) && row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
       show(ctx, deps, 'form', editMeetingForm(row, formState, meetingReader(ctx, deps)), formState.status)
     },
@@ -78,7 +78,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/notice`,
     show: async (ctx, formState) => {
-      const row = await keptMeetingOf(ctx, deps)
+      const row = await editableMeetingOf(ctx, deps)
       if (isFirstShown(formState) && row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
       const page = noticeFormPage(row, deps.clock.today(), formState, meetingReader(ctx, deps))
       show(ctx, deps, 'form', page, formState.status)
@@ -97,7 +97,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/postponement`,
     show: async (ctx, formState) => {
-      const row = await keptMeetingOf(ctx, deps)
+      const row = await editableMeetingOf(ctx, deps)
       if (isFirstShown(formState) && row.state !== 'called')
         throw conflict(row.state === 'draft' ? 'meeting.problem.notCalled' : 'meeting.problem.over')
       const page = postponementFormPage(row, deps.clock.today(), formState, meetingReader(ctx, deps))
@@ -111,7 +111,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/cancellation`,
     show: async (ctx, formState) => {
-      const row = await keptMeetingOf(ctx, deps)
+      const row = await editableMeetingOf(ctx, deps)
       if (isFirstShown(formState) && isOver(row)) throw conflict('meeting.problem.over')
       show(ctx, deps, 'form', cancelFormPage(row, formState, meetingReader(ctx, deps)), formState.status)
     },
@@ -202,12 +202,12 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showInvitation(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id} = await keptMeetingOf(ctx, deps)
+  const {id} = await editableMeetingOf(ctx, deps)
   await showIssued(ctx, deps, invitation, id)
 }
 
 async function showAttendance(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await keptMeetingOf(ctx, deps)
+  const row = await editableMeetingOf(ctx, deps)
   const seats = await seatsOn(deps.db, row.committeeId, row.heldOn)
   const replies = await repliesOf(deps.db, row.id)
   await showDocument(ctx, deps, 'committee/meeting/attendance', attendanceSheet({row, seats, replies}))

@@ -1,5 +1,5 @@
 import {canSome, type Translate} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {daysBetween} from '#thai'
 import type {CommitteeRef, MeetingLine} from './meeting.store.ts'
 import {meetingPath, meetingsPath, meetingTones} from './meeting.ts'
@@ -30,7 +30,7 @@ const pathOf = ({committeeId, year, before}: Partial<Asked>) => {
   return asked.length > 0 ? `${meetingsPath}?${asked.join('&')}` : meetingsPath
 }
 
-const keptBadges = keptFor<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
+const cachedBadges = cacheFor<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
 
 const lineOf = (row: MeetingLine, t: Translate) => ({
   id: row.id,
@@ -40,7 +40,7 @@ const lineOf = (row: MeetingLine, t: Translate) => ({
   heldOn: row.heldOn,
   startsAt: row.startsAt,
   place: row.place ?? t('meeting.online'),
-  badge: keptBadges(t, row.state, () => meetingBadge(row, t)),
+  badge: cachedBadges(t, row.state, () => meetingBadge(row, t)),
 })
 
 /** The coming meetings, followed by all meetings of the chosen committee and year, the latest first. */

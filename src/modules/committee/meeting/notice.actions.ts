@@ -1,7 +1,7 @@
 // Calling the members to a meeting, moving it to another day, and their answers.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {allItems, tellItems} from '../agenda/agenda-item.store.ts'
 import {findRecusals} from '../agenda/recusal-finding.ts'
 import {kindOn} from '../committee/committee-kind.ts'
@@ -41,8 +41,8 @@ export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeIn
   } as const
   await meetings.change(tx, row, sent, 'called', {after: {day: row.heldOn}})
   await tellItems(tx.db, id, tx.today)
-  await keepIssued(tx, deps, invitation, id, {on: input.sentOn})
-  await keepIssued(tx, deps, agenda, id, {on: input.sentOn})
+  await archiveIssued(tx, deps, invitation, id, {on: input.sentOn})
+  await archiveIssued(tx, deps, agenda, id, {on: input.sentOn})
 }
 
 type Notice = Pick<NoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
@@ -100,8 +100,8 @@ export async function postponeMeeting(tx: Tx, deps: Deps, id: string, input: Pos
   // somebody else may be a member on the new day
   const seats = await seatsOn(tx.db, row.committeeId, heldOn)
   for (const item of await allItems(tx.db, id)) if (item.state === 'waiting') await findRecusals(tx, item, seats)
-  await keepIssued(tx, deps, invitation, id, {on: sentOn, reason})
-  await keepIssued(tx, deps, agenda, id, {on: sentOn, reason})
+  await archiveIssued(tx, deps, invitation, id, {on: sentOn, reason})
+  await archiveIssued(tx, deps, agenda, id, {on: sentOn, reason})
 }
 
 /** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */

@@ -38,13 +38,13 @@ export async function beginMinutes(tx: Tx, meetingId: string): Promise<void> {
   await unlessThere({execute: () => allMinutes.add(tx, null, begun, 'begun')}, () => conflict('minutes.problem.there'))
 }
 
-type Kept = {meeting: MeetingTable; row: MinutesTable}
+type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}
 
 /**
  * Locks minutes for a change by the secretary.
  * @throws Refusal not-found, forbidden; conflict: somebody has changed them since this `version`, or they are confirmed
  */
-async function minutesKept(tx: Tx, meetingId: string, version: number | null): Promise<Kept> {
+async function editableMinutes(tx: Tx, meetingId: string, version: number | null): Promise<EditableMinutes> {
   const meeting = await meetings.held(tx, meetingId, 'keep', null)
   const seen = await visibleMinutes(tx.db, tx.ability, meetingId)
   if (!seen) throw notFound()
@@ -55,7 +55,7 @@ async function minutesKept(tx: Tx, meetingId: string, version: number | null): P
 }
 
 export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}: MinutesInput): Promise<void> {
-  const {row} = await minutesKept(tx, meetingId, version)
+  const {row} = await editableMinutes(tx, meetingId, version)
   const document = row.document && JSON.stringify({...JSON.parse(row.document), ...headOfMinutes(input)})
   await allMinutes.change(tx, row, {...input, document}, 'edited')
 }
@@ -67,7 +67,7 @@ export async function editDiscussion(
   itemId: string,
   {discussion, version}: DiscussionInput,
 ): Promise<void> {
-  await minutesKept(tx, meetingId, null)
+  await editableMinutes(tx, meetingId, null)
   const item = await visibleItem(tx.db, tx.ability, meetingId, itemId)
   if (!item) throw notFound()
   assertUnchanged(item, version)
@@ -81,7 +81,7 @@ export async function editDiscussion(
 
 /** Opens the minutes to the members for reading and remarks, and keeps their text as it is sent. */
 export async function sendMinutes(tx: Tx, deps: Deps, meetingId: string): Promise<void> {
-  const {row} = await minutesKept(tx, meetingId, null)
+  const {row} = await editableMinutes(tx, meetingId, null)
   if (row.state !== 'draft') throw conflict('minutes.problem.sent')
   const document = JSON.stringify(await wholeMinutes(tx, deps, row))
   await allMinutes.change(tx, row, {state: 'sent', sentOn: tx.today, document}, 'sent')
@@ -109,7 +109,7 @@ export async function answerRemark(
   commentId: string,
   {answer, version}: AnswerInput,
 ): Promise<void> {
-  const {row} = await minutesKept(tx, meetingId, null)
+  const {row} = await editableMinutes(tx, meetingId, null)
   const remark = await remarks.locked(tx, commentId, null)
   if (remark.minutesId !== row.id) throw notFound()
   assertUnchanged(remark, version)
@@ -127,7 +127,7 @@ export async function confirmMinutes(
   meetingId: string,
   {version, corrections, ...input}: ConfirmationInput,
 ): Promise<void> {
-  const {meeting, row} = await minutesKept(tx, meetingId, version)
+  const {meeting, row} = await editableMinutes(tx, meetingId, version)
   if (row.state !== 'sent') throw conflict('minutes.problem.notSent')
   if ((await unansweredRemarks(tx.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
   const at = (await laterMeetings(tx.db, meeting)).find(({id}) => id === input.meetingId)

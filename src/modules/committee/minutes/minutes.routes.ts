@@ -8,7 +8,7 @@ import {visibleItem} from '../agenda/agenda-item.store.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
 import {meetingAfter} from '../meeting/meeting.store.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
-import {keptMeetingOf, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
 import {extractSheet} from './extract.paper.ts'
 import {
   answerRemark,
@@ -46,7 +46,7 @@ export function minutesRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/edit`,
     show: async (ctx, formState) => {
-      const {meeting, minutes} = await keptOf(ctx, deps)
+      const {meeting, minutes} = await editableMinutesOf(ctx, deps)
       show(ctx, deps, 'form', minutesFormPage(meeting, minutes, formState, meetingReader(ctx, deps)), formState.status)
     },
     submit: (ctx) =>
@@ -139,8 +139,8 @@ async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** For the forms of whoever keeps the minutes. */
-async function keptOf(ctx: Ctx, deps: Deps) {
-  const meeting = await keptMeetingOf(ctx, deps)
+async function editableMinutesOf(ctx: Ctx, deps: Deps) {
+  const meeting = await editableMeetingOf(ctx, deps)
   const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, meeting.id)
   if (!minutes) throw notFound()
   if (minutes.state === 'confirmed') throw conflict('minutes.problem.confirmed')
@@ -148,7 +148,7 @@ async function keptOf(ctx: Ctx, deps: Deps) {
 }
 
 async function showDiscussion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {meeting} = await keptOf(ctx, deps)
+  const {meeting} = await editableMinutesOf(ctx, deps)
   const item = await visibleItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item))
   if (!item) throw notFound()
   show(ctx, deps, 'form', discussionPage(meeting, item, formState, meetingReader(ctx, deps)), formState.status)
@@ -161,7 +161,7 @@ async function showRemark(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 }
 
 async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  await keptOf(ctx, deps)
+  await editableMinutesOf(ctx, deps)
   const {meeting, comments} = await readMinutes(ctx, deps)
   const remark = comments.find(({id}) => id === ctx.params.remark)
   if (!remark) throw notFound()
@@ -169,7 +169,7 @@ async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 }
 
 async function showConfirmation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {meeting, minutes} = await keptOf(ctx, deps)
+  const {meeting, minutes} = await editableMinutesOf(ctx, deps)
   const later = await laterMeetings(deps.db, meeting)
   if (later.length === 0) throw conflict('minutes.problem.noLaterMeeting')
   const page = confirmationPage({meeting, minutes, later}, formState, meetingReader(ctx, deps))

@@ -87,7 +87,7 @@ export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promi
 }
 
 /** @throws Refusal not-found: no such offer, or it concerns whoever asks; conflict: somebody has dealt with it */
-async function offerKept(tx: Tx, id: string, version: number): Promise<OfferRow> {
+async function editableOffer(tx: Tx, id: string, version: number): Promise<OfferRow> {
   const seen = (await offersFor(tx, tx)).find((row) => row.id === id)
   const row = await allOffers.locked(tx, id, null)
   if (!can(tx.ability, 'place', 'AgendaOffer', row) || (row.state === 'waiting' && !seen)) throw notFound()
@@ -100,7 +100,7 @@ async function offerKept(tx: Tx, id: string, version: number): Promise<OfferRow>
  * @returns the id of the new item and of its meeting @throws Refusal invalid at `meetingId`
  */
 export async function placeOffer(tx: Tx, id: string, {meetingId, part, version}: PlacingInput) {
-  const offer = await offerKept(tx, id, version)
+  const offer = await editableOffer(tx, id, version)
   const meeting = await agendaOf(tx, meetingId)
   if (meeting.committeeId !== offer.committeeId) throw invalidField('meetingId', 'form.choiceRequired')
   return {id: await putOffered(tx, offer, meeting, Number(part)), meetingId}
@@ -124,7 +124,7 @@ export async function putOffered(tx: Tx, offer: OfferTable, meeting: MeetingTabl
 }
 
 export async function refuseOffer(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
-  const offer = await offerKept(tx, id, version)
+  const offer = await editableOffer(tx, id, version)
   const said = {subject: offer.subject, after: {name: offer.committeeName}, reason}
   await allOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', said)
 }

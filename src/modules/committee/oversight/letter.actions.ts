@@ -2,7 +2,7 @@ import {assertUnchanged, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {letters, lettersOf} from './letter.store.ts'
 import type {AnswerInput, LetterInput} from './letter.ts'
-import {projectKept} from './oversight.actions.ts'
+import {editableProject} from './oversight.actions.ts'
 import {visitsOf} from './oversight.store.ts'
 
 /** Records a letter that was sent: advice, or with `visitId` a notice of what that visit found. */
@@ -12,7 +12,7 @@ export async function recordLetter(
   visitId: string | null,
   {version: _, ...input}: LetterInput,
 ): Promise<void> {
-  const {unitId} = await projectKept(tx, projectId)
+  const {unitId} = await editableProject(tx, projectId)
   if (visitId !== null) {
     const seen = await visitsOf(tx.db, tx.ability, [projectId])
     if (!seen.some(({id, found}) => id === visitId && found !== 'nothing')) throw notFound()
@@ -22,8 +22,8 @@ export async function recordLetter(
   await letters.add(tx, {...input, projectId, visitId}, visitId === null ? 'advised' : 'notified', {unitId})
 }
 
-async function letterKept(tx: Tx, projectId: string, id: string, version: number) {
-  const {unitId} = await projectKept(tx, projectId)
+async function editableLetter(tx: Tx, projectId: string, id: string, version: number) {
+  const {unitId} = await editableProject(tx, projectId)
   const row = (await lettersOf(tx.db, [projectId])).find((letter) => letter.id === id)
   if (!row) throw notFound()
   assertUnchanged(row, version)
@@ -33,12 +33,12 @@ async function letterKept(tx: Tx, projectId: string, id: string, version: number
 type Which = {projectId: string; id: string}
 
 export async function changeLetter(tx: Tx, which: Which, {version, ...changes}: LetterInput): Promise<void> {
-  const {unitId, row} = await letterKept(tx, which.projectId, which.id, version)
+  const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
   await letters.change(tx, row, changes, 'letter-changed', {unitId})
 }
 
 /** Records the answer to a letter, or corrects it. */
 export async function recordAnswer(tx: Tx, which: Which, {version, ...answer}: AnswerInput): Promise<void> {
-  const {unitId, row} = await letterKept(tx, which.projectId, which.id, version)
+  const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
   await letters.change(tx, row, answer, 'answered', {unitId})
 }

@@ -7,7 +7,7 @@ import {changeLetter, recordAnswer, recordLetter} from './letter.actions.ts'
 import {answerFormPage, letterFormPage} from './letter.page.ts'
 import {lettersOf} from './letter.store.ts'
 import {answerForm, letterForm} from './letter.ts'
-import {changeOfProject, keptProjectOf} from './oversight.routes.ts'
+import {changeOfProject, editableProjectOf} from './oversight.routes.ts'
 import {visitsOf} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
 
@@ -58,7 +58,7 @@ const daysOf = ({clock}: Deps, visitedOn: string | undefined) => ({today: clock.
 
 /** The project of the address, with the letter and the visit it is about, for whoever keeps them. */
 async function placeOfLetter(ctx: Ctx, deps: Deps) {
-  const of = await keptProjectOf(ctx, deps)
+  const of = await editableProjectOf(ctx, deps)
   const letters = ctx.params.letter ? await lettersOf(deps.db, [of.project.id]) : []
   const letter = letters.find(({id}) => id === ctx.params.letter) ?? null
   if (ctx.params.letter && !letter) throw notFound()

@@ -2,7 +2,7 @@ import {assertUnchanged, type Tx} from '#core'
 import {notFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
-import {committeeKept} from '../committee/committee.actions.ts'
+import {editableCommittee} from '../committee/committee.actions.ts'
 import {projects, visits, visitsOf} from './oversight.store.ts'
 import {oversees, type ProjectInput, type VisitInput, visitorsOf, visitSubject} from './oversight.ts'
 import type {OversightProjectTable} from './tables.ts'
@@ -16,7 +16,7 @@ export async function chooseProject(
   committeeId: string,
   {version: _, ...input}: ProjectInput,
 ): Promise<string> {
-  const committee = await committeeKept(tx, committeeId)
+  const committee = await editableCommittee(tx, committeeId)
   if (!oversees(committee)) throw notFound()
   return projects.add(tx, 'keep', {...input, committeeId, unitId: committee.unitId}, 'project-chosen')
 }
@@ -25,15 +25,15 @@ export async function chooseProject(
  * Locks a project for a change by whoever keeps it.
  * @throws Refusal not-found, forbidden; conflict when its committee is closed
  */
-export async function projectKept(tx: Tx, id: string): Promise<OversightProjectTable> {
+export async function editableProject(tx: Tx, id: string): Promise<OversightProjectTable> {
   const row = await projects.held(tx, id, 'keep', null)
   if (row.removedOn !== null) throw notFound()
-  await committeeKept(tx, row.committeeId)
+  await editableCommittee(tx, row.committeeId)
   return row
 }
 
 export async function changeProject(tx: Tx, id: string, {version, ...changes}: ProjectInput): Promise<void> {
-  const row = await projectKept(tx, id)
+  const row = await editableProject(tx, id)
   assertUnchanged(row, version)
   await projects.change(tx, row, changes, 'project-changed')
 }
@@ -45,7 +45,7 @@ export async function recordVisit(
   input: VisitInput,
   pictures: readonly Upload[],
 ): Promise<void> {
-  const {committeeId, unitId} = await projectKept(tx, projectId)
+  const {committeeId, unitId} = await editableProject(tx, projectId)
   const id = await visits.add(tx, {...visitOf(input), projectId, committeeId, unitId}, 'visited')
   await addPictures(tx, {id, unitId}, pictures)
 }
@@ -58,7 +58,7 @@ export async function changeVisit(
   input: VisitInput,
   pictures: readonly Upload[],
 ): Promise<void> {
-  await projectKept(tx, projectId)
+  await editableProject(tx, projectId)
   const row = (await visitsOf(tx.db, tx.ability, [projectId])).find((visit) => visit.id === id)
   if (!row) throw notFound()
   assertUnchanged(row, input.version)

@@ -42,7 +42,7 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/edit`,
     show: async (ctx, formState) => {
-      const page = changeForm(await keptProjectOf(ctx, deps), formState, readerOf(ctx, deps))
+      const page = changeForm(await editableProjectOf(ctx, deps), formState, readerOf(ctx, deps))
       show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
@@ -142,7 +142,7 @@ async function projectWithCommittee(ctx: Ctx, deps: Deps) {
 }
 
 /** The same, for the forms of whoever keeps it. */
-export async function keptProjectOf(ctx: Ctx, deps: Deps) {
+export async function editableProjectOf(ctx: Ctx, deps: Deps) {
   const of = await projectWithCommittee(ctx, deps)
   if (!keepsWork(of.committee, ctx.state.caller)) throw forbidden()
   return of
@@ -170,12 +170,12 @@ async function namesOf(deps: Deps, committeeId: string): Promise<string[]> {
 }
 
 async function visitInput(ctx: Ctx, deps: Deps) {
-  const {committee} = await keptProjectOf(ctx, deps)
+  const {committee} = await editableProjectOf(ctx, deps)
   return readForm(visitForm(await namesOf(deps, committee.id), deps.clock.today()), ctx.state.body)
 }
 
 async function showVisit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const of = await keptProjectOf(ctx, deps)
+  const of = await editableProjectOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   const {visit: id} = ctx.params
   const visit = id ? (await visitsOf(deps.db, reader.ability, [of.project.id])).find((each) => each.id === id) : null

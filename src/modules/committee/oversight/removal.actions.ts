@@ -2,7 +2,7 @@ import {assertUnchanged, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
 import {lettersOf} from './letter.store.ts'
-import {projectKept} from './oversight.actions.ts'
+import {editableProject} from './oversight.actions.ts'
 import {projects, visitsOf} from './oversight.store.ts'
 import {visitSubject} from './oversight.ts'
 
@@ -15,7 +15,7 @@ export async function removeProject(
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = await projectKept(tx, id)
+  const row = await editableProject(tx, id)
   assertUnchanged(row, version)
   const done = [...(await visitsOf(tx.db, tx.ability, [id])), ...(await lettersOf(tx.db, [id]))]
   if (done.length > 0) throw conflict('oversight.problem.workedOn')
@@ -28,7 +28,7 @@ export async function removeProject(
 
 /** Removes a picture or paper of a visit. The trail keeps its name. @throws Refusal not-found */
 export async function removePicture(tx: Tx, projectId: string, visitId: string, fileId: string): Promise<void> {
-  await projectKept(tx, projectId)
+  await editableProject(tx, projectId)
   const visits = await visitsOf(tx.db, tx.ability, [projectId])
   if (!visits.some(({id}) => id === visitId)) throw notFound()
   const files = await filesOfRecord(tx.db, visitSubject, visitId)

@@ -1,6 +1,6 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {notFound} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {meetings} from '../meeting/meeting.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {resolutionLetter} from './resolution-letter.page.ts'
@@ -8,7 +8,7 @@ import {letters, lettersOf, resolutionToTell, type ToldResolution} from './resol
 import type {LetterInput} from './resolution-letter.ts'
 
 /** Locks the resolution, so that two people do not write about it at once. @throws Refusal not-found, forbidden */
-async function resolutionKept(tx: Tx, id: string): Promise<ToldResolution> {
+async function editableResolution(tx: Tx, id: string): Promise<ToldResolution> {
   const row = await resolutionToTell(tx.db, tx.ability, id)
   if (!row) throw notFound()
   tx.require('keep', resolutionSubject, row)
@@ -23,7 +23,7 @@ export async function writeLetter(
   resolutionId: string,
   {reason: _, version: _version, ...input}: LetterInput,
 ): Promise<void> {
-  const {unitId} = await resolutionKept(tx, resolutionId)
+  const {unitId} = await editableResolution(tx, resolutionId)
   const id = await letters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
   await keepSent(tx, deps, id, input)
 }
@@ -39,7 +39,7 @@ export async function changeLetter(
   id: string,
   {version, reason, ...input}: LetterInput,
 ): Promise<void> {
-  const {unitId} = await resolutionKept(tx, resolutionId)
+  const {unitId} = await editableResolution(tx, resolutionId)
   const row = (await lettersOf(tx.db, resolutionId)).find((each) => each.id === id)
   if (!row) throw notFound()
   assertUnchanged(row, version)
@@ -51,5 +51,5 @@ type Sent = Pick<LetterInput, 'sentOn'> & {reason?: string | null}
 
 /** A letter with a date was sent. Changed afterwards, it is a further edition of it, with the reason. */
 async function keepSent(tx: Tx, deps: Deps, id: string, {sentOn, reason}: Sent): Promise<void> {
-  if (sentOn !== null) await keepIssued(tx, deps, resolutionLetter, id, {on: sentOn, reason})
+  if (sentOn !== null) await archiveIssued(tx, deps, resolutionLetter, id, {on: sentOn, reason})
 }

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {officeNames} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {type FieldDefinition, type FormState, formPage} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
@@ -98,7 +98,7 @@ export const resolutionLetter: PaperForm = {
     const named = [{kind: 'Committee', id: committeeId, name: committeeName}]
     return {model: letterSheet(resolution, letter, office), named}
   },
-  unkept: unkeptIn('resolution-letter', 'resolutionLetter', 'sentOn'),
+  unkept: unarchivedIn('resolution-letter', 'resolutionLetter', 'sentOn'),
 }
 
 function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, office: string) {

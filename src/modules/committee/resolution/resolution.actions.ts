@@ -1,7 +1,7 @@
 import type {z} from 'zod'
 import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
-import {itemKept} from '../agenda/agenda-item.actions.ts'
+import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {items, partiesOf} from '../agenda/agenda-item.store.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {conflictsFound} from '../agenda/recusal-finding.ts'
@@ -83,9 +83,9 @@ function letStay(recusals: readonly RecusalTable[], present: readonly string[]) 
   }
 }
 
-async function resolutionKept(tx: Tx, meetingId: string, itemId: string) {
+async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
   const {room} = await roomOf(tx, meetingId)
-  const item = await itemKept(tx, meetingId, itemId, null)
+  const item = await editableItem(tx, meetingId, itemId, null)
   const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
   if (!resolution) throw notFound()
   tx.require('keep', resolutionSubject, resolution)
@@ -97,7 +97,7 @@ async function resolutionKept(tx: Tx, meetingId: string, itemId: string) {
  * @throws Refusal invalid at `memberId`: he took no part or did not vote against, or all who did are already named
  */
 export async function recordDissent(tx: Tx, meetingId: string, itemId: string, input: z.output<typeof dissentForm>) {
-  const {room, item, resolution} = await resolutionKept(tx, meetingId, itemId)
+  const {room, item, resolution} = await editableResolution(tx, meetingId, itemId)
   await assertUnconfirmed(tx, meetingId)
   const seat = room.seats.find(({id, counts}) => counts && id === input.memberId)
   if (!seat) throw invalidField('memberId', 'form.choiceRequired')
@@ -123,7 +123,7 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
  * @throws Refusal conflict: the minutes that name him are confirmed
  */
 export async function removeDissent(tx: Tx, meetingId: string, itemId: string, ballotId: string): Promise<void> {
-  const {room, resolution} = await resolutionKept(tx, meetingId, itemId)
+  const {room, resolution} = await editableResolution(tx, meetingId, itemId)
   await assertUnconfirmed(tx, meetingId)
   const ballot = (await ballotsOf(tx.db, resolution.id)).find(({id, reason}) => id === ballotId && reason !== null)
   if (!ballot) throw notFound()
@@ -135,7 +135,7 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
 
 /** Records who is to do what by when. */
 export async function addTask(tx: Tx, meetingId: string, itemId: string, input: z.output<typeof taskForm>) {
-  const {resolution} = await resolutionKept(tx, meetingId, itemId)
+  const {resolution} = await editableResolution(tx, meetingId, itemId)
   if (input.dueOn !== null && input.dueOn < resolution.resolvedOn)
     throw invalidField('dueOn', 'resolution.problem.dueBefore', {day: resolution.resolvedOn})
   const {id: resolutionId, committeeId, unitId} = resolution

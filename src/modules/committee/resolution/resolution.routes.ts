@@ -5,7 +5,7 @@ import {readForm} from '#web/fields'
 import {changeOfItem} from '../agenda/agenda-item.routes.ts'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingPath, roomPath} from '../meeting/meeting.ts'
-import {isFirstShown, keptMeetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, isFirstShown, meetingReader} from '../meeting/meeting-reading.ts'
 import {confirmAsResolved} from '../minutes/minutes.actions.ts'
 import {minutesToConfirm, remarksToAnswer} from '../minutes/minutes.store.ts'
 import {itemInRoom} from '../room/room.routes.ts'
@@ -24,7 +24,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     path: `${item}/resolution`,
     show: (ctx, formState) => showVote(ctx, deps, formState),
     submit: async (ctx) => {
-      const {id} = await keptMeetingOf(ctx, deps)
+      const {id} = await editableMeetingOf(ctx, deps)
       const itemId = String(ctx.params.item)
       const {remarks} = await confirmedBy(deps, ctx, await itemInRoom(ctx, deps))
       let said = 'resolution.said.taken'

@@ -4,7 +4,7 @@ import {conflict, invalid, notFound, type Problem} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {sameText} from '#thai'
 import {choice, optionalText} from '#web/fields'
-import {itemKept} from '../agenda/agenda-item.actions.ts'
+import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
 import {recusals, recusalsOf} from '../agenda/recusal.store.ts'
@@ -20,7 +20,7 @@ import {quorumIn, type Room, takingPart} from './sitting.ts'
 /** The item being dealt with. @throws Refusal conflict: the meeting is not open, or the item is not the open one */
 export async function openItemOf(tx: Tx, meetingId: string, id: string, version: number | null = null) {
   const {row, room} = await roomOf(tx, meetingId)
-  const item = await itemKept(tx, meetingId, id, version)
+  const item = await editableItem(tx, meetingId, id, version)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'open')
     throw conflict(item.state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
@@ -36,7 +36,7 @@ export function assertQuorum(room: Room, recusals: readonly RecusalTable[]): voi
 /** Opens an item. @throws Refusal conflict: another item is open, or this one was dealt with */
 export async function openItem(tx: Tx, meetingId: string, id: string): Promise<void> {
   const {row, room} = await roomOf(tx, meetingId)
-  const item = await itemKept(tx, meetingId, id, null)
+  const item = await editableItem(tx, meetingId, id, null)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
   if ((await allItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
@@ -69,7 +69,7 @@ export async function noteDiscussion(
 ): Promise<void> {
   await meetings.held(tx, meetingId, 'keep', null)
   await assertUnconfirmed(tx, meetingId)
-  const item = await itemKept(tx, meetingId, id, was === undefined ? version : null)
+  const item = await editableItem(tx, meetingId, id, was === undefined ? version : null)
   if (item.discussion === discussion) return
   if (was !== undefined && !sameText(item.discussion, was)) throw conflict('room.problem.notesChanged')
   if (item.openedAt === null) throw conflict('room.problem.itemNotOpen')
@@ -98,7 +98,7 @@ export async function closeItem(tx: Tx, meetingId: string, id: string, as: 'note
  */
 export async function recuse(tx: Tx, meetingId: string, id: string, input: RecusalInput): Promise<boolean> {
   const {row, room} = await roomOf(tx, meetingId)
-  const item = await itemKept(tx, meetingId, id, null)
+  const item = await editableItem(tx, meetingId, id, null)
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
   const seat = room.seats.find((each) => each.id === input.memberId)
   const known = await recusalsOf(tx.db, [id])
@@ -140,7 +140,7 @@ export async function recuse(tx: Tx, meetingId: string, id: string, input: Recus
 /** Readmits a member whose recusal was a mistake. Nobody is readmitted to an item that concerns him personally. */
 export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusalId: string): Promise<void> {
   const {room} = await roomOf(tx, meetingId)
-  const item = await itemKept(tx, meetingId, id, null)
+  const item = await editableItem(tx, meetingId, id, null)
   const recusal = (await recusalsOf(tx.db, [id])).find((each) => each.id === recusalId)
   if (!recusal) throw notFound()
   const name = room.seats.find((seat) => seat.id === recusal.memberId)?.name ?? ''

@@ -10,7 +10,7 @@ import {tiedMembers} from '../agenda/tied-members.ts'
 import {repliesOf} from '../meeting/meeting.store.ts'
 import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
-import {keptMeetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingReader} from '../meeting/meeting-reading.ts'
 import {minutesToConfirm} from '../minutes/minutes.store.ts'
 import {
   closeItem,
@@ -83,18 +83,18 @@ async function inRoom(
   deps: Deps,
   act: (ctx: Ctx, tx: Tx, id: string) => Promise<Message | undefined>,
 ): Promise<Done> {
-  const {id} = await keptMeetingOf(ctx, deps)
+  const {id} = await editableMeetingOf(ctx, deps)
   let said: Message | undefined
   await transact(deps, callerOf(ctx), async (tx) => {
     said = await act(ctx, tx, id)
     return roomPath(id)
   })
-  const over = isOver(await keptMeetingOf(ctx, deps))
+  const over = isOver(await editableMeetingOf(ctx, deps))
   return {location: over ? meetingPath(id) : roomPath(id), ...(said ? {said} : {})}
 }
 
 async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await keptMeetingOf(ctx, deps)
+  const row = await editableMeetingOf(ctx, deps)
   const reader = meetingReader(ctx, deps)
   const sitting = await readSitting(deps, row, reader)
   const read = {
@@ -108,7 +108,7 @@ async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 export async function itemInRoom(ctx: Ctx, deps: Deps) {
-  await keptMeetingOf(ctx, deps)
+  await editableMeetingOf(ctx, deps)
   const {row, item} = await itemOf(ctx, deps)
   return {sitting: await readSitting(deps, row, meetingReader(ctx, deps)), item}
 }
@@ -117,7 +117,7 @@ const substituteRoute = (deps: Deps): FormRoute => ({
   path: `${one}/substitutes`,
   show: async (ctx, formState) => {
     const reader = meetingReader(ctx, deps)
-    const sitting = await readSitting(deps, await keptMeetingOf(ctx, deps), reader)
+    const sitting = await readSitting(deps, await editableMeetingOf(ctx, deps), reader)
     const page = substituteFormPage(sitting, String(ctx.query.member ?? ''), formState, reader)
     show(ctx, deps, 'form', page, formState.status)
   },
@@ -157,7 +157,7 @@ const recusalRoute = (deps: Deps): FormRoute => ({
       formState.status,
     ),
   submit: async (ctx) => {
-    const {id} = await keptMeetingOf(ctx, deps)
+    const {id} = await editableMeetingOf(ctx, deps)
     const itemId = String(ctx.params.item)
     let kept = false
     let open = false

@@ -1,7 +1,7 @@
 import {type Action, assertUnchanged, type Deps, differs, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {officeNames, signatureLines} from '#services/approvals'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {standsForHead} from '../abilities.ts'
 import {eachComponent, mostRows} from '../control.ts'
 import {collectAnew} from '../report/report.actions.ts'
@@ -84,7 +84,7 @@ export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: 
   const mandate = tx.actor.mandates.find((each) => standsForHead(each) && each.agencyIds.includes(assessment.unitId))
   const signature = JSON.stringify(signatureLines(tx.actor.name, 'unit-head', mandate ?? null, names))
   await assessments.change(tx, assessment, {state: 'submitted', submittedOn: tx.today, signature}, 'submitted')
-  await keepIssued(tx, deps, assessmentSheet, id, {on: tx.today, reason: assessment.returnedWords})
+  await archiveIssued(tx, deps, assessmentSheet, id, {on: tx.today, reason: assessment.returnedWords})
   await collectAnew(tx, report)
 }
 

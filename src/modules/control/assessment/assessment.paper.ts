@@ -1,6 +1,6 @@
 // An agency's ปค.4 and ปค.5, kept each time its head sends them.
 import {officeNames, postOf} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {assessmentPath} from '../control.ts'
 import {formFive, formFour, sheetOf, sheetView} from '../sheet.ts'
 import {assessmentById, rowsOf} from './assessment.store.ts'
@@ -18,5 +18,5 @@ export const assessmentSheet: PaperForm = {
     const sheet = sheetOf(title, assessmentPath(id), leaves, {signature, on, post})
     return {...sheet, named: [{kind: 'Unit', id: it.unitId, name: agency}]}
   },
-  unkept: unkeptIn('control-assessment', 'controlAssessment', 'submittedOn'),
+  unkept: unarchivedIn('control-assessment', 'controlAssessment', 'submittedOn'),
 }

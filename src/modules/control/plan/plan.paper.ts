@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {levelOf, levelsFrom} from '#modules/audit'
 import {namesSaid, type PaperKind, text} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import type {LivePage} from '#services/live-pages'
 import {matters, planPath, planSubject, routesTo} from '../control.ts'
 import {longDay, sheetOf, sheetView, shortDay, stacked, table, thai} from '../sheet.ts'
@@ -90,7 +90,7 @@ const sheet = (which: Which): PaperForm => ({
     }
     return sheetOf(title, planPath(id), [leaf], signing)
   },
-  unkept: unkeptIn(matters[which], 'riskPlan', forms[which].day),
+  unkept: unarchivedIn(matters[which], 'riskPlan', forms[which].day),
 })
 
 export const planSheets = {plan: sheet('plan'), results: sheet('results')}

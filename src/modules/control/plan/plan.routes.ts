@@ -9,7 +9,7 @@ import {type Ctx, type DefinePages, queryOf} from '#web'
 import {flag, readForm, requiredText, wholeNumber} from '#web/fields'
 import {planPath, planSubject, progresses} from '../control.ts'
 import {showRecord} from '../page.ts'
-import {field, finder, keptProvince, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
+import {editableProvince, field, finder, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
 import type {PlanTable} from '../tables.ts'
 import * as act from './plan.actions.ts'
 import {planPage} from './plan.page.ts'
@@ -38,12 +38,12 @@ const riskFields = (t: Translate) => [
 
 export const planRoutes: DefinePages = (router, deps) => {
   const seen = finder(deps, plans, planSubject, 'read')
-  const kept = finder(deps, plans, planSubject, 'keep')
+  const editable = finder(deps, plans, planSubject, 'keep')
   stepRoute(router, deps, {
     path: planPath('new'),
     name: 'begin',
     created: true,
-    find: keptProvince(deps, planSubject),
+    find: editableProvince(deps, planSubject),
     form: (_unitId, _t, ctx) => ({
       fields: [field('fiscalYear', 'number', {width: 'short'}), field('copy', 'checkbox')],
       values: {fiscalYear: queryOf(ctx).year ?? String(fiscalYearOf(addMonths(deps.clock.today(), 3))), copy: 'yes'},
@@ -71,7 +71,7 @@ export const planRoutes: DefinePages = (router, deps) => {
     stepRoute(router, deps, {
       path: `${one}/${path}`,
       name,
-      find: kept,
+      find: editable,
       form: (plan, t) => ({record: recordOf(plan, t), version: plan.version, ...proposalFields(t)}),
       act: async (tx, {id}, body, version) =>
         decisionPath(await propose(tx, deps, id, readForm(proposal, body), version)),
@@ -80,7 +80,7 @@ export const planRoutes: DefinePages = (router, deps) => {
   stepRoute(router, deps, {
     path: `${one}/revision`,
     name: 'revise',
-    find: kept,
+    find: editable,
     form: (plan, t) => ({record: recordOf(plan, t), fields: [passage('reason')], version: plan.version}),
     async act(tx, {id}, body, version) {
       await act.revisePlan(tx, id, readForm(z.object({reason: requiredText(2000)}), body).reason, version)
@@ -91,9 +91,9 @@ export const planRoutes: DefinePages = (router, deps) => {
 }
 
 const riskRoutes: DefinePages = (router, deps) => {
-  const kept = finder(deps, plans, planSubject, 'keep')
+  const editable = finder(deps, plans, planSubject, 'keep')
   async function withRisk(ctx: Ctx) {
-    const plan = await kept(ctx)
+    const plan = await editable(ctx)
     const risk = (await risksOf(deps.db, plan.id)).find(({id}) => id === ctx.params.risk)
     if (!risk) throw notFound()
     return {plan, risk}
@@ -107,7 +107,7 @@ const riskRoutes: DefinePages = (router, deps) => {
   stepRoute(router, deps, {
     path: `${one}/risks/new`,
     name: 'addRisk',
-    find: kept,
+    find: editable,
     form: (plan, t) => ({record: recordOf(plan, t), fields: riskFields(t)}),
     async act(tx, {id}, body) {
       await act.addRisk(tx, id, readForm(riskInput, body))

@@ -1,6 +1,6 @@
 // The province's four forms, and the paper by which the governor signs ปค.1 with them.
 import {heading, lines, type PaperBlock, type PaperKind, text} from '#services/approvals'
-import {keepIssued, type PaperForm, unkeptIn} from '#services/documents'
+import {archiveIssued, type PaperForm, unarchivedIn} from '#services/documents'
 import {reportPath, reportSubject, routesTo} from '../control.ts'
 import {formFive, formFour, type Leaf, type Line, longDay, sheetOf, sheetView, yearEnd} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
@@ -101,7 +101,7 @@ const sheet = (form: 1 | 4 | 5): PaperForm => ({
     const leaf = signedByGovernor[form](report, merged, await reviewOf(db, id))
     return sheetOf(titleOf(form, report, merged), reportPath(id), [leaf], signing)
   },
-  unkept: unkeptIn(`control-form-${form}`, 'controlReport', 'signedOn'),
+  unkept: unarchivedIn(`control-form-${form}`, 'controlReport', 'signedOn'),
 })
 
 const reviewSheet: PaperForm = {
@@ -114,7 +114,7 @@ const reviewSheet: PaperForm = {
     const signing = {signature: review.signature, on: review.signedOn, post: chiefAuditor}
     return sheetOf(titleOf(6, report, merged), reportPath(id), [formSix(report, merged, review)], signing)
   },
-  unkept: unkeptIn('control-form-6', 'controlReview', 'signedOn', {}, 'reportId'),
+  unkept: unarchivedIn('control-form-6', 'controlReview', 'signedOn', {}, 'reportId'),
 }
 
 /** Each is kept under the id of the report. */
@@ -155,6 +155,6 @@ export const certificatePaper: PaperKind = {
     const report = await reports.locked(tx, id, null)
     if (state !== 'approved') return reports.change(tx, report, {state: 'reviewed'}, 'came-back')
     await reports.change(tx, report, {state: 'signed', signedOn: on, signature: JSON.stringify(signature)}, 'signed')
-    for (const form of [1, 4, 5] as const) await keepIssued(tx, deps, reportSheets[form], id, {on})
+    for (const form of [1, 4, 5] as const) await archiveIssued(tx, deps, reportSheets[form], id, {on})
   },
 }

@@ -10,7 +10,7 @@ import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {components, controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
 import {showRecord} from '../page.ts'
 import {recalled, stacked} from '../sheet.ts'
-import {field, finder, keptProvince, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
+import {editableProvince, field, finder, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
 import type {ReportTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import * as act from './report.actions.ts'
@@ -77,12 +77,12 @@ async function mergeForm(db: Reader, report: ReportTable, t: Translate) {
 export const reportRoutes: DefinePages = (router, deps) => {
   const {db, clock} = deps
   const seen = finder(deps, reports, reportSubject, 'read')
-  const kept = finder(deps, reports, reportSubject, 'keep')
+  const editable = finder(deps, reports, reportSubject, 'keep')
   stepRoute(router, deps, {
     path: reportPath('new'),
     name: 'call',
     created: true,
-    find: keptProvince(deps, reportSubject),
+    find: editableProvince(deps, reportSubject),
     async form(unitId, _t, ctx) {
       const asked = queryOf(ctx).year ?? ''
       const fiscalYear = /^25[5-9]\d$/.test(asked) ? Number(asked) : fiscalYearOf(addMonths(clock.today(), -6))
@@ -117,7 +117,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
   stepRoute(router, deps, {
     path: `${one}/call`,
     name: 'changeCall',
-    find: kept,
+    find: editable,
     async form(report, t) {
       const called = await assessmentsOf(db, report.id)
       const values = {...valuesOf(report), agencies: called.map(({unitId}) => unitId)}
@@ -136,7 +136,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
   stepRoute(router, deps, {
     path: `${one}/withdrawal`,
     name: 'withdraw',
-    find: kept,
+    find: editable,
     form: (report, t) => ({record: recordOf(report, t), version: report.version}),
     async act(tx, {id}, _body, version) {
       await act.withdrawCall(tx, id, version)
@@ -146,7 +146,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
   stepRoute(router, deps, {
     path: `${one}/merge`,
     name: 'merge',
-    find: kept,
+    find: editable,
     form: async (report, t) => ({
       record: recordOf(report, t),
       version: report.version,
@@ -160,7 +160,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
   stepRoute(router, deps, {
     path: `${one}/proposal`,
     name: 'propose',
-    find: kept,
+    find: editable,
     form: (report, t) => ({record: recordOf(report, t), version: report.version, ...proposalFields(t)}),
     act: async (tx, {id}, body, version) =>
       decisionPath(await act.proposeReport(tx, deps, id, readForm(proposal, body), version)),
@@ -168,7 +168,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
   stepRoute(router, deps, {
     path: `${one}/sending`,
     name: 'send',
-    find: kept,
+    find: editable,
     form: (report, t) => ({
       record: recordOf(report, t),
       fields: [field('letter', 'text', {max: 120, width: 'medium'}), field('sentOn', 'date')],

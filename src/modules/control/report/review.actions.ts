@@ -2,7 +2,7 @@
 import type {z} from 'zod'
 import {type Action, type Deps, differs, type Tx} from '#core'
 import {conflict} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {reviewSubject} from '../control.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {chiefAuditor, reportSheets} from './report.paper.ts'
@@ -37,5 +37,5 @@ export async function signReview(tx: Tx, deps: Deps, id: string, version: number
   const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditor])
   await reviews.change(tx, review, {state: 'signed', signedOn: tx.today, signature}, 'signed')
   await reports.change(tx, report, {state: 'reviewed'}, 'reviewed')
-  await keepIssued(tx, deps, reportSheets[6], id, {on: tx.today})
+  await archiveIssued(tx, deps, reportSheets[6], id, {on: tx.today})
 }

@@ -1,7 +1,7 @@
 // The papers of a dispute. They are kept with a blank for the buyer's name, which is filled in when one is shown.
 import {type Deps, type Reader, translator} from '#core'
 import {heading, lines, text} from '#services/approvals'
-import {type PaperForm, unkeptIn, withheld} from '#services/documents'
+import {type PaperForm, unarchivedIn, withheld} from '#services/documents'
 import {type Day, formatBaht} from '#thai'
 import {blank, facts, type Leaf, longDay, numbered, paperOf, paperView} from '../counter/paper.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
@@ -75,7 +75,7 @@ function ofDispute(
       const on = row?.[day]
       return row && on ? draw(deps, db, row, leaves(row, on, await meetingsOf(db, [id]))) : null
     },
-    unkept: unkeptIn(name, 'consumerDispute', day),
+    unkept: unarchivedIn(name, 'consumerDispute', day),
   }
 }
 
@@ -92,7 +92,7 @@ function ofMeeting(
       const [row, on] = [meeting && (await numberedDispute(db, meeting.disputeId)), meeting?.[day]]
       return meeting && row && on ? draw(deps, db, row, leaves(row, on, meeting), day === 'heldOn') : null
     },
-    unkept: unkeptIn(name, 'mediation', day),
+    unkept: unarchivedIn(name, 'mediation', day),
   }
 }
 

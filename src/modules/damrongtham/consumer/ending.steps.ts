@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import type {Deps, Tx} from '#core'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {optionsOf} from '#web'
 import {choice, optionalText, readForm, requiredText} from '#web/fields'
@@ -45,7 +45,7 @@ export const agreement: Step<Case> = {
   async take(tx, deps, it, body) {
     const input = readForm(z.object({settledOn: dayWithin(lastDay(it), tx.today), terms: requiredText(8000)}), body)
     await disputes.change(tx, sheetOf(it), input, 'settled')
-    await keepIssued(tx, deps, disputePapers.agreement, it.matter.id, {on: input.settledOn})
+    await archiveIssued(tx, deps, disputePapers.agreement, it.matter.id, {on: input.settledOn})
     await finish(tx, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', input.settledOn)
   },
 }
@@ -91,7 +91,7 @@ export const referral: Step<Case> = {
     const referredOn = dayWithin(dispute.unsettledKnownOn, tx.today)
     const input = readForm(z.object({opinion: requiredText(long.max), referredOn, letter: optionalText(120)}), body)
     await disputes.change(tx, dispute, input, 'referred')
-    await keepIssued(tx, deps, disputePapers.referral, dispute.id, {on: input.referredOn})
+    await archiveIssued(tx, deps, disputePapers.referral, dispute.id, {on: input.referredOn})
   },
 }
 

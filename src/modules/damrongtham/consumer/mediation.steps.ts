@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {notFound} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {readClockTime} from '#thai'
 import {optionsOf} from '#web'
 import {choice, flag, optionalText, problemAt, readForm, requiredText} from '#web/fields'
@@ -56,7 +56,7 @@ export const invitation: Step<Case> = {
     const row = {...input, invitedOn, disputeId: dispute.id, round: held(it).length + 1}
     const id = await mediations.put(tx, there, row, 'invited', {unitId: dispute.unitId})
     await disputes.update(tx, dispute, {})
-    await keepIssued(tx, deps, disputePapers.invitation, id, {on: invitedOn})
+    await archiveIssued(tx, deps, disputePapers.invitation, id, {on: invitedOn})
   },
 }
 
@@ -88,6 +88,6 @@ export const record: Step<Case> = {
     if (input.result === 'failed')
       await disputes.change(tx, dispute, {unsettledKnownOn: input.heldOn, unsettledWhy: 'failed'}, 'unsettled')
     else await disputes.update(tx, dispute, {})
-    await keepIssued(tx, deps, disputePapers.record, meeting.id, {on: input.heldOn})
+    await archiveIssued(tx, deps, disputePapers.record, meeting.id, {on: input.heldOn})
   },
 }

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {notFound} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {arabicDigits, formatBaht, isNationalId} from '#thai'
 import {fieldsIn} from '#web'
 import {choices, flag, optionalBaht, optionalText, readForm, requiredText} from '#web/fields'
@@ -130,7 +130,7 @@ export const evidence: Step<Case> = {
       body,
     )
     await disputes.change(tx, sheetOf(it), {...input, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
-    await keepIssued(tx, deps, disputePapers.evidence, it.matter.id, {on: input.evidenceAskedOn})
+    await archiveIssued(tx, deps, disputePapers.evidence, it.matter.id, {on: input.evidenceAskedOn})
   },
 }
 

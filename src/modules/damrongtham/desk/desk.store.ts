@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
-import {type Ability, amongFew, keptQuery, type Reader, visible} from '#core'
-import {keptFor} from '#lib'
+import {type Ability, amongFew, cachedQuery, type Reader, visible} from '#core'
+import {cacheFor} from '#lib'
 import {mattersFor} from '../list/list.store.ts'
 import {type MatterState, matterSubject, openStates} from '../matter/matter.ts'
 
@@ -28,13 +28,13 @@ export const firstQuery = (db: Reader, ability: Ability, state: MatterState) =>
     .limit(sql.lit(mostShown))
 
 const queriesFor = (ability: Ability) => ({
-  counts: keptQuery((db) => countsQuery(db, ability)),
-  first: keptQuery((db, {state}: {state: MatterState}) => firstQuery(db, ability, state)),
+  counts: cachedQuery((db) => countsQuery(db, ability)),
+  first: cachedQuery((db, {state}: {state: MatterState}) => firstQuery(db, ability, state)),
 })
-const kept = keptFor<Ability, ReturnType<typeof queriesFor>>(1)
+const cache = cacheFor<Ability, ReturnType<typeof queriesFor>>(1)
 
 export async function waiting(db: Reader, ability: Ability) {
-  const ask = kept(ability, '', () => queriesFor(ability))
+  const ask = cache(ability, '', () => queriesFor(ability))
   const [counts, first] = await Promise.all([
     ask.counts(db, {}),
     Promise.all(awaiting.map(async (state) => ({state, rows: await ask.first(db, {state})}))),

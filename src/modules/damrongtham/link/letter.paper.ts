@@ -3,7 +3,7 @@
 import {hash} from 'node:crypto'
 import {type Deps, type Office, type Reader, translator} from '#core'
 import {officeNames, type PaperKind, postOf, type RouteTemplate} from '#services/approvals'
-import {type PaperForm, unkeptIn, withheld} from '#services/documents'
+import {type PaperForm, unarchivedIn, withheld} from '#services/documents'
 import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
 import {barsOf} from '../concern/concern.store.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -96,7 +96,7 @@ export const reminderForm: PaperForm = {
     }
     return {model, named: []}
   },
-  unkept: unkeptIn('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
+  unkept: unarchivedIn('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
 }
 
 /** Tells one wording of a letter from another. */

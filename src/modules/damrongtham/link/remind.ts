@@ -1,7 +1,7 @@
 // Agencies that stay silent are reminded each night.
 
 import {type Deps, type Tx, transact} from '#core'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
@@ -28,7 +28,7 @@ export async function remind(tx: Tx, deps: Deps, clock: LinkClock, id: string): 
     const letter = await takeLetterNumber(tx, deps, link.unitId, holder)
     const reminder = {kind: 'reminder', nth, dueOn: link.dueOn, letter} as const
     const entryId = await enter(tx, link, reminder, {reminders: link.reminders + 1})
-    await keepIssued(tx, deps, reminderForm, entryId, {on: tx.today})
+    await archiveIssued(tx, deps, reminderForm, entryId, {on: tx.today})
   }
 }
 

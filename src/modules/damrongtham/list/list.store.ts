@@ -1,6 +1,6 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, type Action, amongFew, keptQuery, partOf, type Reader, visible} from '#core'
-import {keptFor} from '#lib'
+import {type Ability, type Action, amongFew, cachedQuery, partOf, type Reader, visible} from '#core'
+import {cacheFor} from '#lib'
 import {comparedLength, searchText} from '#thai'
 import {type MatterState, matterSubject, openStates} from '../matter/matter.ts'
 import type {MatterTable, PetitionerTable} from '../matter/tables.ts'
@@ -75,12 +75,12 @@ export function listQuery(db: Reader, ability: Ability, values: Values) {
 /** The index of the numbers begins with them. */
 const provinces = (db: Reader) => db.selectFrom('unit').select('id').where('parentId', 'is', null)
 
-const queryFor = (ability: Ability) => keptQuery((db, values: Values) => listQuery(db, ability, values))
-const kept = keptFor<Ability, ReturnType<typeof queryFor>>(20)
+const queryFor = (ability: Ability) => cachedQuery((db, values: Values) => listQuery(db, ability, values))
+const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(20)
 
 export function listed(db: Reader, ability: Ability, asked: Asked): Promise<Listed[]> {
   const values = valuesOf(asked)
-  return kept(ability, Object.keys(values).join(), () => queryFor(ability))(db, values)
+  return cache(ability, Object.keys(values).join(), () => queryFor(ability))(db, values)
 }
 
 export const numbered = (db: Reader, ability: Ability, numbers: readonly MatterNumber[]): Promise<Listed[]> =>

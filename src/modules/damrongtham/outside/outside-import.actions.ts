@@ -14,13 +14,13 @@ import {matterNumber, natures} from '../matter/matter.ts'
 import {indexesOf} from '../matter/petitioner.ts'
 import {putNumber} from './outside.actions.ts'
 import {headingsIn, layoutOf, mattersLike, numbersKeyed} from './outside.store.ts'
-import {keyOf, type Outside, provinceKept, systemPath} from './outside.ts'
+import {keyOf, type Outside, requireEditableProvince, systemPath} from './outside.ts'
 import {type Field, outsideForm, type RowInput, rowInput} from './outside-form.ts'
 
 /** @throws Refusal not-found */
 export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}: About): Promise<Intake<Field>> {
   const [{db}, today] = [deps, deps.clock.today()]
-  const outside = {unitId: provinceKept(ability), systemName: system}
+  const outside = {unitId: requireEditableProvince(ability), systemName: system}
   if (!(await readSetting(db, 'centre.outsideSystems', today)).includes(system)) throw notFound()
   const lists = await listsOn(db, today)
   const form = outsideForm(system, headingsIn(await layoutOf(db, outside)), lists)

@@ -35,8 +35,8 @@ import {
   longestReference,
   numberPath,
   outsidePath,
-  provinceKept,
   referenceField,
+  requireEditableProvince,
   sheetFields,
   systemPath,
   usualHeadings,
@@ -61,7 +61,7 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
 
 /** The system of the address, or the first. @throws Refusal not-found */
 async function asked(ctx: Ctx, {db, clock}: Deps) {
-  const unitId = provinceKept(ctx.state.caller.ability)
+  const unitId = requireEditableProvince(ctx.state.caller.ability)
   const systems = await readSetting(db, 'centre.outsideSystems', clock.today())
   const system = queryOf(ctx).system ?? systems[0] ?? ''
   if (!systems.includes(system)) throw notFound()

@@ -51,7 +51,7 @@ export const longestReference = 40
 export const referenceField = optionalNumberText(longestReference)
 
 /** The province whose matters he works on. @throws Refusal not-found */
-export function provinceKept(ability: Ability): string {
+export function requireEditableProvince(ability: Ability): string {
   const unitId = branches(ability, 'know', matterSubject)
     ?.flatMap(({values}) => values)
     .find((id) => can(ability, 'keep', matterSubject, {unitId: id, state: 'new'}))

@@ -2,7 +2,7 @@ import {z} from 'zod'
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, newId, seal} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {addDays, fiscalYearOf} from '#thai'
 import {alsoBetween, choices, problemAt, readForm, requiredText} from '#web/fields'
 import {lawOf} from '../counter/law.ts'
@@ -46,7 +46,7 @@ export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, body:
       : ({state: 'complete', completeOn: receivedOn, dueOn: addDays(receivedOn, manual.days)} as const)),
   }
   requests.tell(tx, {id, unitId}, 'received', (await requests.insert(tx, row, id)).said)
-  await keepIssued(tx, deps, requestPapers.note, id, {on: receivedOn})
+  await archiveIssued(tx, deps, requestPapers.note, id, {on: receivedOn})
   return id
 }
 

@@ -1,7 +1,7 @@
 // The note of the counter, the reasons for a delay, and the result.
 import type {Deps, Reader} from '#core'
 import {heading, text} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {formatBaht} from '#thai'
 import {facts, type Leaf, longDay, numbered, paperOf, paperView} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -96,13 +96,13 @@ export const requestPapers = {
     name: 'permission-note',
     view: paperView,
     draw: (deps, db, id) => draw(deps, db, id, note),
-    unkept: unkeptIn('permission-note', 'permissionRequest', 'receivedOn'),
+    unkept: unarchivedIn('permission-note', 'permissionRequest', 'receivedOn'),
   },
   result: {
     name: 'permission-result',
     view: paperView,
     draw: (deps, db, id) => draw(deps, db, id, result),
-    unkept: unkeptIn('permission-result', 'permissionRequest', 'toldOn', {
+    unkept: unarchivedIn('permission-result', 'permissionRequest', 'toldOn', {
       decision: ['granted', 'refused', 'returned'],
     }),
   },
@@ -137,6 +137,6 @@ export const requestPapers = {
         ]
       })
     },
-    unkept: unkeptIn('permission-delay', 'permissionDelay', 'explainedOn'),
+    unkept: unarchivedIn('permission-delay', 'permissionDelay', 'explainedOn'),
   },
 } satisfies Record<string, PaperForm>

@@ -1,7 +1,7 @@
 // What follows the counter. No step can ask for a paper that the first note did not name.
 
 import {z} from 'zod'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {addDays} from '#thai'
 import {fieldsIn, optionsOf} from '#web'
 import {alsoBetween, choice, choices, optionalText, problemAt, readForm, requiredText} from '#web/fields'
@@ -57,7 +57,7 @@ const delay: Step<Case> = {
     const input = readForm(form, body)
     const id = await delays.add(tx, {...input, requestId: request.id}, 'explained', {unitId: request.unitId})
     await requests.update(tx, request, {})
-    await keepIssued(tx, deps, requestPapers.delay, id, {on: input.explainedOn})
+    await archiveIssued(tx, deps, requestPapers.delay, id, {on: input.explainedOn})
   },
 }
 
@@ -99,7 +99,7 @@ const telling: Step<Case> = {
   async take(tx, deps, {request}, body) {
     const input = readForm(z.object({toldOn: dayWithin(request.decidedOn, tx.today), letter: optionalText(120)}), body)
     await requests.change(tx, request, {...input, state: 'ended'}, 'told')
-    await keepIssued(tx, deps, requestPapers.result, request.id, {on: input.toldOn})
+    await archiveIssued(tx, deps, requestPapers.result, request.id, {on: input.toldOn})
   },
 }
 
@@ -112,7 +112,7 @@ const giveBack: Step<Case> = {
     const input = readForm(z.object({letter: optionalText(120)}), body)
     const ended = {state: 'ended', decision: 'returned', decidedOn: tx.today, toldOn: tx.today} as const
     await requests.change(tx, request, {...input, ...ended}, 'returned')
-    await keepIssued(tx, deps, requestPapers.result, request.id, {on: tx.today})
+    await archiveIssued(tx, deps, requestPapers.result, request.id, {on: tx.today})
   },
 }
 

@@ -1,7 +1,7 @@
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
 import {listsOn} from '../lists.ts'
@@ -46,5 +46,5 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
   if (earlier) await sentReports.put(tx, earlier, row, 'corrected')
   else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).said)
   for (const form of Object.values(reportForms))
-    await keepIssued(tx, deps, form, id, {on: tx.today, reason: row.reason})
+    await archiveIssued(tx, deps, form, id, {on: tx.today, reason: row.reason})
 }

@@ -2,7 +2,7 @@
 
 import type {Deps, Reader} from '#core'
 import {lines, officeNames, shownDocument} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {tellingForLetter} from './telling.store.ts'
@@ -44,5 +44,5 @@ export const tellingLetter: PaperForm = {
     const model = await letterModel(deps, db, id)
     return model && {model, named: []}
   },
-  unkept: unkeptIn(name, 'telling', 'onDay', {way: 'letter'}),
+  unkept: unarchivedIn(name, 'telling', 'onDay', {way: 'letter'}),
 }

@@ -1,7 +1,7 @@
 import type {z} from 'zod'
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {searchText} from '#thai'
 import type {Upload} from '#web'
 import {addNote} from '../matter/matter.actions.ts'
@@ -74,7 +74,7 @@ export async function writeTelling(
   const noteId = await addNote(tx, deps, matter, {kind: 'told', words: textOf(matterId), onDay: told.onDay})
   const stands = Number(told.what === 'result')
   const id = await tellings.add(tx, {...told, matterId, noteId, stands}, 'told', {unitId})
-  if (told.way === 'letter') await keepIssued(tx, deps, tellingLetter, id, {on: told.onDay})
+  if (told.way === 'letter') await archiveIssued(tx, deps, tellingLetter, id, {on: told.onDay})
   const first = (toldOn: string | null) => (toldOn !== null && toldOn < told.onDay ? toldOn : told.onDay)
   // its version moves on in any case, so that a second tab is told
   await matters.update(tx, await matters.locked(tx, matterId, null), {toldOn: first(matter.toldOn)})

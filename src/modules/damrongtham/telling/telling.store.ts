@@ -78,7 +78,7 @@ const hasResult = ({exists, selectFrom}: ExpressionBuilder<Database, 'matter'>) 
     selectFrom('telling').select('telling.id').whereRef('telling.matterId', '=', 'matter.id').where('stands', '=', 1),
   )
 
-const kept = (db: Reader, ability: Ability) =>
+const editableMatters = (db: Reader, ability: Ability) =>
   db
     .selectFrom('matter')
     .select(['matter.id', 'number', 'fiscalYear', 'receivedOn', 'title', 'state', 'nature', 'replyWay', 'toldOn'])
@@ -88,7 +88,7 @@ const kept = (db: Reader, ability: Ability) =>
 
 /** Open matters that wait to be sorted, told or closed; the oldest first. */
 export const waitingMatters = (db: Reader, ability: Ability, most: number) =>
-  kept(db, ability)
+  editableMatters(db, ability)
     .where('state', 'in', openStates)
     .where((where) =>
       where.or([
@@ -103,7 +103,7 @@ export const waitingMatters = (db: Reader, ability: Ability, most: number) =>
 
 /** Joined matters whose petitioner has heard nothing, where the leading one owes no word that would reach him too. */
 export const untoldJoined = (db: Reader, ability: Ability, most: number) =>
-  kept(db, ability)
+  editableMatters(db, ability)
     .where('state', '=', 'joined')
     .where('toldOn', 'is', null)
     .where('replyWay', '!=', 'none')
@@ -122,7 +122,7 @@ export const untoldJoined = (db: Reader, ability: Ability, most: number) =>
 
 /** Matters whose petitioner wrote last, and closed ones whose result he has not heard. */
 export const unanswered = (db: Reader, ability: Ability, since: Day, most: number) =>
-  kept(db, ability)
+  editableMatters(db, ability)
     .innerJoin('matterNote as note', 'note.matterId', 'matter.id')
     .select(['note.kind', 'note.onDay'])
     .where('note.kind', 'in', ['added', 'closed'])

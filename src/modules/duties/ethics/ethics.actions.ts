@@ -1,6 +1,6 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {duties} from '../duty.store.ts'
 import {whileOpen} from '../item/item.actions.ts'
@@ -39,7 +39,7 @@ export async function sendReport(tx: Tx, deps: Deps, dutyId: string, input: {sen
   if (!year) throw conflict('ethics.nameFirst')
   if (year.sentOn && year.sentOn < input.sentOn) ethicsYears.tell(tx, year, 'reported', {after: input})
   else await ethicsYears.change(tx, year, input, 'reported')
-  await keepIssued(tx, deps, reportPaper, dutyId, {on: input.sentOn})
+  await archiveIssued(tx, deps, reportPaper, dutyId, {on: input.sentOn})
 }
 
 export const ask = (tx: Tx, unitId: string, question: string): Promise<string> =>

@@ -1,4 +1,4 @@
-import {type Ability, entity, keptQuery, type Reader, withEvents} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, withEvents} from '#core'
 import type {Day} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
 import {breachPath, breachSubject, questionPath, questionSubject} from './ethics.ts'
@@ -58,13 +58,13 @@ export const breaches = entity('ethicsBreach', {
 
 export const ethicsRecords = {...questions.record, ...breaches.record}
 
-const yearOfDuty = keptQuery((db, {dutyId}: {dutyId: string}) =>
+const yearOfDuty = cachedQuery((db, {dutyId}: {dutyId: string}) =>
   db.selectFrom('ethicsYear').selectAll().where('dutyId', '=', dutyId),
 )
 
 export const ethicsYearOf = async (db: Reader, dutyId: string) => (await yearOfDuty(db, {dutyId}))[0]
 
-const heldInYear = keptQuery((db, {dutyId}: {dutyId: string}) =>
+const heldInYear = cachedQuery((db, {dutyId}: {dutyId: string}) =>
   db.selectFrom('ethicsActivity').selectAll().where('dutyId', '=', dutyId).orderBy('heldOn').orderBy('id'),
 )
 

@@ -1,5 +1,5 @@
 // Items with their owners and the number of their evidence, in one query.
-import {type Ability, keptQuery, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 import {itemSubject} from '../duty.ts'
 import {hasLeft} from './owner.store.ts'
@@ -20,7 +20,7 @@ const standing = (db: Reader) =>
         .as('evidence'),
     )
 
-const ofYear = keptQuery((db, {dutyId}: {dutyId: string}) =>
+const ofYear = cachedQuery((db, {dutyId}: {dutyId: string}) =>
   standing(db).where('dutyId', '=', dutyId).orderBy('dutyItem.position'),
 )
 

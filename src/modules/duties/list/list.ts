@@ -6,7 +6,7 @@ import {fileURLToPath} from 'node:url'
 import {z} from 'zod'
 import type {Deps} from '#core'
 import {certainties} from '#core/rules'
-import {keptFor, Refusal} from '#lib'
+import {cacheFor, Refusal} from '#lib'
 import {buddhistOffset, type Day, isDay} from '#thai'
 import type {DutyKind, ItemTable} from '../duty.ts'
 
@@ -67,7 +67,7 @@ function jsonIn(path: string): unknown {
 
 type ListFile = NonNullable<ReturnType<typeof fileFor>>
 
-const kept = keptFor<Deps['config'], List>(50)
+const cache = cacheFor<Deps['config'], List>(50)
 
 /** The list for a year, in the columns that keep it. @throws Refusal conflict: there is none, or its file is wrong */
 export function listFor(deps: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
@@ -75,7 +75,7 @@ export function listFor(deps: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: 
   if (!file) throw new Refusal('conflict', {key: 'duty.noList', values: {year: fiscalYear}})
   const path = join(file.folder, file.name)
   const {ctimeNs, size} = statSync(path, {bigint: true, throwIfNoEntry: false}) ?? {}
-  return kept(deps.config, `${path} ${ctimeNs} ${size} ${fiscalYear}`, () => readList(file, kind, fiscalYear))
+  return cache(deps.config, `${path} ${ctimeNs} ${size} ${fiscalYear}`, () => readList(file, kind, fiscalYear))
 }
 
 function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {

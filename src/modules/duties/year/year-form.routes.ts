@@ -54,7 +54,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
     path: dutyPath('new'),
     show: (ctx, formState) => showOpening(ctx, deps, formState),
     async submit(ctx) {
-      const {unitId, kinds, latest} = await keptBy(ctx, deps)
+      const {unitId, kinds, latest} = await editableYearOf(ctx, deps)
       const input = z.object({kind: choice(kinds), fiscalYear: wholeNumber(2560, latest), copy: flag()})
       const values = {...readForm(input, ctx.state.body), unitId}
       const location = await transact(deps, callerOf(ctx), async (tx) => dutyPath(await openDuty(tx, deps, values)))
@@ -95,7 +95,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function keptBy(ctx: Ctx, {db, clock}: Deps) {
+async function editableYearOf(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   const unitId = (await provinceFor(db, ability)) ?? ''
   const kinds = dutyKinds.filter((kind) => can(ability, 'keep', dutySubject, {unitId, kind}))
@@ -104,7 +104,7 @@ async function keptBy(ctx: Ctx, {db, clock}: Deps) {
 }
 
 async function showOpening(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {kinds, latest} = await keptBy(ctx, deps)
+  const {kinds, latest} = await editableYearOf(ctx, deps)
   const [t, {kind = kinds[0], year}] = [translatorFor(ctx), queryOf(ctx)]
   const options = kinds.map((value) => ({value, label: t(`duty.kind.${value}`)}))
   const fields: FieldDefinition[] = [

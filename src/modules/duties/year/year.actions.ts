@@ -1,7 +1,7 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {addYears} from '#thai'
 import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutySubject} from '../duty.ts'
@@ -97,8 +97,8 @@ export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number 
   await duties.change(tx, duty, {closedOn: tx.today}, 'closed')
   await works[duty.kind]?.closing?.(tx, deps, duty)
   for (const row of await pagesOf(tx.db, id))
-    if (row.item.state !== 'dropped') await keepIssued(tx, deps, evidencePaper, row.id, {on: tx.today})
-  await keepIssued(tx, deps, yearPaper, id, {on: tx.today})
+    if (row.item.state !== 'dropped') await archiveIssued(tx, deps, evidencePaper, row.id, {on: tx.today})
+  await archiveIssued(tx, deps, yearPaper, id, {on: tx.today})
 }
 
 /** What was kept stays as an earlier edition. */

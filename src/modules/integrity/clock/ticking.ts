@@ -39,18 +39,18 @@ export const clocksOnPage = (docketId: string): string => `${docketPath(docketId
 const daysAfterClosing = 30
 const docketsAtOnce = 5000
 
-type Kept = {today: Day; dockets: Map<string, {changes: number} & Omit<Watched, 'docket'>>}
+type CachedClocks = {today: Day; dockets: Map<string, {changes: number} & Omit<Watched, 'docket'>>}
 
 /** By database. Only a docket that has changed is read anew; who may read it is asked every time. */
-const kept = new WeakMap<object, Kept>()
+const cache = new WeakMap<object, CachedClocks>()
 
 export async function watchedBy(deps: Deps, caller: Caller): Promise<Watched[]> {
   if (!maySome(caller.ability)) return []
   const {db} = deps
   const [today, key] = [deps.clock.today(), db.getExecutor().adapter]
   const rows = await docketsUnderWay(db, caller.ability, addDays(today, -daysAfterClosing))
-  if (kept.get(key)?.today !== today) kept.set(key, {today, dockets: new Map()})
-  const {dockets} = kept.get(key) as Kept
+  if (cache.get(key)?.today !== today) cache.set(key, {today, dockets: new Map()})
+  const {dockets} = cache.get(key) as CachedClocks
   const stale = rows.filter(({id, changes}) => dockets.get(id)?.changes !== Number(changes))
   await inBatches(
     stale,

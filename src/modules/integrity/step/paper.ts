@@ -36,7 +36,7 @@ export const inWords = (said: Said, t: Translate) =>
   }))
 
 /** With the name of the office as it was then. */
-export type KeptPaper = StepPaper & {office: string}
+export type ArchivedPaper = StepPaper & {office: string}
 
 const dots = (count: number) => '.'.repeat(count)
 
@@ -47,7 +47,7 @@ type Signer = {above: string; lines: string[]}
 const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
 
 /** Who signs, in rows: those of a committee two beside each other. */
-function signaturesOf(step: Signed, {form, to = '', signers = [], office}: KeptPaper) {
+function signaturesOf(step: Signed, {form, to = '', signers = [], office}: ArchivedPaper) {
   const isSubmitted = step.typed !== null
   const unsigned = [pen, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
   const lines = step.signature === null ? unsigned : (JSON.parse(step.signature) as string[])
@@ -64,7 +64,7 @@ function signaturesOf(step: Signed, {form, to = '', signers = [], office}: KeptP
 
 const provinceOf = (office: string) => office.replace(/^สำนักงาน/, '')
 
-function sheetOf(docket: DocketTable, paper: KeptPaper, step: Signed & Partial<StepTable>) {
+function sheetOf(docket: DocketTable, paper: ArchivedPaper, step: Signed & Partial<StepTable>) {
   const {form, title, to = '', refers = null, enclosed = null, office, opening, blocks, closing} = paper
   const draft = step.state === 'proposed' || step.state === 'returned'
   return {
@@ -87,7 +87,7 @@ function sheetOf(docket: DocketTable, paper: KeptPaper, step: Signed & Partial<S
 }
 
 /** A paper to be filled in with a pen, before there is a step. */
-export const blankSheet = (docket: DocketTable, paper: KeptPaper) =>
+export const blankSheet = (docket: DocketTable, paper: ArchivedPaper) =>
   sheetOf(docket, paper, {typed: null, signature: null, recordedByName: ''})
 
 async function draw(db: Reader, stepId: string) {

@@ -2,7 +2,7 @@
 
 import type {Deps, Tx} from '#core'
 import {officeNames} from '#services/approvals'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
 import type {Upload} from '#web'
 import type {StepName} from '../docket/details.ts'
@@ -11,7 +11,7 @@ import {stepSubject} from '../docket/docket.ts'
 import type {Dossier, Said} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
 import {restand} from '../docket/held.ts'
-import {type KeptPaper, stepPaper} from './paper.ts'
+import {type ArchivedPaper, stepPaper} from './paper.ts'
 import type {At, Draft, StepPaper} from './step.ts'
 
 export const atWork = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): At => ({
@@ -39,7 +39,7 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
   const {kind, onDay = tx.today, letter = null, words: text = null, said = [], paper, uploads = [], typed} = step
   const {deps, docket, who} = at
   const {unitId} = docket
-  const kept: KeptPaper | undefined = paper && {...paper, office: (await officeNames(deps, tx.db, unitId)).office}
+  const kept: ArchivedPaper | undefined = paper && {...paper, office: (await officeNames(deps, tx.db, unitId)).office}
   const row = {
     docketId: docket.id,
     accusedId: who?.id ?? null,
@@ -56,7 +56,7 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
   }
   const id = await steps.add(tx, row, typed ? 'step-proposed' : 'step-recorded', {unitId})
   await attachAll(tx, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: deps.keys})
-  if (paper && !typed) await keepIssued(tx, deps, stepPaper, id, {on: onDay})
+  if (paper && !typed) await archiveIssued(tx, deps, stepPaper, id, {on: onDay})
   if (kind === 'added') await guard(tx, docket.id)
   return {id, dossier: await restand(tx, docket.id)}
 }

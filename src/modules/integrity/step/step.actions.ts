@@ -2,7 +2,7 @@ import type {Deps, Tx} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import type {State, Upload} from '#web'
 import {stepRowsOf, steps} from '../docket/docket.store.ts'
 import {disciplineMatter, stepSubject} from '../docket/docket.ts'
@@ -133,5 +133,5 @@ export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: strin
     await keepOrderNumber(tx, at, id, letter)
   }
   await steps.change(tx, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
-  await keepIssued(tx, deps, stepPaper, id, {on: tx.today})
+  await archiveIssued(tx, deps, stepPaper, id, {on: tx.today})
 }

@@ -4,7 +4,7 @@
 import type {Action, Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
-import {roundKept} from '../round/round.actions.ts'
+import {editableRound} from '../round/round.actions.ts'
 import {roundById, rounds} from '../round/round.store.ts'
 import {developmentOf, someUntold, tellReviewed} from './appraisal.store.ts'
 import {
@@ -77,7 +77,7 @@ async function takeReview(tx: Tx, form: AppraisalTable, {agrees, reason, on, onP
  * list and nobody has decided yet
  */
 export async function tellResults(tx: Tx, roundId: string): Promise<number> {
-  const round = await roundKept(tx, roundId, 'open', 'told')
+  const round = await editableRound(tx, roundId, 'open', 'told')
   if (await hasOpenList(tx.db, roundId)) throw conflict('calibration.problem.listOpen')
   const count = await tellReviewed(tx.db, roundId, tx.today)
   if (count === 0) {

@@ -3,7 +3,7 @@
 import {type Tx, transact} from '#core'
 import {legsBetween} from '#modules/personnel'
 import {type JobRunner, planJob} from '#services/jobs'
-import {roundKept} from '../round/round.actions.ts'
+import {editableRound} from '../round/round.actions.ts'
 import {openRounds, rounds, unitsWithOwnRound} from '../round/round.store.ts'
 import {competenciesIn, roundPath} from '../round/round.ts'
 import {makeFormsJob} from './appraisal.ts'
@@ -27,7 +27,7 @@ import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './t
 
 /** Plans the job that makes the forms of an announced round. @returns the job's address */
 export async function planForms(tx: Tx, roundId: string): Promise<string> {
-  const round = await roundKept(tx, roundId, 'announced', 'open')
+  const round = await editableRound(tx, roundId, 'announced', 'open')
   const slot = `${makeFormsJob} ${round.id}`
   const payload = {roundId: round.id}
   const id = await planJob(tx.db, {kind: makeFormsJob, payload, accountId: tx.actor.accountId, slot})
@@ -37,7 +37,7 @@ export async function planForms(tx: Tx, roundId: string): Promise<string> {
 
 export const makeForms: JobRunner = (deps, run) =>
   transact(deps, run.caller, async (tx) => {
-    const round = await roundKept(tx, String(run.payload.roundId), 'announced', 'open')
+    const round = await editableRound(tx, String(run.payload.roundId), 'announced', 'open')
     const {made, changed} = await followRegister(tx, round, (done) => run.progress(done))
     if (round.state === 'announced') await rounds.update(tx, round, {state: 'open', openedAt: tx.now})
     rounds.tell(tx, round, 'forms-made', {after: {made, changed}})

@@ -1,7 +1,7 @@
 // The pages about all forms of a round: their addresses, filters and tabs, and the offices they name.
 
 import {type Ability, canSome, type Translate} from '#core'
-import {idPattern, keptCounts} from '#lib'
+import {cachedCounts, idPattern} from '#lib'
 import type {directoryFor} from '#modules/personnel'
 import {appraisalsPath} from '../round/round.ts'
 import {type Step, steps} from './step.ts'
@@ -22,7 +22,7 @@ export const exportScoresJob = 'performance.export-scores'
 export const exportSpreadJob = 'performance.export-spread'
 
 /** Counts over all forms of a round. Call `forgetCounts` when forms have changed. */
-export const {kept: countsKept, forget: forgetCounts} = keptCounts()
+export const {kept: countsKept, forget: forgetCounts} = cachedCounts()
 
 export const groupings = ['unit', 'assessor'] as const
 export type Grouping = (typeof groupings)[number]

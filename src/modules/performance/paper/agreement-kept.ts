@@ -1,7 +1,7 @@
 // An agreement is kept as both sides signed it, and again whenever they sign a change.
 
 import type {Deps, Recorded, Tx} from '#core'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {changesOf} from '../agreement/change.store.ts'
 import {agreementSheet} from './agreement.paper.ts'
@@ -15,6 +15,6 @@ export const keepSigned =
     for (const id of new Set(ids)) {
       const change = (await changesOf(tx.db, id)).find(({state}) => state === 'signed')
       const on = change?.signedOn ?? (await agreementById(tx.db, id))?.signedOn ?? tx.today
-      await keepIssued(tx, deps, agreementSheet, id, {on, reason: change?.reason ?? null})
+      await archiveIssued(tx, deps, agreementSheet, id, {on, reason: change?.reason ?? null})
     }
   }

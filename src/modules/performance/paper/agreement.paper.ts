@@ -3,7 +3,7 @@
 
 import {translator} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatValue, formatWeight, onePoint} from '../decimal.ts'
@@ -33,7 +33,7 @@ export const agreementSheet: PaperForm = {
     const model = agreementPaper(found.agreement, found.indicators, officialId === null ? name : makerName)
     return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name}] : []}
   },
-  unkept: unkeptIn('performance-agreement', 'agreement', 'signedOn'),
+  unkept: unarchivedIn('performance-agreement', 'agreement', 'signedOn'),
 }
 
 function agreementPaper(agreement: AgreementTable, indicators: readonly IndicatorTable[], unit: string) {

@@ -1,6 +1,6 @@
 // รายงานการประเมินผลตนเอง: the report on a period, with the result and score of each indicator.
 import {directoryOn} from '#modules/personnel'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {agreementPath} from '../agreement/agreement.ts'
 import {valueSaid} from '../dashboard/indicator-row.ts'
 import {periodEnd} from '../dashboard/standing.ts'
@@ -46,7 +46,7 @@ export const reportSheet: PaperForm = {
     const model = reportPaper({...found, results, report, period, unit, ...asSent(report, found.agreement)})
     return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name: unit}] : []}
   },
-  unkept: unkeptIn('agreement-report', 'agreementReport', 'sentOn'),
+  unkept: unarchivedIn('agreement-report', 'agreementReport', 'sentOn'),
 }
 
 export function reportPaper({agreement, indicators, period, results, report, unit}: Said) {

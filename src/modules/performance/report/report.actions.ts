@@ -1,6 +1,6 @@
 import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalid, notFound} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {agreements} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
@@ -46,7 +46,7 @@ export async function sendReport(tx: Tx, deps: Deps, id: string, period: number,
   const {score} = scoreOfPeriod(progress)
   const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: tx.today}
   await reports.change(tx, report, {...sent, ...signature(tx)}, 'reported', about)
-  await keepIssued(tx, deps, reportSheet, report.id, {on: tx.today})
+  await archiveIssued(tx, deps, reportSheet, report.id, {on: tx.today})
 }
 
 const signature = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})

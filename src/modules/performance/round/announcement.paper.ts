@@ -1,6 +1,6 @@
 // The announcement of a round as a sheet of paper. It is kept when it is published.
 import {contentOf, decisionsOf, letterheadOf, officeNames, paperKinds, postOf, shownDocument} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {roundById} from './round.store.ts'
 import {roundMatter, roundPath, roundSubject} from './round.ts'
 
@@ -30,5 +30,7 @@ export const announcement: PaperForm = {
     const name = await letterheadOf(deps, db, round.unitId)
     return {model, named: [{kind: 'Unit', id: round.unitId, name}]}
   },
-  unkept: unkeptIn('appraisal-announcement', 'appraisalRound', 'announcedOn', {state: ['announced', 'open', 'told']}),
+  unkept: unarchivedIn('appraisal-announcement', 'appraisalRound', 'announcedOn', {
+    state: ['announced', 'open', 'told'],
+  }),
 }

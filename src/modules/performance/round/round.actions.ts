@@ -1,7 +1,7 @@
 import {assertUnchanged, can, type Deps, type NewRow, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {announcementRegister, typedNumberProblem} from '#services/registers'
 import {addDays, addMonths, fiscalYearStart} from '#thai'
 import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
@@ -80,7 +80,7 @@ function asUsual(staffKind: string, fiscalYear: number) {
 }
 
 /** The round, locked, for HR. @throws Refusal not-found, forbidden; conflict: it is in another state */
-export async function roundKept(tx: Tx, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
+export async function editableRound(tx: Tx, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
   const round = await rounds.held(tx, id, 'keep', null)
   if (!states.includes(round.state)) throw conflict(`appraisalRound.problem.state.${round.state}`)
   return round
@@ -94,7 +94,7 @@ export async function settleAnnouncement(
   id: string,
   read: (round: AppraisalRoundTable) => {changes: Announcement; version: number},
 ): Promise<void> {
-  const round = await roundKept(tx, id, 'draft')
+  const round = await editableRound(tx, id, 'draft')
   const {changes, version} = read(round)
   assertUnchanged(round, version)
   await rounds.change(tx, round, changes, 'settled')
@@ -102,7 +102,7 @@ export async function settleAnnouncement(
 
 /** Removes a round that was made but never used. @throws Refusal conflict: its announcement is under way or decided */
 export async function removeRound(tx: Tx, id: string, version: number): Promise<void> {
-  const round = await roundKept(tx, id, 'draft')
+  const round = await editableRound(tx, id, 'draft')
   assertUnchanged(round, version)
   await rounds.remove(tx, round)
 }
@@ -111,7 +111,7 @@ type Proposal = {route: string | null; note: string | null}
 
 /** Sends the announcement up for decision. @returns the id of the paper */
 export async function proposeRound(tx: Tx, deps: Deps, id: string, input: Proposal): Promise<string> {
-  const round = await roundKept(tx, id, 'draft')
+  const round = await editableRound(tx, id, 'draft')
   await rounds.change(tx, round, {state: 'proposed'}, 'proposed')
   return propose(tx, deps, {matter: roundMatter, subjectId: id, ...input})
 }
@@ -130,7 +130,7 @@ export async function roundEnded(tx: Tx, id: string, {state, on, decisionId}: En
  * @throws Refusal invalid: the day lies before the approval, or in the future
  */
 export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publication): Promise<void> {
-  const round = await roundKept(tx, id, 'approved')
+  const round = await editableRound(tx, id, 'approved')
   const {version, ...published} = input
   assertUnchanged(round, version)
   if (published.announcedOn > tx.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
@@ -141,7 +141,7 @@ export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publi
     on: published.announcedOn,
   })
   await rounds.change(tx, round, {...published, state: 'announced'}, 'announced')
-  await keepIssued(tx, deps, announcement, id, {on: published.announcedOn})
+  await archiveIssued(tx, deps, announcement, id, {on: published.announcedOn})
 }
 
 /** Only a round of the province itself has a register of announcements. @throws Refusal invalid at `field` */

@@ -1,6 +1,6 @@
 import {type RawBuilder, type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, reaches, visible} from '#core'
-import {keptCounts} from '#lib'
+import {cachedCounts} from '#lib'
 import type {Day} from '#thai'
 import type {DayPlace} from '../day-place.ts'
 import {leftService} from '../official/official-status.ts'
@@ -47,7 +47,7 @@ const within = (tab: ContractTab, until: Day): RawBuilder<SqlBool> => {
   return tab === 'due' ? sql`contract.ends_on <= ${until}` : sql`contract.ends_on > ${until}`
 }
 
-const {kept, forget} = keptCounts()
+const {kept, forget} = cachedCounts()
 
 /** Call this after changing officials or their contracts, so that the next question looks again. */
 export const forgetContracts = forget

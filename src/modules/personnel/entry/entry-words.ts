@@ -1,7 +1,7 @@
 // Puts an entry into words: what it is, its further details, and its days.
 
 import {langs, type Translate} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import type {Entry, EntryState} from './entry.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
@@ -30,14 +30,14 @@ const sayAll = (kind: EntryKind, names: readonly string[], {details}: Pick<Entry
 
 type Said = {what: string; beside: string | null; days: string | null}
 
-const kept = keptFor<Entry['details'], Said>(langs.length)
+const cache = cacheFor<Entry['details'], Said>(langs.length)
 
 /**
  * An entry in words: what it is, its further details and its days, each in one line. A file tells each of its entries
  * in two places.
  */
 export const entrySaid = (kind: EntryKind, entry: Entry, locale: Locale): Said =>
-  kept(entry.details, locale.lang, () => ({
+  cache(entry.details, locale.lang, () => ({
     what: whatOf(kind, entry, locale),
     beside: besideOf(kind, entry, locale),
     days: daysOf(entry, locale),

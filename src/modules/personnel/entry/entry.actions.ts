@@ -32,7 +32,7 @@ export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): b
   kind.narrow ? can(ability, 'read', 'OfficialFamily', row) : can(ability, 'read', 'Official', row, kind.reads)
 
 /** Locks the official, if the actor may write entries of this kind for him. @throws Refusal not-found, forbidden */
-async function kept(tx: Tx, {officialId, kind}: Place): Promise<OfficialRow> {
+async function editableOfficial(tx: Tx, {officialId, kind}: Place): Promise<OfficialRow> {
   const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
   requireKeep(tx, kind, row)
@@ -48,7 +48,7 @@ export function requireKeep({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kin
 
 /** Adds an entry. @returns its id @throws Refusal not-found, forbidden, invalid */
 export async function recordEntry(tx: Tx, place: Place, {body, uploads, keys}: Sent): Promise<string> {
-  const row = await kept(tx, place)
+  const row = await editableOfficial(tx, place)
   const {kind} = place
   if (kind.of && row.personnelType !== kind.of) throw conflict(`entry.problem.notOf.${kind.name}`)
   const input = readEntry(kind, body, {birthDate: row.birthDate, today: tx.today})
@@ -65,7 +65,7 @@ const reasoned = z.object({version: z.coerce.number('official.form.versionMissin
 
 /** Corrects an entry. The wrong row is kept as superseded. @throws Refusal not-found, forbidden, invalid, conflict */
 export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: Sent): Promise<void> {
-  const row = await kept(tx, place)
+  const row = await editableOfficial(tx, place)
   const {kind} = place
   const isOrdered = await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
   const asked = reasoned.safeParse({...sent.body})
@@ -96,7 +96,7 @@ const ending = reasoned.extend({validTo: thaiDate()})
 
 /** Ends an entry on a day. @throws Refusal not-found, forbidden, invalid, conflict */
 export async function endEntry(tx: Tx, place: Place, entryId: string, body: Body): Promise<void> {
-  const row = await kept(tx, place)
+  const row = await editableOfficial(tx, place)
   const {kind} = place
   if (kind.to === 'none') throw notFound()
   await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'end'})
@@ -120,7 +120,7 @@ export async function endEntry(tx: Tx, place: Place, entryId: string, body: Body
  * @throws Refusal not-found, forbidden, conflict
  */
 export async function removeEntry(tx: Tx, place: Place, entryId: string, body: Body): Promise<void> {
-  const row = await kept(tx, place)
+  const row = await editableOfficial(tx, place)
   await requireByHand(tx.db, tx.ability, {kind: place.kind, row, entryId, verb: 'removal'})
   const {version, reason} = readForm(reasoned, body)
   const before = await holding(tx, place, entryId, version)

@@ -21,7 +21,7 @@ export type ImportsSeen = {
   t: Translate
 }
 
-export function importsPage({imports, before, more, mayUpload, keptDays, formState, t}: ImportsSeen) {
+export function importsPage({imports, before, more, mayUpload, keptDays: retentionDays, formState, t}: ImportsSeen) {
   const title = t('import.title')
   const next = more ? `${importsPath}?before=${imports.at(-1)?.row.id}` : null
   return {
@@ -32,7 +32,7 @@ export function importsPage({imports, before, more, mayUpload, keptDays, formSta
     ],
     can: {upload: mayUpload},
     form: uploadForm(formState, t),
-    kept: t('import.upload.kept', {days: keptDays}),
+    kept: t('import.upload.kept', {days: retentionDays}),
     guide: guideOf(t),
     example: `${importsPath}/example.xlsx`,
     items: imports.map((listed) => itemOf(listed, t)),

@@ -3,7 +3,7 @@
 import {type Deps, transact} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
 import type {CellProblem, Remark} from '#lib/tables'
-import {keepReading, keptTable} from '#services/imports'
+import {keepReading, storedTable} from '#services/imports'
 import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
@@ -27,7 +27,7 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
   await clear(deps, run, importId)
   progress(0.05, {key: 'import.doing.reading'})
   const directory = await importDirectory(deps.db, caller.ability)
-  const {bytes, answers} = await keptTable(deps, row.fileId)
+  const {bytes, answers} = await storedTable(deps, row.fileId)
   const reading = await readOrRefuse(bytes, {
     answers,
     units: directory.units,

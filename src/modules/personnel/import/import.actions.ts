@@ -1,8 +1,8 @@
 import {type Caller, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
-import {dropTable, type Intake, keptUntil} from '#services/imports'
+import {dropTable, type Intake, retainedUntil} from '#services/imports'
 import {jobProgress, planJob} from '#services/jobs'
-import {keptUnits, officeOfSender} from '../workbook/office.ts'
+import {editableUnits, officeOfSender} from '../workbook/office.ts'
 import {deleteRows, imports, insertImport} from './import.store.ts'
 import {type ImportVerb, importJobs, importPath, importsPath, mayIn} from './import.ts'
 import {orderNeeded, tooManyMoved} from './import-moves.ts'
@@ -51,7 +51,7 @@ export async function newImport(
     appliedByName: null,
     reversedAt: null,
     reversedByName: null,
-    expiresAt: await keptUntil(tx),
+    expiresAt: await retainedUntil(tx),
     version: 1,
   }
 }
@@ -61,7 +61,7 @@ export async function newImport(
  * console has no unit, because it keeps them all.
  */
 const homeUnit = async ({db, actor}: Pick<Tx, 'actor'> & {db: Reader}): Promise<string | null> =>
-  actor.kind === 'account' && keptUnits(actor).length !== 1 ? null : (await officeOfSender(db, actor)).unitId
+  actor.kind === 'account' && editableUnits(actor).length !== 1 ? null : (await officeOfSender(db, actor)).unitId
 
 /** A personnel workbook is read by a job. @throws Refusal forbidden */
 export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller): Promise<Intake> {

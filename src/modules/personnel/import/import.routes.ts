@@ -1,7 +1,7 @@
 import {canSome, type Deps, recordSeen, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {keptTable, readingPanel, receiveTable, refusedWorkbook, sentOf} from '#services/imports'
+import {readingPanel, receiveTable, refusedWorkbook, sentOf, storedTable} from '#services/imports'
 import {jobProgress} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {
@@ -66,9 +66,17 @@ async function listImports(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
   const rows = await importsOf(deps.db, ability, before, pageSize + 1)
   const imports = rows.slice(0, pageSize).map((row) => ({row, fileName: openFileName(deps.keys, row)}))
-  const keptDays = await readSetting(deps.db, 'imports.keptDays', deps.clock.today())
+  const retentionDays = await readSetting(deps.db, 'imports.keptDays', deps.clock.today())
   const t = translatorFor(ctx)
-  const model = importsPage({imports, before, more: rows.length > pageSize, mayUpload, keptDays, formState, t})
+  const model = importsPage({
+    imports,
+    before,
+    more: rows.length > pageSize,
+    mayUpload,
+    keptDays: retentionDays,
+    formState,
+    t,
+  })
   show(ctx, deps, 'personnel/import/index', model, formState.status)
 }
 
@@ -113,7 +121,7 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   const refused = await refusedRows(deps, row)
   const {units} = await importDirectory(deps.db, ctx.state.caller.ability)
   const rows = refused.map((each) => each.row)
-  const table = await cellsOfRows({...(await keptTable(deps, row.fileId)), units, today: deps.clock.today(), rows})
+  const table = await cellsOfRows({...(await storedTable(deps, row.fileId)), units, today: deps.clock.today(), rows})
   await recordSeen(deps, ctx.state.caller, async (tx) =>
     imports.tell(tx, row, 'downloaded', {after: {refused: refused.length}}),
   )

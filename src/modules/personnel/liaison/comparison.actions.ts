@@ -11,7 +11,7 @@ import {type Directory, directoryOn} from '../unit/unit-directory.ts'
 import {officeOfSender} from '../workbook/office.ts'
 import type {TableField} from '../workbook/officials-form.ts'
 import {unitsFor} from '../workbook/unit-words.ts'
-import {dropDifferences, isBegun, officialsKept} from './comparison.store.ts'
+import {dropDifferences, editableOfficials, isBegun} from './comparison.store.ts'
 import {comparedFields, differencesOf, exportForm, readTheirs, type Theirs} from './comparison.ts'
 import {comparisonPath, comparisons, comparisonsPath} from './liaison.ts'
 import type {Difference} from './tables.ts'
@@ -45,7 +45,7 @@ const nameIn = ({values: {title = '', firstName = '', surname = ''}}: Theirs) =>
 async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken, table: Table<TableField>) {
   const before = again ? await untouched(tx, id) : null
   const directory = await directoryOn(tx.db)
-  const kept = await withEducation(tx.db, await officialsKept(tx.db, tx.ability))
+  const kept = await withEducation(tx.db, await editableOfficials(tx.db, tx.ability))
   const byIndex = new Map(kept.map((row) => [row.nationalIdIndex, row]))
   const read = table.rows.map(readTheirs).map((theirs) => ({
     theirs,

@@ -3,7 +3,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import type {Difference} from './tables.ts'
 
 /** All whose files the reader keeps, in the order of their names. */
-export const officialsKept = (db: Reader, ability: Ability) =>
+export const editableOfficials = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')
     .selectAll()

@@ -3,12 +3,12 @@ import {type Ability, inBatches, type Reader, visible, type Writer} from '#core'
 import {givesPower, orderActions} from '../order/order.ts'
 import type {} from './tables.ts'
 
-const ordersKept = (db: Reader, ability: Ability) =>
+const editableOrders = (db: Reader, ability: Ability) =>
   db.selectFrom('personnelOrder').where(visible(ability, 'draft', 'Order', 'personnelOrder'))
 
 /** The orders that leave something to key, those that took effect first coming first. */
 const waiting = (db: Reader, ability: Ability) =>
-  ordersKept(db, ability).where(({or, and, eb, exists, selectFrom}) =>
+  editableOrders(db, ability).where(({or, and, eb, exists, selectFrom}) =>
     or([
       and([
         eb('state', '=', 'applied'),
@@ -38,7 +38,7 @@ export const countOrdersToKey = async (db: Reader, ability: Ability): Promise<nu
   )
 
 export const ordersKeyed = (db: Reader, ability: Ability) =>
-  ordersKept(db, ability)
+  editableOrders(db, ability)
     .selectAll()
     .where('id', 'in', db.selectFrom('keyedLine').select('orderId').where('stale', '=', 0))
     .orderBy('effectiveOn', 'desc')

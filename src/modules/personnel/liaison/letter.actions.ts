@@ -8,7 +8,7 @@ import {alsoBetween, optionalThaiDate, problemAt, readForm, requiredText, thaiDa
 import type {Body} from '../official/change/index.ts'
 import {version} from '../order/order.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
-import {keptUnits} from '../workbook/office.ts'
+import {editableUnits} from '../workbook/office.ts'
 import {letters} from './liaison.ts'
 import type {Letter} from './tables.ts'
 
@@ -49,7 +49,7 @@ export async function keepLetter(
   uploads: readonly Upload[] = [],
 ): Promise<string> {
   const row = id === null ? null : await letters.held(tx, id, 'keep', version.parse(body.version))
-  const [kept] = keptUnits(tx.actor)
+  const [kept] = editableUnits(tx.actor)
   if (!kept) throw forbidden()
   const unitId = row?.unitId ?? (await provinceOfUnit(tx.db, kept))
   // of two who enter one letter, the second has to find the first

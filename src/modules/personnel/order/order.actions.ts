@@ -1,7 +1,7 @@
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {storeFile} from '#services/files'
 import {planJob} from '#services/jobs'
 import {orderRegister, takeNumber} from '#services/registers'
@@ -87,7 +87,7 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Issue): 
     signedByName,
     signedByPost,
   })
-  await keepIssued(tx, deps, orderForm, id, {on: orderedOn})
+  await archiveIssued(tx, deps, orderForm, id, {on: orderedOn})
 }
 
 /** Attaches the scan of a signed order. @throws Refusal not-found, forbidden; invalid for other kinds of file */

@@ -14,21 +14,21 @@ export type DirectoryUnit = Unit & {label: string; officeId: string}
 /** Units by id, in tree order: each comes before those that belong to it, and siblings are in Thai order. */
 export type Directory = ReadonlyMap<string, DirectoryUnit>
 
-type Kept = {directory: Directory; met: WeakSet<Ability>}
+type CachedDirectory = {directory: Directory; met: WeakSet<Ability>}
 
-const kept = new WeakMap<object, Kept>()
+const cache = new WeakMap<object, CachedDirectory>()
 
 /**
  * The directory, read again for each new ability object. A change of units renews all abilities (`renewAbilities`),
  * also in other programs on the same database, so an unknown ability means that the units may have changed.
  */
 export async function directoryFor(db: Reader, ability: Ability): Promise<Directory> {
-  const known = kept.get(db)
+  const known = cache.get(db)
   if (known?.met.has(ability)) return known.directory
   const directory = directoryOf(await allUnits(db))
-  const met = kept.get(db)?.met ?? new WeakSet()
+  const met = cache.get(db)?.met ?? new WeakSet()
   met.add(ability)
-  kept.set(db, {directory, met})
+  cache.set(db, {directory, met})
   return directory
 }
 

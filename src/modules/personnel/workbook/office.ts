@@ -5,7 +5,7 @@ import {registrars} from '../abilities.ts'
 import {allUnits} from '../unit/unit.store.ts'
 
 /** The units whose people the actor keeps. */
-export const keptUnits = ({grants}: Actor): string[] => [
+export const editableUnits = ({grants}: Actor): string[] => [
   ...new Set(
     grants.flatMap(({role, scopeKind, scopeId}) =>
       scopeKind === 'unit' && scopeId !== null && registrars.some((each) => each === role) ? scopeId : [],
@@ -15,6 +15,6 @@ export const keptUnits = ({grants}: Actor): string[] => [
 
 /** The console and the administrator keep nobody, and speak for the province. */
 export async function officeOfSender(db: Reader, actor: Actor): Promise<Office> {
-  const [kept] = keptUnits(actor).sort()
+  const [kept] = editableUnits(actor).sort()
   return {area: 'personnel', unitId: kept ?? (await allUnits(db)).find(({kind}) => kind === 'province')?.id ?? null}
 }

@@ -1,5 +1,5 @@
 // Kinds of staff, types and levels of posts, and statuses as the words of a table.
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import {isNothing, nearestFirst, type Unknown, unbroken, type Vocabulary, wordKey} from '#lib/tables'
 import {cleanText} from '#thai'
 import {levelName, personnelTypes, readPersonnelType} from '../official/official.ts'
@@ -63,11 +63,11 @@ const levelAtEnd = new RegExp(
   `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?:[ /,–-]*\\(?(?:ระดับ ?)?(${written})|(?:[ /,–-]+\\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?( \\([^()]*\\))?$`,
 )
 
-const keptTitles = keptFor<RegExp, {title: string; level: string} | null>(500)
+const cachedTitles = cacheFor<RegExp, {title: string; level: string} | null>(500)
 
 /** `เจ้าพนักงานธุรการชำนาญงาน` as orders write it, taken apart; null where no level ends the title. */
 export const titleAndLevel = (text: string) =>
-  keptTitles(levelAtEnd, text, () => {
+  cachedTitles(levelAtEnd, text, () => {
     const [, title, word, short, aside = ''] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
     return title ? {title: title + aside, level: word ?? short ?? ''} : null
   })

@@ -4,7 +4,7 @@ import type {Deps, Translate, Tx} from '#core'
 import {invalidField} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {mediaTypes} from '#lib/sheets'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {attachAll, storeFile} from '#services/files'
 import {bangkokDay, bangkokMinute, type Day, formatDay, formatInstant, readClockTime} from '#thai'
 import {type FieldDefinition, type FormValues, fieldsIn, optionsOf, type State, type Upload} from '#web'
@@ -134,7 +134,7 @@ const facts: Step = {
 async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
   const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
-  await keepIssued(tx, deps, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+  await archiveIssued(tx, deps, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
 }
 
 const notice: Step = {
@@ -182,7 +182,7 @@ const telling: Step = {
     const toldOn = dayFrom(bangkokDay(row.knownAt), tx)
     const input = readForm(z.object({toldOn, toldHow: requiredText(240), remedy: requiredText(4000)}), body)
     await breaches.change(tx, row, input, 'told')
-    await keepIssued(tx, deps, tellingPaper, row.id, {on: input.toldOn})
+    await archiveIssued(tx, deps, tellingPaper, row.id, {on: input.toldOn})
   },
 }
 

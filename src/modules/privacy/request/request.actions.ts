@@ -2,7 +2,7 @@ import {z} from 'zod'
 import type {Deps, NewRow, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {officialsCalled} from '#modules/personnel'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
 import {addDays, type Day, fullName, numberKey} from '#thai'
 import type {State, Upload} from '#web'
@@ -117,7 +117,7 @@ export async function answerRequest(tx: Tx, deps: Deps, id: string, body: Body, 
   const input = readForm(schema, body)
   await requests.change(tx, row, input, 'answered')
   await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
-  await keepIssued(tx, deps, answerPaper, id, {on: input.answeredOn})
+  await archiveIssued(tx, deps, answerPaper, id, {on: input.answeredOn})
 }
 
 /** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */

@@ -8,10 +8,10 @@ import {
   type DisposalTable,
   disposalPath,
   disposalSubject,
-  keptUntil,
   type LineTable,
   leastInWords,
   listNumber,
+  retainedUntil,
 } from './retention.ts'
 
 const thai = translator('th')
@@ -29,7 +29,7 @@ export const listTable = (
   head: [figure('ลำดับที่'), ...['เลขทะเบียน', 'วันที่เรื่องยุติ', 'เก็บถึงวันที่', ...(fateOf ? ['การพิจารณา'] : [])].map(cell)],
   rows: lines.map((line, at) => [
     figure(String(at + 1)),
-    ...[line.reference, short(line.endedOn), short(keptUntil(line.endedOn, list.years))].map(cell),
+    ...[line.reference, short(line.endedOn), short(retainedUntil(line.endedOn, list.years))].map(cell),
     ...(fateOf ? [cell(fateOf(line))] : []),
   ]),
 })

@@ -19,12 +19,12 @@ import {
   disposalSubject,
   disposalsPath,
   isLive,
-  keptUntil,
   type LineTable,
   leastInWords,
   listBadge,
   listNumber,
   placeOf,
+  retainedUntil,
   retentionPath,
 } from './retention.ts'
 
@@ -144,7 +144,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
       reference: line.reference,
       href: hrefOf?.(line.recordId) ?? null,
       endedOn: line.endedOn,
-      keptUntil: keptUntil(line.endedOn, list.years),
+      keptUntil: retainedUntil(line.endedOn, list.years),
       fate: fateOf(line),
       badge: {
         label: said(line),

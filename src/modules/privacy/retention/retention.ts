@@ -91,13 +91,13 @@ export function disposableOf({modules}: Pick<Deps, 'modules'>, kind: string): Pr
 }
 
 /** The last day on which a record is kept. */
-export const keptUntil = (endedOn: Day, years: number): Day => addYears(endedOn, years)
+export const retainedUntil = (endedOn: Day, years: number): Day => addYears(endedOn, years)
 
 /** What ended on this day or before has run out today. */
 export function runOutBy(today: Day, years: number): Day {
   // years that end on 28 February began on the 28th or the 29th
   const day = addYears(today, -years)
-  return keptUntil(day, years) < today ? day : addDays(day, -1)
+  return retainedUntil(day, years) < today ? day : addDays(day, -1)
 }
 
 /** Also without a title that stands apart, or any that is abbreviated: a record may have another or none. */

@@ -1,7 +1,7 @@
 // The content of an assessment's report, and the letter that sends it to the Department.
 import type {Reader} from '#core'
 import {letterheadOf, memo, officeNames, type PaperDocument, postOf} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {assessmentById} from './assessment.store.ts'
 import {assessmentPath, isCompleted} from './assessment.ts'
 import {assessmentDocument, assessmentTitle} from './assessment-document.ts'
@@ -27,7 +27,7 @@ export const assessmentLetter: PaperForm = {
     const model = {...sheet, signer: postOf('governor', names), back: assessmentPath(id)}
     return {model, named: [{kind: 'Unit', id: row.unitId, name: from}]}
   },
-  unkept: unkeptIn('quality-assessment-letter', 'qualityAssessment', 'sentOn'),
+  unkept: unarchivedIn('quality-assessment-letter', 'qualityAssessment', 'sentOn'),
 }
 
 /** The report as it was proposed, or else as it would be proposed today; null until it is completed. */

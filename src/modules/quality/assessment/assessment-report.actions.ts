@@ -1,7 +1,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Ended, propose} from '#services/approvals'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {assessments} from './assessment.store.ts'
 import {assessmentMatter, type Sending} from './assessment.ts'
 import {assessmentDocument} from './assessment-document.ts'
@@ -47,5 +47,5 @@ export async function sendAssessment(
   if (sentOn > tx.today) throw invalidField('sentOn', 'assessment.problem.future')
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
   await assessments.change(tx, row, {sentOn, sentLetter}, 'sent')
-  await keepIssued(tx, deps, assessmentLetter, id, {on: sentOn})
+  await archiveIssued(tx, deps, assessmentLetter, id, {on: sentOn})
 }

@@ -56,11 +56,11 @@ export const judgedExternalAssessment: JudgedSubject = {
   touchedBy: {
     // changes to these may change whether an assessor is independent and qualified
     hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],
-    ids: async (db) => (await externalAssessments(db, {after: null, limit: mostKept})).map(({id}) => id),
+    ids: async (db) => (await externalAssessments(db, {after: null, limit: maxCached})).map(({id}) => id),
   },
 }
 
 /** Far more than an office will ever have, with one every five years. */
-const mostKept = 200
+const maxCached = 200
 
 const th = translator('th')

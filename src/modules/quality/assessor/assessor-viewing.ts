@@ -44,7 +44,7 @@ function assessmentOf({grants}: Actor, path: string): string | null {
 
 /** Pages that are in the trail already, by account, page and day. */
 const noted = new WeakMap<object, Set<string>>()
-const mostKept = 20_000
+const maxCached = 20_000
 
 async function noteView(deps: Deps, caller: Caller, assessmentId: string, path: string): Promise<void> {
   const known = noted.get(deps.db) ?? new Set<string>()
@@ -60,7 +60,7 @@ async function noteView(deps: Deps, caller: Caller, assessmentId: string, path: 
       after: {...recordsIn(path), page: path},
     }),
   )
-  if (known.size >= mostKept) known.clear()
+  if (known.size >= maxCached) known.clear()
   known.add(look)
 }
 

@@ -28,9 +28,9 @@ export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, '
 }
 
 /** When a file that is sent now will be deleted. */
-export async function keptUntil({db, now, today}: Pick<Tx, 'db' | 'now' | 'today'>): Promise<string> {
-  const keptDays = await readSetting(db, 'imports.keptDays', today)
-  return new Date(Date.parse(now) + keptDays * 86_400_000).toISOString()
+export async function retainedUntil({db, now, today}: Pick<Tx, 'db' | 'now' | 'today'>): Promise<string> {
+  const retentionDays = await readSetting(db, 'imports.keptDays', today)
+  return new Date(Date.parse(now) + retentionDays * 86_400_000).toISOString()
 }
 
 /**
@@ -54,7 +54,7 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
       id,
       name: file.kept,
       sealWith: deps.keys,
-      ...(!intake.isEvidence && {expiresAt: await keptUntil(tx)}),
+      ...(!intake.isEvidence && {expiresAt: await retainedUntil(tx)}),
     })
     const taken = waits ? null : await take(tx, intake, {id, name, location: null}, table)
     const contentSealed = sealContent(deps.keys, {name, about, answers: {}, reading: table?.reading ?? null})
@@ -90,7 +90,7 @@ export function refuseUnread({reading: {problems}, rows}: Table): void {
 export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answered: readonly Question[]): Promise<Led> {
   const intake = await intakeOf(deps, caller, sent)
   const byId = (some: readonly Question[]) => Object.fromEntries(some.map(({id, answer}) => [id, answer ?? '']))
-  const {bytes, answers} = await keptTable(deps, sent.id)
+  const {bytes, answers} = await storedTable(deps, sent.id)
   const table = 'form' in intake ? await tableIn(deps, bytes, intake.form, {...answers, ...byId(answered)}) : null
   const waits = table && (table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
   return leading(deps, caller, async (tx) => {
@@ -126,7 +126,7 @@ async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Led>
 }
 
 /** A file that is kept, with all answers that hold for it. */
-export async function keptTable(deps: Deps, id: string): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
+export async function storedTable(deps: Deps, id: string): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
   const sent = await sentOf(deps, id)
   const bytes = await wholeFile(deps, id)
   return {bytes, answers: sent ? {...(await answersOf(deps.db, sent)), ...sent.answers} : {}}

@@ -1,7 +1,7 @@
 // Counts of open findings, by agency and by what they wait for. Read from one index, cached briefly and added up in
 // memory.
 import {askPlainly, type Reader} from '#core'
-import {keptCounts} from '#lib'
+import {cachedCounts} from '#lib'
 import {addDays, type Day} from '#thai'
 import {openStates} from '../follow-up/follow-up.ts'
 import {soonDays, type What} from './board.ts'
@@ -11,7 +11,7 @@ type Cell = {unitId: string; agencyId: string; state: string; total: number} & R
   number
 >
 
-const {kept, forget} = keptCounts()
+const {kept, forget} = cachedCounts()
 
 /** This process has changed findings, so the next request counts again. */
 export const forgetFindingCounts = forget

@@ -1,6 +1,6 @@
 // Reads the board quickly however many findings there are: one index walk for each state, each limited to a page, then
 // merged.
-import {type Ability, askTexts, byIndex, isServer, keptTextsQuery, type Reader, textsQuery} from '#core'
+import {type Ability, askTexts, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
 import {addDays, type Day} from '#thai'
 import {ownAuditUnits} from '../../own-unit.ts'
 import {openStates} from '../follow-up/follow-up.ts'
@@ -166,7 +166,7 @@ async function walks<R extends BoardRow>(
   const merged = pieces.map(({text}, at) => `select * from (${text}) as walk${at}`).join(' union all ')
   const {limit} = asked
   const day = filter.order === 'age' ? 'issuedOn' : 'dueOn'
-  const query = keptTextsQuery(`board|${isServer(db)}|${'respondedOn' in columns}|${merged}`, () => {
+  const query = cachedTextsQuery(`board|${isServer(db)}|${'respondedOn' in columns}|${merged}`, () => {
     const names = Object.entries(columns).map(([name, column]) => [name, `finding.${column}`])
     const selected = {
       ...Object.fromEntries(names),

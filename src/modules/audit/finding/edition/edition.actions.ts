@@ -1,7 +1,7 @@
 import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, notFound, Refusal} from '#lib'
 import {type Ended, propose, withdrawReturned} from '#services/approvals'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {engagementFor, engagementOfTeam} from '../../engagement/engagement.actions.ts'
@@ -125,7 +125,7 @@ export async function issueEdition(
   const way = await wayFor(tx, held)
   if (way === null || way === 'peer') throw forbidden('edition.problem.secondPerson')
   await putInForce(tx, held, {way, letter, endedByName: tx.actor.name})
-  await keepIssued(tx, deps, editionLetter, id, {on: tx.today})
+  await archiveIssued(tx, deps, editionLetter, id, {on: tx.today})
 }
 
 /** Puts the number that the registry gave on the letter. @throws Refusal conflict: it has one, or is not out */
@@ -133,7 +133,7 @@ export async function numberLetter(tx: Tx, deps: Deps, id: string, {letter}: {le
   const {finding, edition} = await heldEdition(tx, id, 'work')
   if (!lacksLetter(edition, finding)) throw conflict('edition.problem.numbered')
   await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId})
-  await keepIssued(tx, deps, editionLetter, id, {on: tx.today, reason: 'ลงเลขที่หนังสือ'})
+  await archiveIssued(tx, deps, editionLetter, id, {on: tx.today, reason: 'ลงเลขที่หนังสือ'})
 }
 
 /** Gives the edition up. The agency never learns of it. */

@@ -1,7 +1,7 @@
 // The letter that tells the agency of an amendment or a withdrawal.
 import type {Reader} from '#core'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {addresseeOf, partiesOf} from '../../engagement/notice.page.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
@@ -43,5 +43,5 @@ export const editionLetter: PaperForm = {
     const model = {...sheet, signer: postOf('unit-head', names), back: editionPath(id)}
     return {model, named: await partiesOf(deps, db, finding)}
   },
-  unkept: unkeptIn('finding-edition', 'findingEdition', 'endedOn', {state: 'issued'}),
+  unkept: unarchivedIn('finding-edition', 'findingEdition', 'endedOn', {state: 'issued'}),
 }

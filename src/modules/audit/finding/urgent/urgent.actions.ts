@@ -2,7 +2,7 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {keepIssued} from '#services/documents'
+import {archiveIssued} from '#services/documents'
 import {engagementOfTeam} from '../../engagement/engagement.actions.ts'
 import {findings, inspectedFinding} from '../finding.store.ts'
 import {urgentLetter} from './urgent.paper.ts'
@@ -28,5 +28,5 @@ export async function reportUrgently(
   if (reportedOn < row.seriousNotedOn)
     throw invalidField('reportedOn', 'finding.problem.beforeNoted', {day: row.seriousNotedOn})
   await findings.change(tx, row, {seriousReportedOn: reportedOn, seriousLetter: letter}, 'serious-reported')
-  await keepIssued(tx, deps, urgentLetter, id, {on: reportedOn})
+  await archiveIssued(tx, deps, urgentLetter, id, {on: reportedOn})
 }

@@ -1,6 +1,6 @@
 // The letter that tells the governor of a serious finding at once.
 import type {PaperDocument} from '#services/approvals'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {memoToGovernor} from '../../memorandum.ts'
 import {longDay, moneyBlocks, partBlocks} from '../finding.paper.ts'
@@ -32,5 +32,5 @@ export const urgentLetter: PaperForm = {
       {day, back: findingPath(id), letter: row.seriousLetter},
     )
   },
-  unkept: unkeptIn('serious-finding', 'finding', 'seriousReportedOn'),
+  unkept: unarchivedIn('serious-finding', 'finding', 'seriousReportedOn'),
 }

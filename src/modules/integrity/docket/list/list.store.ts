@@ -1,6 +1,6 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, amongFew, keptQuery, partOf, type Reader} from '#core'
-import {keptFor} from '#lib'
+import {type Ability, amongFew, cachedQuery, partOf, type Reader} from '#core'
+import {cacheFor} from '#lib'
 import {fiscalYearEnd, fiscalYearStart, writingsOf} from '#thai'
 import {may} from '../access.store.ts'
 import {type Asked, atOnce} from './list.ts'
@@ -69,15 +69,15 @@ export function listQuery(db: Reader, ability: Ability, {list, state}: Asked, {f
 }
 
 const queryFor = (ability: Ability, asked: Asked) =>
-  keptQuery((db, values: Values) => listQuery(db, ability, asked, values))
+  cachedQuery((db, values: Values) => listQuery(db, ability, asked, values))
 
-const kept = keptFor<Ability, ReturnType<typeof queryFor>>(12)
+const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(12)
 
 /** A page of the dockets that he may know of, in one query. */
 export async function listed(db: Reader, ability: Ability, asked: Asked) {
   const values = valuesOf(asked)
   const shape = `${asked.list} ${asked.state} ${Object.keys(values)}`
-  const found = await kept(ability, shape, () => queryFor(ability, asked))(db, values)
+  const found = await cache(ability, shape, () => queryFor(ability, asked))(db, values)
   return {rows: found.slice(0, atOnce), more: found.length > atOnce}
 }
 

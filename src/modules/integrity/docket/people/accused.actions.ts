@@ -15,7 +15,7 @@ import {accountOfOfficial} from '../guard.store.ts'
 import {restand} from '../held.ts'
 import {ministriesKnown} from './people.store.ts'
 import {peopleForm, problem, rowAmong} from './people.ts'
-import {guardKept, inRegister, requireKeeper} from './whom.ts'
+import {inRegister, requireEditable, requireKeeper} from './whom.ts'
 
 export const takesAccused = ({docket}: Pick<Dossier, 'docket'>) =>
   docket.kind === 'complaint' && docket.closedOn === null
@@ -135,6 +135,6 @@ export const correction = peopleForm({
         : [{label: 'dockets.correction.categoryWas', value: {key: `docket.category.${category}`}}]),
     ]
     await writeStep(tx, at, {kind: 'note', details: {}, words: reason, said})
-    await guardKept(tx, at)
+    await requireEditable(tx, at)
   },
 })

@@ -9,7 +9,7 @@ import type {Dossier} from '../dossier.ts'
 import {addBar, guard} from '../guard.ts'
 import type {Somebody} from '../tables.ts'
 import {peopleForm, problem, rowAmong} from './people.ts'
-import {askWhom, guardKept, reaching, whoIs, whomProblems} from './whom.ts'
+import {askWhom, reaching, requireEditable, whoIs, whomProblems} from './whom.ts'
 
 const reason = () => ask.lines(1000, {label: 'dockets.field.reason'})
 
@@ -30,7 +30,7 @@ export const barring = peopleForm({
     ),
   async act(tx, at, {why, reason, ...input}) {
     await addBar(tx, at.docket, (await whoIs(at, input)) as Somebody, why, reason)
-    await guardKept(tx, at)
+    await requireEditable(tx, at)
   },
 })
 
@@ -41,7 +41,7 @@ export const recusal = peopleForm({
   asks: () => ({reason: reason()}),
   async act(tx, at, {reason}) {
     await addBar(tx, at.docket, tx.actor, 'recused', reason)
-    await guardKept(tx, at)
+    await requireEditable(tx, at)
   },
 })
 

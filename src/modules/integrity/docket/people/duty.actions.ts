@@ -12,7 +12,7 @@ import {lockDocket} from '../held.ts'
 import type {DutyTable, Somebody} from '../tables.ts'
 import {dutiesToAdmit} from './people.store.ts'
 import {peopleForm, problem, rowAmong} from './people.ts'
-import {askWhom, guardKept, type Whom, whoIs, whomProblems} from './whom.ts'
+import {askWhom, requireEditable, type Whom, whoIs, whomProblems} from './whom.ts'
 
 export const isLapsed = ({untilOn}: DutyTable, today: string): boolean => untilOn !== null && untilOn < today
 
@@ -64,7 +64,7 @@ export const ending = peopleForm({
     const duty = rowAmong(at.duties, at.row)
     if (duty.duty === 'investigator') throw conflict('dockets.problem.byOrder')
     await endDuty(tx, at, duty, reason)
-    await guardKept(tx, at)
+    await requireEditable(tx, at)
   },
 })
 

@@ -63,4 +63,4 @@ export function requireKeeper(before: Dossier, {docket, duties}: Dossier): void 
   if (docket.desk === null && !hasOfficer && loses) throw conflict('dockets.problem.nobodyLeft')
 }
 
-export const guardKept = async (tx: Tx, at: At) => requireKeeper(at, await guard(tx, at.docket.id))
+export const requireEditable = async (tx: Tx, at: At) => requireKeeper(at, await guard(tx, at.docket.id))

@@ -1,7 +1,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {keepIssued} from '#services/documents'
-import {requireOwnNumber, roundKept} from '../../round/round.actions.ts'
+import {archiveIssued} from '#services/documents'
+import {editableRound, requireOwnNumber} from '../../round/round.actions.ts'
 import {bandsOf} from '../../round/round.ts'
 import {honoursList} from './honours.paper.ts'
 import {honours, honoursHeld} from './honours.store.ts'
@@ -17,7 +17,7 @@ export async function publishHonours(
   roundId: string,
   read: (form: ReturnType<typeof honoursForm>) => HonoursInput,
 ): Promise<void> {
-  const round = await roundKept(tx, roundId, 'open', 'told')
+  const round = await editableRound(tx, roundId, 'open', 'told')
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   const {percents, version, ...published} = read(honoursForm(bandsOf(round)))
   if (published.publishedOn > tx.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
@@ -29,5 +29,5 @@ export async function publishHonours(
     await requireOwnNumber(tx, round, 'number', {text: published.number, on: published.publishedOn})
   const input = {roundId, ...published, percents: JSON.stringify(percents)}
   await honours.put(tx, before, input, 'names-published', {unitId: round.unitId})
-  await keepIssued(tx, deps, honoursList, roundId, {on: published.publishedOn})
+  await archiveIssued(tx, deps, honoursList, roundId, {on: published.publishedOn})
 }

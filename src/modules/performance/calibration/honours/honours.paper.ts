@@ -1,6 +1,6 @@
 // The published names as a sheet of paper.
 import {directoryOn} from '#modules/personnel'
-import {type PaperForm, unkeptIn} from '#services/documents'
+import {type PaperForm, unarchivedIn} from '#services/documents'
 import {roundById} from '../../round/round.store.ts'
 import {honoursSheet} from './honours.page.ts'
 import {honouredNames, honoursOf} from './honours.store.ts'
@@ -19,5 +19,5 @@ export const honoursList: PaperForm = {
       names.set(grade, await honouredNames(db, {roundId, grade, after: null, limit: null}))
     return {model: honoursSheet({round, honours, directory: await directoryOn(db, on)}, names), named: []}
   },
-  unkept: unkeptIn('appraisal-honours', 'appraisalHonours', 'publishedOn', {}, 'roundId'),
+  unkept: unarchivedIn('appraisal-honours', 'appraisalHonours', 'publishedOn', {}, 'roundId'),
 }

@@ -6,7 +6,7 @@ import {sharesOfForm} from '../../appraisal/appraisal.store.ts'
 import {forms} from '../../appraisal/records.store.ts'
 import {takeBack} from '../../appraisal/share.actions.ts'
 import type {AppraisalTable} from '../../appraisal/tables.ts'
-import {roundKept} from '../../round/round.actions.ts'
+import {editableRound} from '../../round/round.actions.ts'
 import {rounds} from '../../round/round.store.ts'
 import {screeningSubject} from '../calibration.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
@@ -28,7 +28,7 @@ import {type AnswerInput, type OpinionInput, type ScreeningInput, screeningKind,
  * @throws Refusal invalid, conflict
  */
 export async function nameCommittee(tx: Tx, roundId: string, {committeeId, version}: ScreeningInput): Promise<void> {
-  const round = await roundKept(tx, roundId, 'open')
+  const round = await editableRound(tx, roundId, 'open')
   const committee = (await committeesOfKind(tx.db, tx.ability, screeningKind)).find(({id}) => id === committeeId)
   if (!committee) throw invalidField('committeeId', 'form.choiceUnknown')
   const before = await screeningHeld(tx.db, roundId)
@@ -89,7 +89,7 @@ const opinionsAbout = (form: AppraisalTable | null) => (form ? opinionsOnForms :
 
 /** Records what was decided on an objection. A form that is to be reconsidered goes back to its assessor. */
 export async function answerOpinion(tx: Tx, roundId: string, id: string, input: AnswerInput): Promise<void> {
-  const round = await roundKept(tx, roundId, 'open', 'told')
+  const round = await editableRound(tx, roundId, 'open', 'told')
   const row = await opinionHeld(tx.db, roundId, id)
   if (!row || row.agrees === 1) throw notFound()
   const {version, ...answer} = input

@@ -8,7 +8,7 @@ import type {OfficialRow} from '../official-row.ts'
 
 /** What this program knows to be recorded already, so that opening a file again costs nothing. */
 const noted = new WeakMap<object, Set<string>>()
-const mostKept = 20_000
+const maxCached = 20_000
 
 /** Nothing is recorded for readers who see only where somebody works, because that is not confidential. */
 export async function noteFileViewed(deps: Deps, caller: Caller, row: OfficialRow): Promise<void> {
@@ -28,6 +28,6 @@ export async function noteFileViewed(deps: Deps, caller: Caller, row: OfficialRo
         unitId: row.unitId,
       }),
     )
-  if (known.size >= mostKept) known.clear()
+  if (known.size >= maxCached) known.clear()
   known.add(look)
 }

@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {keptFor} from '#lib'
+import {cacheFor} from '#lib'
 import type {Moment} from '../../entry/entry.ts'
 import {importsPath} from '../../import/import.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
@@ -49,11 +49,11 @@ type Frame = {
   clear: string
 }
 
-const keptFrame = keptFor<Directory, Frame>(500)
+const cachedFrame = cacheFor<Directory, Frame>(500)
 
 const frameOf = (filter: Filter, directory: Directory): Frame =>
   filter.text === ''
-    ? keptFrame(directory, filter.key, () => makeFrame(filter, directory))
+    ? cachedFrame(directory, filter.key, () => makeFrame(filter, directory))
     : makeFrame(filter, directory)
 
 function makeFrame(filter: Filter, directory: Directory): Frame {

@@ -112,13 +112,13 @@ export function narrow(scope: Scope, {text, unit, only}: Filter, directory: Dire
   }
 }
 
-const kept = new WeakMap<Directory, Map<string, string[]>>()
+const cache = new WeakMap<Directory, Map<string, string[]>>()
 
 /** A unit and everything that belongs to it; empty if there is no such unit. */
 export function unitsWithin(directory: Directory, unit: string): string[] {
   if (!directory.has(unit)) return []
-  const known = kept.get(directory) ?? new Map<string, string[]>()
-  kept.set(directory, known)
+  const known = cache.get(directory) ?? new Map<string, string[]>()
+  cache.set(directory, known)
   const found = known.get(unit) ?? [...subtreeOf([...directory.values()], unit, 'belongs-to')]
   known.set(unit, found)
   return found

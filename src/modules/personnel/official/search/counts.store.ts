@@ -1,7 +1,7 @@
 // Counts officials by unit and kind. All counts are read from an index at once, kept for a moment, and added up in
 // memory.
 import type {Reader} from '#core'
-import {keptCounts} from '#lib'
+import {cachedCounts} from '#lib'
 import type {Kind} from './list.store.ts'
 
 export type Cell = {[kind in Kind]: string | null} & {unitId: string; officials: number}
@@ -14,7 +14,7 @@ export type Counts = {
   single: Map<string, Promise<Cell | null>>
 }
 
-const {kept, forget} = keptCounts()
+const {kept, forget} = cachedCounts()
 
 /** Call this after changing officials, so that the next question counts again. */
 export const forgetCounts = forget

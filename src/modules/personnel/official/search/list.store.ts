@@ -1,7 +1,7 @@
 // The list of officials is the most visited page. Its statements are written by hand, one for each form of the
 // question, so that every page costs one walk along an index in name order, however far down the list it is.
 import {type SqlBool, sql} from 'kysely'
-import {askTexts, byIndex, isServer, keptTextsQuery, type Reader, type Shelves, textsQuery} from '#core'
+import {askTexts, byIndex, cachedTextsQuery, isServer, type Reader, type Shelves, textsQuery} from '#core'
 import {lotsOf} from './shelf.ts'
 
 export type Place = {sortKey: string; id: string}
@@ -117,7 +117,7 @@ function ask<R extends Place>(db: Reader, question: OfficialListQuestion, view: 
   const isGathered = Boolean(shelves) || (walks.length > 1 && isServer(db))
   const joinsEarly = !isGathered || view.where.leads || only.length > 0
   const shape = `${view.name}|${view.where.text}|${isServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${shelves?.length}|${from !== null}|${back}|${limit}`
-  const query = keptTextsQuery(shape, () => {
+  const query = cachedTextsQuery(shape, () => {
     const direction = back ? ' desc' : ''
     const order = `order by sortKey${direction}, id${direction} limit ${limit}`
     const joined = joinsEarly ? view.joins.text : ''

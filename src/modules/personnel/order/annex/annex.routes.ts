@@ -4,7 +4,7 @@
 import {type Deps, recordSeen, transact} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesFor} from '#services/files'
-import {keptTable, readingPanel, receiveTable, refusedWorkbook, sentOf, tableIn, versionSeen} from '#services/imports'
+import {readingPanel, receiveTable, refusedWorkbook, sentOf, storedTable, tableIn, versionSeen} from '#services/imports'
 import {
   actionRoute,
   type Ctx,
@@ -53,7 +53,7 @@ async function annexOf(ctx: Ctx, deps: Deps) {
     ({id}) => id === ctx.params.annex,
   )
   if (!file) throw notFound()
-  const {bytes, answers} = await keptTable(deps, file.id)
+  const {bytes, answers} = await storedTable(deps, file.id)
   return {order, file, table: await tableIn(deps, bytes, await formOf(deps.db, order), answers)}
 }
 

@@ -1,6 +1,6 @@
 // The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
 import {type Caller, can, type Reader, translator} from '#core'
-import {type Drawn, type Named, type PaperForm, unkeptIn, withheld} from '#services/documents'
+import {type Drawn, type Named, type PaperForm, unarchivedIn, withheld} from '#services/documents'
 import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
@@ -90,7 +90,7 @@ export const orderForm: PaperForm = {
     const order = await orderById(db, id)
     return order ? drawOrder(db, order, on) : null
   },
-  unkept: unkeptIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
+  unkept: unarchivedIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
 }
 
 const namesNow = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>

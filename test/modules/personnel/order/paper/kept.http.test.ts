@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type {Deps} from '#core'
 import {newId} from '#lib'
 import {latestState, unitsNamedSince} from '#modules/personnel/unit/unit.store.ts'
-import {keepEarlier} from '#services/documents/keep-earlier.ts'
+import {archiveEarlier} from '#services/documents/keep-earlier.ts'
 import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
@@ -100,8 +100,8 @@ test('an order that went out before papers were kept is drawn once, and marked s
   const earlier = {...order, id: `${order.id.slice(0, -3)}AAA`, number: '77', subject: 'คำสั่งเดิม'}
   await deps.db.insertInto('personnelOrder').values(earlier).execute()
   const run = {id: order.id, caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
-  t.deepEqual(await keepEarlier(before, run), {kept: 1})
-  t.deepEqual(await keepEarlier(before, run), {kept: 0})
+  t.deepEqual(await archiveEarlier(before, run), {kept: 1})
+  t.deepEqual(await archiveEarlier(before, run), {kept: 0})
   t.is(sheetOf((await hr.get(print)).text), text)
   const page = (await hr.get(`/personnel/orders/${earlier.id}/print`)).text
   t.regex(page, /จัดทำขึ้นภายหลังจากข้อมูลของวันนั้น/)
