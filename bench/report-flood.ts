@@ -93,11 +93,11 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
 }
 
 const filling: Fill = async (db) => {
-  const said = {reason: 'bench', setBy: null, setByName: 'bench', setAt: new Date().toISOString()}
+  const payload = {reason: 'bench', setBy: null, setByName: 'bench', setAt: new Date().toISOString()}
   const from = {fromDay: '2020-01-01', toDay: null, version: 1}
   await db
     .insertInto('setting')
-    .values({id: idOf('S', 1), settingKey: 'report.open', value: '"on"', ...from, ...said})
+    .values({id: idOf('S', 1), settingKey: 'report.open', value: '"on"', ...from, ...payload})
     .execute()
   return fill(db, 5000)
 }

@@ -81,14 +81,14 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     ...Object.fromEntries(long.map((name) => [name, lengthOf])),
     ...(say as Record<string, Saying>),
   }
-  const saidOf = (row: Fields, name: string) => {
+  const payloadOf = (row: Fields, name: string) => {
     const is = row[name] ?? null
     return is === null ? null : (sayings[name]?.(is, row) ?? is)
   }
 
   /** These columns of a row, under their names in the trail. */
   const fieldsOf = (row: Fields, columns: readonly string[]): Fields =>
-    Object.fromEntries(columns.filter(isTold).map((name) => [names[name] ?? name, saidOf(row, name)]))
+    Object.fromEntries(columns.filter(isTold).map((name) => [names[name] ?? name, payloadOf(row, name)]))
   const filled = (row: object) =>
     fieldsOf(
       row as Fields,
@@ -105,10 +105,10 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     return {before: fieldsOf(was, columns), after: {...told, ...fieldsOf(is, columns)}}
   }
 
-  function record(tx: Tx, verb: string, row: Fields, said: More, more: More): void {
+  function record(tx: Tx, verb: string, row: Fields, payload: More, more: More): void {
     /** What the action adds stands first: often it is the name of whoever the row is about. */
     const all = (side: 'before' | 'after') => {
-      const fields = {...more[side], ...said[side], ...more[side]}
+      const fields = {...more[side], ...payload[side], ...more[side]}
       return Object.keys(fields).length > 0 ? {[side]: fields} : {}
     }
     tx.record({
@@ -130,13 +130,13 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
   const newRow = (tx: Tx, input: NewRow<T>, id = newId()): Fields => ({...input, id, ...signed(tx)})
 
   /** Writes a row whose fields stand in the event of another one: pass what is returned as `said` to that event. */
-  async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; said: More}> {
+  async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; payload: More}> {
     const row = newRow(tx, input, id)
     await anyTable(tx.db)
       .insertInto(table as 'any')
       .values(row)
       .execute()
-    return {id: String(row.id), said: {after: filled(input)}}
+    return {id: String(row.id), payload: {after: filled(input)}}
   }
 
   /** The same for many rows. @returns their ids */
@@ -160,8 +160,8 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
 
   /** @param own its id, if the row itself has to know it @returns the id of the new row */
   async function add(tx: Tx, input: NewRow<T>, verb = 'added', more: More = {}, own?: string): Promise<string> {
-    const {id, said} = await insert(tx, input, own)
-    record(tx, verb, {...input, id}, said, more)
+    const {id, payload} = await insert(tx, input, own)
+    record(tx, verb, {...input, id}, payload, more)
     return id
   }
 

@@ -25,14 +25,14 @@ async function commandLine(t: ExecutionContext) {
         env,
         stdio: ['ignore', 'pipe', 'pipe'],
       })
-      const said = {out: '', err: ''}
+      const payload = {out: '', err: ''}
       child.stdout.on('data', (chunk) => {
-        said.out += chunk
+        payload.out += chunk
       })
       child.stderr.on('data', (chunk) => {
-        said.err += chunk
+        payload.err += chunk
       })
-      child.on('close', (code) => settle({code, ...said, json: () => JSON.parse(said.out)}))
+      child.on('close', (code) => settle({code, ...payload, json: () => JSON.parse(payload.out)}))
     })
   return {run: (...args: string[]) => runIn('.', ...args), runIn, folder}
 }

@@ -62,16 +62,16 @@ test.serial(
     await page.getByRole('button', {name: 'บันทึกมติและปิดเรื่อง'}).click()
 
     await open(minutes)
-    const said = await textOf(page)
+    const message = await textOf(page)
     for (const text of [
       'รับรองแล้ว',
       'เริ่มประชุมเวลา 09.35 น.',
       'เลิกประชุมเวลา 11.20 น.',
       'กรรมการเสียงข้างน้อยไม่ได้ขอบันทึกเหตุผล',
     ])
-      t.true(said.includes(text), `${text} in ${said}`)
-    t.regex(said, /ไม่เห็นชอบข้อเสนอต่อไปนี้: ลงโทษปลดออกจากราชการ/)
-    t.regex(said, /เห็นชอบ 2 ไม่เห็นชอบ 4/)
+      t.true(message.includes(text), `${text} in ${message}`)
+    t.regex(message, /ไม่เห็นชอบข้อเสนอต่อไปนี้: ลงโทษปลดออกจากราชการ/)
+    t.regex(message, /เห็นชอบ 2 ไม่เห็นชอบ 4/)
     await open(meeting)
     t.is(await page.getByRole('link', {name: 'แก้ไขเวลาและผู้มาประชุม'}).count(), 0, 'the minutes stand')
   },

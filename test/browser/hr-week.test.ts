@@ -205,8 +205,8 @@ test.serial('a deputy signs by the power delegated to him, and a unit says who a
   await follow(hr, '/issue')
   await fillIn(hr, {manner: 'next', orderedOn: '18/1/2570', signedByName: 'นายวีระ ใจดี', signedByPost: position})
   await hr.goto(`/personnel/units/${ids.treasury}`)
-  const said = await hr.locator('#acting').innerText()
-  t.regex(said, /ชูใจ[\s\S]*18 ม\.ค\. 2570 ถึง 31 ม\.ค\. 2570/)
+  const text = await hr.locator('#acting').innerText()
+  t.regex(text, /ชูใจ[\s\S]*18 ม\.ค\. 2570 ถึง 31 ม\.ค\. 2570/)
 })
 
 test.serial('who leaves in the fiscal years 2570 to 2574 is a list, a chart and a workbook', async (t) => {

@@ -23,12 +23,12 @@ const house = houseFor({
 })
 
 /** Does with jobs running what begins one, and waits for what its page says at the end. */
-async function untilSaid(page: Page, begin: () => Promise<void>, said: string): Promise<void> {
+async function describeUntil(page: Page, begin: () => Promise<void>, text: string): Promise<void> {
   await begin()
   // nobody does the job yet: the page must show that it waits, and later by itself that it is done
   await page.getByRole('progressbar').waitFor()
   const jobs = startJobs(house().deps, {pollMs: 50})
-  await page.locator('.content-title').getByText(said, {exact: true}).waitFor()
+  await page.locator('.content-title').getByText(text, {exact: true}).waitFor()
   await jobs.stop()
 }
 
@@ -69,7 +69,7 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
   await page.route('**/personnel/imports', (route) => route.fulfill(proxy), {times: 1})
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()
   await page.getByText('เครื่องแม่ข่ายด้านหน้าไม่รับไฟล์ขนาดนี้').waitFor()
-  await untilSaid(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
+  await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
 
   await tab(page, 'ทั้งหมด 420').waitFor()
   await tab(page, 'ใหม่ 390').waitFor()
@@ -77,7 +77,7 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
   t.is(await page.locator('tbody tr:has(.problems)').count(), 30)
   await page.locator('tr:has(.problems)', {hasText: '31 เม.ย. 2518'}).getByText('เดือนเมษายนมี 30 วัน').waitFor()
 
-  await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
+  await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
   await page.goto('/personnel/officials')
   await page.getByText('บุคลากร 390 คน').waitFor()
 })
@@ -87,11 +87,11 @@ test.serial('an import is taken back for as long as nobody has worked on with it
   const buffer = Buffer.from(await fileOf([person(1), person(2)]))
   await page.goto('/personnel/imports')
   await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: workbookType, buffer})
-  await untilSaid(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
-  await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
+  await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
+  await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
   const count = () => house().deps.db.selectFrom('official').select('id').execute()
   t.is((await count()).length, 392)
-  await untilSaid(page, () => confirm(page, 'ยกเลิกการนำเข้า', 'ยืนยันการยกเลิก'), 'ยกเลิกการนำเข้าแล้ว')
+  await describeUntil(page, () => confirm(page, 'ยกเลิกการนำเข้า', 'ยืนยันการยกเลิก'), 'ยกเลิกการนำเข้าแล้ว')
   t.is((await count()).length, 390)
   await page.goto(`/personnel/officials?q=${encodeURIComponent(person(1).surname as string)}`)
   await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
@@ -109,7 +109,7 @@ test.serial(
     const send = async (page: Page) => {
       await page.goto('/personnel/imports')
       await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'ทะเบียน.xlsx', mimeType: workbookType, buffer})
-      await untilSaid(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
+      await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
     }
     const first = await house().holding(cookie)
     await send(first)
@@ -127,9 +127,9 @@ test.serial(
     t.deepEqual(await tooWide(page), [])
     await page.getByLabel('คอลัมน์ “รับจริง” คือข้อมูลใด').selectOption('เงินเดือน')
     // whoever forgets to have it read again gets that, not the rows of before
-    await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'รอการสั่งนำเข้า')
+    await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'รอการสั่งนำเข้า')
     await tab(page, 'ใหม่ 8').waitFor()
-    await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
+    await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
     const stored = house().deps.db.selectFrom('official').selectAll().where('surname', '=', 'พลอยงาม')
     t.like(await stored.executeTakeFirst(), {salary: 1_890_000, positionLevel: 'ปฏิบัติการ'})
 

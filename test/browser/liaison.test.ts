@@ -22,14 +22,14 @@ test.serial('HR compares an export, takes one value over, and ticks the other wh
   const buffer = Buffer.from(`per_cardno,per_name,per_surname,per_salary\n${idOf(1)},สมชาย,ใจงาม,24000`)
   await page.getByLabel('ไฟล์รายการ').setInputFiles({name: 'dpis.csv', mimeType: 'text/csv', buffer})
   await page.getByRole('button', {name: 'เทียบข้อมูล'}).click()
-  for (const [field, right, said] of [
+  for (const [field, right, text] of [
     ['นามสกุล', 'ไฟล์ถูกต้อง:', 'แก้ทะเบียนประวัติแล้ว 1'],
     ['เงินเดือน', 'ทะเบียนถูกต้อง:', 'ในระบบนั้นแล้ว 1'],
   ] as const) {
     await page.getByRole('checkbox', {name: field}).check()
     await page.getByLabel(right).check()
     await page.getByRole('button', {name: 'บันทึกการตัดสิน'}).click()
-    await page.getByText(said).waitFor()
+    await page.getByText(text).waitFor()
   }
   await page.goto('/')
   await page.getByRole('link', {name: 'ข้อมูลที่ต้องแก้ใน DPIS'}).click()

@@ -8,10 +8,10 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
   const {auditor} = await auditOffice(t)
   const page = await house().holding(auditor.cookie)
   const follow = (name: string | RegExp) => page.getByRole('link', {name}).first().click()
-  const send = async (typed: Record<string, string>, said: string) => {
+  const send = async (typed: Record<string, string>, text: string) => {
     for (const [name, value] of Object.entries(typed)) await page.locator(`main [name="${name}"]`).fill(value)
     await page.locator('main form button[type="submit"]').click()
-    await page.getByText(said).waitFor()
+    await page.getByText(text).waitFor()
     await page.waitForLoadState()
   }
   const step = async (link: string, typed: Record<string, string>) => {

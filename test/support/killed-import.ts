@@ -13,8 +13,8 @@ const stopsHalfWay =
   (deps, run) =>
     runner(deps, {
       ...run,
-      progress(done, said) {
-        run.progress(done, said)
+      progress(done, message) {
+        run.progress(done, message)
         if (done < 0.5) return
         process.stdout.write('in the middle\n')
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)

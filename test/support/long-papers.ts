@@ -2,7 +2,7 @@
 const wording = 'หน่วยรับตรวจเบิกจ่ายเงินตามระเบียบ'
 
 const signature = (post: string) => `<div class="sign-line"><p>(นายสมชาย ใจดี)</p><p>${post}</p></div>`
-const text = (said: string) => `<p class="paper-text">${said}</p>`
+const text = (text: string) => `<p class="paper-text">${text}</p>`
 const table = (head: string[], rows: string[][]) =>
   `<div class="paper-table"><table><thead><tr>${head.map((each) => `<th>${each}</th>`).join('')}</tr></thead><tbody>${rows
     .map((row) => `<tr>${row.map((each) => `<td>${each}</td>`).join('')}</tr>`)

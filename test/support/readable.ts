@@ -38,7 +38,7 @@ function all(subject: string, fields: string[], why: string): Record<string, str
 const kinds = new Map(modules.flatMap(({records = {}}) => Object.entries(records)))
 
 /** A code such as `not-yet`, which should have been put into words. People choose the names of accounts themselves. */
-const isCode = (field: string, said: string) => field !== 'accountName' && /^[a-z]+(-[a-z]+)+$/.test(said)
+const isCode = (field: string, text: string) => field !== 'accountName' && /^[a-z]+(-[a-z]+)+$/.test(text)
 
 /** The fields and values of an event that nobody could read in the history of its record. */
 export function unreadable({subject, before, after}: {subject: string} & Payload): string[] {
@@ -49,10 +49,10 @@ export function unreadable({subject, before, after}: {subject: string} & Payload
     fields.flatMap(([field, value]) => {
       if (field in unread || `${subject}.${field}` in unread) return []
       const label = fieldLabel(subject, field, translator(lang), kind)
-      const said = sayValue(field, value, lang, (other) => (kinds.get(other)?.names ? '…' : null), kind)
+      const text = sayValue(field, value, lang, (other) => (kinds.get(other)?.names ? '…' : null), kind)
       return [
         ...(label === null ? [`${lang} trail.fieldOf.${subject}.${field}`] : []),
-        ...(said === undefined || isCode(field, said ?? '') ? [`${lang} trail.value.${field}: ${value}`] : []),
+        ...(text === undefined || isCode(field, text ?? '') ? [`${lang} trail.value.${field}: ${value}`] : []),
       ]
     }),
   )

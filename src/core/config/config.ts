@@ -91,8 +91,8 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     const input = env[name] === '' ? undefined : env[name]
     const parsed = schema.safeParse(input)
     // an address may hold a password, wherever it stands in a wrong one
-    const said = name.endsWith('DATABASE_URL') ? '…' : input
-    if (!parsed.success) wrong.push(`${name}="${said}" is not ${wants}. Example: ${name}=${example}`)
+    const text = name.endsWith('DATABASE_URL') ? '…' : input
+    if (!parsed.success) wrong.push(`${name}="${text}" is not ${wants}. Example: ${name}=${example}`)
     return parsed.data as z.infer<(typeof settings)[K]['schema']>
   }
   const dataDir = resolve(read('DATA_DIR') ?? '.')

@@ -12,12 +12,12 @@ export function phraseOf(text: string, formats: Formats, missing: (name: string)
   const named = words.slice(1).map((_, at) => ({name: pieces[at * 3 + 1] ?? '', format: pieces[at * 3 + 2]}))
   if (named.some(({format}) => format !== undefined && !Object.hasOwn(formats, format))) return null
   return (values) => {
-    let said = words[0] ?? ''
+    let text = words[0] ?? ''
     for (const [at, {name, format}] of named.entries()) {
       const value = values[name]
       const shown = value === undefined ? missing(name) : format ? formats[format]?.(value) : String(value)
-      said += shown + (words[at + 1] ?? '')
+      text += shown + (words[at + 1] ?? '')
     }
-    return said
+    return text
   }
 }

@@ -91,8 +91,8 @@ function load(lang: Lang): Translate {
       }
       return phrase ? phrase(values) : i18n.t(key, values)
     }
-    const said = plain.get(key)
-    if (said !== undefined) return said
+    const message = plain.get(key)
+    if (message !== undefined) return message
     const text = i18n.t(key)
     plain.set(key, text)
     return text

@@ -1,9 +1,9 @@
 // The findings of engagements outside the plan.
 import type {DemoFinding} from './engagement-story.ts'
 
-type Said = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
+type EngagementFindingsOrderedPayload = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
 
-export const lateRemittance: Said = {
+export const lateRemittance: EngagementFindingsOrderedPayload = {
   paper: 1,
   title: 'นำเงินรายได้แผ่นดินส่งคลังเกินกำหนด',
   severity: 1,
@@ -15,7 +15,7 @@ export const lateRemittance: Said = {
   owner: 'หัวหน้ากลุ่มงานระบบบริหารการคลัง',
 }
 
-export const unsignedReports: Said = {
+export const unsignedReports: EngagementFindingsOrderedPayload = {
   paper: 0,
   title: 'กรรมการเก็บรักษาเงินลงนามรายงานไม่ครบ',
   severity: 2,
@@ -27,7 +27,7 @@ export const unsignedReports: Said = {
   owner: 'หัวหน้าฝ่ายบริหารทั่วไป',
 }
 
-export const keyHolders: Said = {
+export const keyHolders: EngagementFindingsOrderedPayload = {
   paper: 0,
   title: 'ไม่ได้ส่งมอบกุญแจตู้นิรภัยเมื่อเปลี่ยนกรรมการ',
   severity: 2,
@@ -39,7 +39,7 @@ export const keyHolders: Said = {
   owner: 'หัวหน้าฝ่ายบริหารทั่วไป',
 }
 
-export const narrowTerms: Said = {
+export const narrowTerms: EngagementFindingsOrderedPayload = {
   paper: 0,
   title: 'กำหนดผลงานของผู้เสนอราคาสูงกว่าความจำเป็น',
   severity: 1,

@@ -1,9 +1,9 @@
 // The text of the example's findings, without what became of them.
 import type {DemoFinding} from './engagement-story.ts'
 
-type Said = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
+type EngagementFindingsPayload = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
 
-export const lateDelivery: Said = {
+export const lateDelivery: EngagementFindingsPayload = {
   paper: 1,
   title: 'ไม่ได้หักค่าปรับกรณีส่งงานล่าช้า',
   severity: 1,
@@ -17,7 +17,7 @@ export const lateDelivery: Said = {
   toReturn: 186_000,
 }
 
-export const thinWall: Said = {
+export const thinWall: EngagementFindingsPayload = {
   paper: 2,
   title: 'ตรวจรับงานที่ความหนาคอนกรีตต่ำกว่าแบบ',
   severity: 0,
@@ -31,7 +31,7 @@ export const thinWall: Said = {
   toReturn: 640_000,
 }
 
-export const siteDiary: Said = {
+export const siteDiary: EngagementFindingsPayload = {
   paper: 1,
   title: 'บันทึกประจำวันของผู้ควบคุมงานไม่ครบถ้วน',
   severity: 2,
@@ -43,7 +43,7 @@ export const siteDiary: Said = {
   owner: 'หัวหน้ากลุ่มงานวิชาการโยธาธิการ',
 }
 
-export const splitPurchase: Said = {
+export const splitPurchase: EngagementFindingsPayload = {
   paper: 0,
   title: 'จัดซื้อยารายการเดียวกันหลายครั้งภายในเดือนเดียว',
   severity: 1,
@@ -55,7 +55,7 @@ export const splitPurchase: Said = {
   owner: 'หัวหน้ากลุ่มงานคุ้มครองผู้บริโภคและเภสัชสาธารณสุข',
 }
 
-export const nearExpiry: Said = {
+export const nearExpiry: EngagementFindingsPayload = {
   paper: 2,
   title: 'ยาใกล้หมดอายุในคลังยังไม่ได้แลกเปลี่ยน',
   severity: 2,
@@ -68,7 +68,7 @@ export const nearExpiry: Said = {
   damage: 84_500,
 }
 
-export const higherPrice: Said = {
+export const higherPrice: EngagementFindingsPayload = {
   paper: 1,
   title: 'จัดซื้อเวชภัณฑ์สูงกว่าราคาที่หน่วยงานอื่นซื้อ',
   severity: 2,
@@ -80,7 +80,7 @@ export const higherPrice: Said = {
   owner: 'หัวหน้าฝ่ายบริหารทั่วไป',
 }
 
-export const overdueLoans: Said = {
+export const overdueLoans: EngagementFindingsPayload = {
   paper: 1,
   title: 'ลูกหนี้เงินยืมราชการเกินกำหนด',
   severity: 1,
@@ -93,7 +93,7 @@ export const overdueLoans: Said = {
   toReturn: 214_000,
 }
 
-export const missingReceipts: Said = {
+export const missingReceipts: EngagementFindingsPayload = {
   paper: 0,
   title: 'ใบสำคัญขาดใบเสร็จรับเงินฉบับจริง',
   severity: 3,
@@ -105,7 +105,7 @@ export const missingReceipts: Said = {
   owner: 'หัวหน้ากลุ่มงานอำนวยการ',
 }
 
-export const paidTwice: Said = {
+export const paidTwice: EngagementFindingsPayload = {
   paper: 0,
   title: 'จ่ายเงินช่วยเหลือผู้ประสบภัยซ้ำระหว่างอำเภอ',
   severity: 1,
@@ -119,7 +119,7 @@ export const paidTwice: Said = {
   toReturn: 45_000,
 }
 
-export const unsettled: Said = {
+export const unsettled: EngagementFindingsPayload = {
   paper: 1,
   title: 'เงินทดรองราชการค้างส่งใช้เกินกำหนด',
   severity: 1,
@@ -132,7 +132,7 @@ export const unsettled: Said = {
   toReturn: 312_000,
 }
 
-export const repairs: Said = {
+export const repairs: EngagementFindingsPayload = {
   paper: 1,
   title: 'ค่าซ่อมรถยนต์สูงโดยไม่วิเคราะห์ความคุ้มค่า',
   severity: 3,

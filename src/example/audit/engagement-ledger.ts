@@ -78,8 +78,8 @@ async function ledgerOf(tx: Tx, told: Telling): Promise<LedgerTable> {
     tallied.add({place: at + 2, ...order, partyNo: vendors.indexOf(order.party) + 1, ...none}),
   )
   const read = {...tallied.figures(), fileHash: hash('sha256', bytes), sheets: '["ทะเบียน"]', state: 'read'} as const
-  const {said} = await ledgers.insert(tx, {engagementId, unitId, kind: 'contracts', title, fileName, ...read}, id)
-  ledgers.tell(tx, {id, unitId}, 'read', said)
+  const {payload} = await ledgers.insert(tx, {engagementId, unitId, kind: 'contracts', title, fileName, ...read}, id)
+  ledgers.tell(tx, {id, unitId}, 'read', payload)
   await storeFile(tx, {
     id,
     name: fileName,

@@ -34,7 +34,7 @@ const courses = {
 /** `agency`: a part of its name; left out, the district of the matter. What would lie after today is left undone. */
 export type LinkStory = {matter: MatterTable; until: keyof typeof courses; agency?: string; answer?: string}
 
-const said: Partial<Record<ActName, string>> = {
+const payload: Partial<Record<ActName, string>> = {
   progress: 'ลงพื้นที่ตรวจสอบร่วมกับผู้ใหญ่บ้านแล้ว อยู่ระหว่างประสานหน่วยงานที่เกี่ยวข้อง',
   'not-ours': 'ตรวจสอบแล้วเป็นเรื่องในอำนาจหน้าที่ขององค์กรปกครองส่วนท้องถิ่น',
   answer: 'ตรวจสอบข้อเท็จจริงและแก้ไขความเดือดร้อนแล้ว ผู้เกี่ยวข้องรับทราบและพอใจ',
@@ -70,7 +70,7 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
     for (const [name, days] of courses[until] as [ActName, number][]) {
       const day = addDays(receivedOn, days)
       if (day > today) break
-      const text = (name === 'answer' ? answer : null) ?? said[name] ?? null
+      const text = (name === 'answer' ? answer : null) ?? payload[name] ?? null
       const input = {
         agencyId: among('ส่งเสริมการปกครองท้องถิ่น')?.id ?? null,
         outside: null,

@@ -38,8 +38,8 @@ export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
     const begun = new Set<string>()
     for (const [at, day] of days.entries()) {
       const there = paid.filter(({enteredOn}) => enteredOn < day)
-      const said = {after: {lines: there.length}}
-      const orderId = await orders.add(tx, 'draft', carriedOver(tx, province, day, at % 2), 'drafted', said)
+      const payload = {after: {lines: there.length}}
+      const orderId = await orders.add(tx, 'draft', carriedOver(tx, province, day, at % 2), 'drafted', payload)
       const lines = there.map((official, place) => ({
         ...lineOf(tx, orderId, place + 1, official.id),
         toSalary: payBefore(official.salary ?? 0, days.length - 1 - at),

@@ -22,7 +22,7 @@ export {
   type Limits,
   lastRow,
   limits,
-  limitsSaid,
+  limitsMessage,
   rowsBeside,
   tooManyColumns,
   tooManyRows,

@@ -30,7 +30,7 @@ export const rowsBeside = 20_000
 export const lastRow = 1_048_576
 
 /** The kinds of file and their limits in one sentence, for a page that asks for a table. */
-export const limitsSaid = (rows: number = limits.rows): Message => ({
+export const limitsMessage = (rows: number = limits.rows): Message => ({
   key: 'sheet.limits',
   values: {
     mb: limits.fileBytes / megabyte,

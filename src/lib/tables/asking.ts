@@ -10,11 +10,11 @@ export type Asking = ReturnType<typeof asking>
 const maxTextLength = 50
 const mostWeighed = 500
 
-export const said = (key: string, values?: Message['values']): Message =>
+export const message = (key: string, values?: Message['values']): Message =>
   values ? {key: `table.${key}`, values} : {key: `table.${key}`}
 
 /** Choices that have words of their own among the messages. */
-export const ways = (...values: string[]): Choice[] => values.map((value) => ({value, label: said(`way.${value}`)}))
+export const ways = (...values: string[]): Choice[] => values.map((value) => ({value, label: message(`way.${value}`)}))
 
 export const chosen = (choices: readonly Choice[], input: string | undefined): Choice | undefined =>
   choices.find(({value}) => value === input) ?? choices.find(({label}) => label === input)
@@ -56,10 +56,10 @@ export function asking(answers: Answers) {
       for (const {value, column = '', answer, choices, rows} of all) {
         const label = choices.find((choice) => choice.value === answer)?.label
         if (value !== undefined && typeof label === 'string')
-          remark(said('remark.answered', {value, label, count: rows}), {column})
+          remark(message('remark.answered', {value, label, count: rows}), {column})
       }
       const open = all.filter(isOpenWord).sort((one, other) => other.rows - one.rows)
-      if (open.length > maxTextLength) remark(said('remark.moreWords', {count: maxTextLength}))
+      if (open.length > maxTextLength) remark(message('remark.moreWords', {count: maxTextLength}))
       return {
         questions: [...all.filter((each) => !isOpenWord(each)), ...open.slice(0, maxTextLength)],
         remarks: [...remarks.values()],

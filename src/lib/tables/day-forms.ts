@@ -2,7 +2,7 @@
 // and what they leave open is asked once.
 import {type Cell, isDateCell} from '#lib/sheets'
 import {addYears, type Day} from '#thai'
-import {type Asking, said, ways} from './asking.ts'
+import {type Asking, message, ways} from './asking.ts'
 import {type DayForm, dayIn, type Oddity, oddityOf, orderShown} from './days.ts'
 import type {Column} from './form.ts'
 import {cleanCell, isEmpty, wordKey} from './texts.ts'
@@ -56,14 +56,14 @@ export function settleDays(given: readonly (DayColumn & {proofs: Proofs})[], pla
   function ask(of: Settling, about: string, choices: string[], cells: readonly Cell[], settled: string | null) {
     const column = of.column.heading + place.name
     const values = {column, example: cleanCell(cells[0])}
-    const asked = {id: `${about}:${of.column.field}${place.name}`, asks: said(`ask.${about}`, values)}
+    const asked = {id: `${about}:${of.column.field}${place.name}`, asks: message(`ask.${about}`, values)}
     const answer = asking.ask(
       {...asked, column: of.column.heading, choices: () => ways(...choices)},
       cells.length,
       settled,
     )
     if (answer !== null && answer !== 'dayFirst' && answer !== 'asShown')
-      asking.remark(said('remark.days', {column, way: answer}), {column: of.column.heading})
+      asking.remark(message('remark.days', {column, way: answer}), {column: of.column.heading})
     return answer
   }
   for (const each of all) {

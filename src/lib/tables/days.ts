@@ -1,7 +1,7 @@
 // Reads the day in a cell, in the form that was settled for its column.
 import {type Cell, isDateCell, serialDay, textOf} from '#lib/sheets'
 import {arabicDigits, type DateWay, type Day, plainNumber, readThaiDate} from '#thai'
-import {said} from './asking.ts'
+import {message} from './asking.ts'
 import type {Wrong} from './form.ts'
 
 /** Each is the answer to a question; null while that is open. */
@@ -36,7 +36,7 @@ export function oddityOf(cell: Cell): Oddity | null {
   return !read.ok && read.problem.key.startsWith('date.twoDigitYear') ? 'shortYear' : null
 }
 
-const waits: Wrong = {problem: said('problem.dayWaits'), hint: said('problem.answerFirst')}
+const waits: Wrong = {problem: message('problem.dayWaits'), hint: message('problem.answerFirst')}
 const writeDay = {key: 'workbook.cell.writeDay'}
 
 export function dayIn(cell: Cell, form: DayForm): Day | Wrong {

@@ -1,7 +1,7 @@
 // Finds the tables of a workbook by their headings, wherever these stand.
 import {Refusal} from '#lib'
 import {isDateCell, isWords, limits, type Row, type Sheet} from '#lib/sheets'
-import {said} from './asking.ts'
+import {message} from './asking.ts'
 import type {Heading, HeadingReader} from './headings.ts'
 import {filledCells, isNumbering, lineOf} from './lines.ts'
 import {hasLongNumber} from './texts.ts'
@@ -34,7 +34,8 @@ export function findTables(sheets: readonly Sheet[], reader: HeadingReader, leas
     .flatMap((sheet) => tablesOf(sheet, reader, least))
     .take(limits.sheets + 1)
     .toArray()
-  if (named.length > limits.sheets) throw new Refusal('too-large', said('problem.tooManyTables', {most: limits.sheets}))
+  if (named.length > limits.sheets)
+    throw new Refusal('too-large', message('problem.tooManyTables', {most: limits.sheets}))
   if (named.length > 0) return named
   const shaped = sheets.filter(({rows}) => rows.length > 0).map((sheet) => byShape(sheet, reader))
   const first =

@@ -1,4 +1,4 @@
-export {chosen, said, ways} from './asking.ts'
+export {chosen, message, ways} from './asking.ts'
 export type {Column, TableForm, Unknown, Vocabulary} from './form.ts'
 export {nearestNames} from './nearest-names.ts'
 export {readLargeTable} from './read-large-table.ts'

@@ -1,6 +1,6 @@
 // Chooses the tables of a workbook that are read together, and says what became of each sheet and column.
 import {columnName, type Sheet} from '#lib/sheets'
-import {type Asking, said, ways} from './asking.ts'
+import {type Asking, message, ways} from './asking.ts'
 import {type Found, findTables} from './find-tables.ts'
 import {type Column, labelsOf, type TableForm} from './form.ts'
 import {headingReader, unread} from './headings.ts'
@@ -47,7 +47,7 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
 }
 
 function isWanted({sheet: {name}, rows}: Part, asking: Asking): boolean {
-  const asked = {id: `sheet:${name}`, asks: said('ask.sheet', {name}), choices: () => ways('read', unread)}
+  const asked = {id: `sheet:${name}`, asks: message('ask.sheet', {name}), choices: () => ways('read', unread)}
   return asking.ask(asked, rows.length, 'read') === 'read'
 }
 
@@ -68,14 +68,15 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
   const table = shown([part.sheet.name, part.titles.at(-1)].filter(Boolean).join(' · ')) || '1'
   const asked = {
     id: `whole:${column.field}:${part.sheet.name}:${part.head[0]?.row ?? 0}`,
-    asks: said('ask.whole', {column: column.heading, table}),
+    asks: message('ask.whole', {column: column.heading, table}),
     column: column.heading,
     choices: () => labels.all,
   }
   const value = asking.ask(asked, rows, typeof read === 'string' ? read : null)
   if (value === null) return rows < part.records.length
   part.whole.set(column.field, value)
-  if (value === read) asking.remark(said('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+  if (value === read)
+    asking.remark(message('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
   return true
 }
 
@@ -85,12 +86,12 @@ function heedTitles({titles, sheet, given: input, records, matched}: Part, {colu
     const [word, other] = new Set([...titles, sheet.name].flatMap((title) => labelsOf(column)?.inTitle?.(title) ?? []))
     if (word === undefined || other !== undefined) continue
     for (const record of records) record.carried = {[column.field]: word, ...record.carried}
-    asking.remark(said('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+    asking.remark(message('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
   }
   const measure = /(?:หน่วย\S*|\()[ :]*((?:พัน|หมื่น|แสน|ล้าน)บาท)/.exec(titles.join(' '))?.[1]
   for (const each of measure ? matched : []) {
     if (each.column?.kind !== 'money' || /\(บาท/.test(each.label)) continue
-    asking.remark(said('remark.notBaht', {name: each.label, measure: measure ?? ''}), {column: each.label})
+    asking.remark(message('remark.notBaht', {name: each.label, measure: measure ?? ''}), {column: each.label})
     each.column = null
   }
 }
@@ -108,8 +109,8 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
   const asked = {
     id,
     asks: rivalFor
-      ? said('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
-      : said('ask.column', {name}),
+      ? message('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
+      : message('ask.column', {name}),
     column: name,
     samples: [...new Set(each.sample.map((cell) => shown(cleanCell(cell), 60)))].slice(0, 3),
     // a column without a heading is known only by its place in this file, and a declared heading is never remembered
@@ -121,13 +122,14 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
   }
   asking.ask(asked, part.records.length, column?.field ?? (doubts.length > 0 ? null : unread))
   const where = {row: placeOf(part.sheetAt, part.head[0]?.row ?? 1), column: name}
-  if (column && each.byValues) asking.remark(said('remark.byValues', {name, column: column.heading}), where)
-  if (column && part.sheet.hiddenColumns?.includes(each.at)) asking.remark(said('remark.hiddenColumn', {name}), where)
+  if (column && each.byValues) asking.remark(message('remark.byValues', {name, column: column.heading}), where)
+  if (column && part.sheet.hiddenColumns?.includes(each.at))
+    asking.remark(message('remark.hiddenColumn', {name}), where)
   // a needed column is among the problems already
   if (column || rivalFor?.needed) return
-  if (asking.answers[id] === unread) asking.remark(said('remark.unreadColumn', {name}), where)
+  if (asking.answers[id] === unread) asking.remark(message('remark.unreadColumn', {name}), where)
   else if (rivalFor)
-    asking.remark(said('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}), where)
+    asking.remark(message('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}), where)
   else asking.remark({key: `workbook.heading.${label ? 'extra' : 'nameless'}`, values: {name}}, where)
 }
 
@@ -143,15 +145,15 @@ function tellUnread(
     const {sheet, missing, doubled, head} = part
     const columns = [...missing, ...doubled.flatMap(({doubts}) => doubts)].map(({heading}) => heading).join(', ')
     const values = {name: sheet.name, row: head[0]?.row ?? 1, columns}
-    asking.remark(said(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
+    asking.remark(message(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
   }
   const isWide = ({rows}: Sheet) =>
     rows.filter(({cells}) => cells.filter((cell) => cell !== null).length >= Math.min(4, form.columns.length)).length >
     1
   for (const sheet of sheets) {
-    if (sheet.hidden) asking.remark(said('remark.hiddenSheet', {name: sheet.name}))
+    if (sheet.hidden) asking.remark(message('remark.hiddenSheet', {name: sheet.name}))
     else if (!all.some((part) => part.sheet === sheet) && isWide(sheet))
-      asking.remark(said('remark.otherSheet', {name: sheet.name}))
+      asking.remark(message('remark.otherSheet', {name: sheet.name}))
   }
 }
 

@@ -2,7 +2,7 @@
 
 import {type Cell, type Sheet, textOf, tooManyRows} from '#lib/sheets'
 import {type Day, readThaiDate} from '#thai'
-import {type Asking, asking, said} from './asking.ts'
+import {type Asking, asking, message} from './asking.ts'
 import {orderProven, proofsOf, settleDays} from './day-forms.ts'
 import {labelsOf, type TableForm} from './form.ts'
 import {cellAt} from './match-columns.ts'
@@ -103,10 +103,12 @@ export function rowMarks() {
     },
     answered: (place: number) => answered.push(place),
     tell(sheets: readonly string[], asked: Asking): void {
-      if (sheets.length > 1) asked.remark(said('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
+      if (sheets.length > 1) asked.remark(message('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
       for (const [kind, places] of [...byKind, ...Object.entries({hidden, struck, answered})])
         if (places.length > 0)
-          asked.remark(said(`rows.${kind}`, {count: places.length, rows: rowsNamed(places, sheets)}), {row: places[0]!})
+          asked.remark(message(`rows.${kind}`, {count: places.length, rows: rowsNamed(places, sheets)}), {
+            row: places[0]!,
+          })
     },
   }
 }

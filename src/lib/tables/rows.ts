@@ -1,6 +1,6 @@
 // Reads the records of one table into rows of clean values.
 import {type Cell, textOf} from '#lib/sheets'
-import {type Asking, said, ways} from './asking.ts'
+import {type Asking, message, ways} from './asking.ts'
 import type {DayForm} from './days.ts'
 import type {Column, Unknown} from './form.ts'
 import {cellAt} from './match-columns.ts'
@@ -53,7 +53,7 @@ export function rowReader(part: Part, columns: readonly Column[], days: Readonly
     }
     for (const {column, at} of record.waits ? part.matched : [])
       if (column && record.waits?.includes(at))
-        refuse(row, column, {problem: said('problem.mayContinue'), hint: said('problem.answerFirst')})
+        refuse(row, column, {problem: message('problem.mayContinue'), hint: message('problem.answerFirst')})
     return row
   }
 }
@@ -72,7 +72,7 @@ function cellsByField({matched, whole}: Part, columns: readonly Column[], blank:
   const above: Record<string, Cell> = {}
   function fromAbove({field, heading: column}: Column): Cell {
     if (above[field] === undefined || whole.has(field)) return null
-    const asked = {id: `above:${field}`, asks: said('ask.above', {column}), column}
+    const asked = {id: `above:${field}`, asks: message('ask.above', {column}), column}
     return asking.ask({...asked, choices: () => ways('asAbove', 'notAbove')}) === 'asAbove' ? above[field] : null
   }
   return ({cells, carried}: TableRecord): TableRow['written'] => {
@@ -106,7 +106,7 @@ export function repeatedRows(rows: readonly TableRow[], column: Column, sheets: 
   const places = repeated.flat().map(({place}) => place)
   const asked = {
     id: `repeated:${column.field}`,
-    asks: said('ask.repeated', {count: repeated.length, rows: rowsNamed(places, sheets)}),
+    asks: message('ask.repeated', {count: repeated.length, rows: rowsNamed(places, sheets)}),
     column: column.heading,
     choices: () => ways('firstRow', 'lastRow', 'noRow'),
   }

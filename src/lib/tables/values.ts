@@ -1,7 +1,7 @@
 // Reads the cells of a column by its kind: the same value gives the same text, however it is written.
 import {type BadCell, type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
 import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
-import {type Asked, type Asking, said, ways} from './asking.ts'
+import {type Asked, type Asking, message, ways} from './asking.ts'
 import {type DayForm, dayIn} from './days.ts'
 import type {Column, Kind, Unknown, Vocabulary, Wrong} from './form.ts'
 import {isDitto} from './records.ts'
@@ -99,13 +99,13 @@ function nationalId(text: string, {field, heading: column}: Column, asking: Aski
   const read = readNationalId(digits)
   if (read.ok) return read.id
   if (rounded.test(text)) {
-    asking.remark(said('remark.digitsLost', {column}), {column})
+    asking.remark(message('remark.digitsLost', {column}), {column})
     return wrong('id.rounded', 'id.saveAsWorkbook')
   }
   if (isNationalId(`0${digits}`)) {
     const asked = {
       id: `zero:${field}`,
-      asks: said('ask.zero', {column}),
+      asks: message('ask.zero', {column}),
       column,
       choices: () => ways('addZero', 'noZero'),
     }
@@ -127,7 +127,7 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
     const value = shown(text)
     const asked: Asked = {
       id: [labels.name, scope, wordKey(value) || value].filter(Boolean).join(':'),
-      asks: said(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
+      asks: message(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
       column,
       value,
       lasting: true,
@@ -144,7 +144,7 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
     }
     if (typeof read === 'string' || !read.asked) return read
     const answer = asking.ask(read.asked)
-    if (answer === asEmpty) asking.remark(said('remark.asEmpty', {column, value: shown(text)}), {column})
+    if (answer === asEmpty) asking.remark(message('remark.asEmpty', {column, value: shown(text)}), {column})
     return answer === leaveOut ? null : answer === asEmpty ? '' : (answer ?? read)
   }
 }

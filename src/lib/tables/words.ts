@@ -1,5 +1,5 @@
 // Columns that hold one of a fixed list of words.
-import {said} from './asking.ts'
+import {message} from './asking.ts'
 import type {Vocabulary, Wrong} from './form.ts'
 import {nearestNames} from './nearest-names.ts'
 import type {Choice} from './reading.ts'
@@ -28,7 +28,7 @@ export function listedWords(name: string, words: readonly Word[], wrong?: (text:
     all: words.map(({value, label}) => ({value, label})),
     read: (text) =>
       known.get(wordKey(text) || text) ?? {
-        ...(wrong?.(text) ?? {problem: said('problem.unknownWord', {value: text}), hint}),
+        ...(wrong?.(text) ?? {problem: message('problem.unknownWord', {value: text}), hint}),
         choices: () => nearestFirst(text, words),
       },
     inLine: (text) => (known.has(wordKey(text)) ? [text] : []),

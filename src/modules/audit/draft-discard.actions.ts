@@ -36,9 +36,9 @@ export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}
   const name = (await plans.names(tx.db, [planId], 'th')).get(planId)
   const gone = editions.length === 1
   await deleteEdition(tx.db, edition.id)
-  const said = {before: {fiscalYear: plan.fiscalYear, edition: edition.number, items: items.length}, reason}
-  if (gone) await plans.remove(tx, plan, 'discarded', said)
-  else plans.tell(tx, plan, 'edition-discarded', said)
+  const payload = {before: {fiscalYear: plan.fiscalYear, edition: edition.number, items: items.length}, reason}
+  if (gone) await plans.remove(tx, plan, 'discarded', payload)
+  else plans.tell(tx, plan, 'edition-discarded', payload)
   await withdrawReturned(tx, 'AnnualAuditPlan', planId)
   if (gone) tx.record(toldOfUnit(plan.unitId, name, reason))
   return gone

@@ -116,5 +116,5 @@ async function submit(ctx: Ctx, deps: Deps, kind: Kind) {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     kind.discard(tx, String(ctx.params.id), readForm(draftDiscard, ctx.state.body)),
   )
-  return {location, said: {key: 'audit.said.draftDiscarded'}}
+  return {location, flash: {key: 'audit.said.draftDiscarded'}}
 }

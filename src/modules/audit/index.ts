@@ -30,7 +30,7 @@ import {reportMatter} from './report/report.ts'
 import {teamAbilities} from './team/team.abilities.ts'
 import {renewTortTies, tortTies} from './tort/tort.ties.ts'
 
-export {type Attached, attachAll, saidOf, uploadsOf} from '#services/files'
+export {type Attached, attachAll, attachedFlash, uploadsOf} from '#services/files'
 export {ageOf, ages} from './annual-report/annual-report.ts'
 export {changesOf, throughDeputy, toGovernor} from './approval.ts'
 export {type AuditorRow, type AuditUnit, auditorsToJudge, auditUnitNames, auditUnits} from './auditor/auditor.store.ts'

@@ -54,5 +54,5 @@ async function submitParameter(ctx: Ctx, deps: Deps): Promise<Done> {
     return location
   })
   const label = parameterLabel(setting.name, translatorFor(ctx))
-  return {location, said: {key: 'compliance.parameterPage.set', values: {label}}}
+  return {location, flash: {key: 'compliance.parameterPage.set', values: {label}}}
 }

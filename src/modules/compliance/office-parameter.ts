@@ -34,8 +34,8 @@ export type ParameterChange = z.output<typeof parameterForm>
 
 /** The numbers in force, each for a period that no other covers. `rows` are in the order in which they were set. */
 export function numbersInForce(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
-  const said = Map.groupBy(rows, ({ruleId, name}) => `${ruleId} ${name}`)
-  return [...said.values()].flatMap(stretchesOf)
+  const payload = Map.groupBy(rows, ({ruleId, name}) => `${ruleId} ${name}`)
+  return [...payload.values()].flatMap(stretchesOf)
 }
 
 function stretchesOf(rows: readonly OfficeParameterTable[]): OfficeParameter[] {

@@ -63,14 +63,14 @@ export function referenceInWords({fact, params}: Reference, wording: Wording): s
   const t = translator(wording.lang)
   if (fact === 'later') return laterInWords(params ?? {}, wording)
   if (fact === 'dayBefore') return t('compliance.term.dayBefore', {day: argumentInWords(params?.day ?? '', wording)})
-  const said = (name: string) => argumentInWords(params?.[name] ?? '', wording)
+  const textOf = (name: string) => argumentInWords(params?.[name] ?? '', wording)
   const number = (name: string) => numberInWords(String(params?.[name]), wording)
   const own = wording.rule.versions[0]?.terms[fact]?.words?.[wording.lang]
-  if (own) return own.replace(hole, (_, name) => (String(params?.[name]) in wording.parameters ? number : said)(name))
+  if (own) return own.replace(hole, (_, name) => (String(params?.[name]) in wording.parameters ? number : textOf)(name))
   if (fact === 'asked') return parameterLabel(String(params?.number), t)
-  if (fact === 'countOf') return t('compliance.term.countOf', {of: said('of')})
+  if (fact === 'countOf') return t('compliance.term.countOf', {of: textOf('of')})
   if (fact === 'shareOf')
-    return t('compliance.term.shareOf', {parts: number('parts'), outOf: number('outOf'), of: said('of')})
+    return t('compliance.term.shareOf', {parts: number('parts'), outOf: number('outOf'), of: textOf('of')})
   const parts = Object.entries(params ?? {}).map(([, argument]) => argumentInWords(argument, wording))
   return t(fact === 'sum' ? 'compliance.term.sum' : 'compliance.term.computed', {from: parts.join(', ')})
 }

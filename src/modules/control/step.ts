@@ -76,7 +76,7 @@ export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, for
     async submit(ctx) {
       const [it, {body}] = [await find(ctx), ctx.state]
       const location = await transact(deps, callerOf(ctx), (tx) => act(tx, it, body, versionIn.parse(body.version)))
-      return {location, said: {key: key('said')}, ...(created && {created})}
+      return {location, flash: {key: key('said')}, ...(created && {created})}
     },
   })
 }

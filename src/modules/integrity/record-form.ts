@@ -119,7 +119,7 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
           await form.act(tx, row, ctx.state, deps)
           return backOf(row, translatorFor(ctx))
         })
-        return {location, said: {key: `${keyPrefix}.said`}}
+        return {location, flash: {key: `${keyPrefix}.said`}}
       },
     })
   }

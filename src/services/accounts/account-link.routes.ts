@@ -36,7 +36,7 @@ async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
   const {password} = readForm(newPasswordForm, ctx.state.body, passwordProblems(typed, accountName))
   const signed = await setPasswordByLink(deps, ctx.state.caller, token, password, browserOf(ctx))
   giveSession(ctx, deps.config, signed)
-  return {location: '/', said: {key: 'identity.password.set'}}
+  return {location: '/', flash: {key: 'identity.password.set'}}
 }
 
 function linkPage(

@@ -106,7 +106,7 @@ async function act<S extends z.ZodType>(
   deps: Deps,
   schema: S,
   action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
-  said: string,
+  flashKey: string,
 ): Promise<Done> {
   const id = idOf(ctx)
   const input = readForm(schema, ctx.state.body)
@@ -114,7 +114,7 @@ async function act<S extends z.ZodType>(
     await action(tx, id, input)
     return `/accounts/${id}`
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<null> {

@@ -55,7 +55,7 @@ async function decide<S extends z.ZodType>(
   deps: Deps,
   schema: S,
   action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
-  said: 'confirmed' | 'refused',
+  flashKey: 'confirmed' | 'refused',
 ): Promise<Done> {
   const id = ctx.params.id ?? ''
   if (!idPattern.test(id)) throw notFound()
@@ -64,5 +64,5 @@ async function decide<S extends z.ZodType>(
     await action(tx, id, input)
     return waiting
   })
-  return {location, said: {key: `identity.link.said.${said}`}}
+  return {location, flash: {key: `identity.link.said.${flashKey}`}}
 }

@@ -101,7 +101,7 @@ async function submitSettings(ctx: Ctx, deps: Deps): Promise<Done> {
   })
   ctx.state.lang = lang
   keepLang(ctx, null)
-  return {location, said: {key: 'identity.account.languageKept'}}
+  return {location, flash: {key: 'identity.account.languageKept'}}
 }
 
 async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -111,7 +111,7 @@ async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id: accountId, sessionId} = ownerOf(ctx)
   const change = {accountId, sessionId, oldPassword, password}
   giveMarks(ctx, deps.config, await changePassword(deps, callerOf(ctx), change, browserOf(ctx).marks))
-  return {location: '/account', said: {key: 'identity.password.changed'}}
+  return {location: '/account', flash: {key: 'identity.password.changed'}}
 }
 
 async function passwordPage(ctx: Ctx, deps: Deps, formState: FormState) {

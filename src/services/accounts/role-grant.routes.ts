@@ -85,7 +85,7 @@ async function submitGrant(ctx: Ctx, deps: Deps): Promise<Done> {
     await grantRole(tx, account.id, grant)
     return `/accounts/${account.id}`
   })
-  return {location, said: {key: 'identity.grant.said.made', values: {name: account.name}}, created: true}
+  return {location, flash: {key: 'identity.grant.said.made', values: {name: account.name}}, created: true}
 }
 
 /** Afterwards a second person returns to what else waits for him, the administrator to the account. */
@@ -94,13 +94,13 @@ async function decide<S extends z.ZodType>(
   deps: Deps,
   schema: S,
   action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
-  said: 'confirmed' | 'refused' | 'revoked',
+  flashKey: 'confirmed' | 'refused' | 'revoked',
 ): Promise<Done> {
   const {accountId, id} = await grantOf(ctx, deps)
   const input = readForm(schema, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await action(tx, id, input)
-    return said === 'revoked' ? `/accounts/${accountId}` : '/accounts/confirmations'
+    return flashKey === 'revoked' ? `/accounts/${accountId}` : '/accounts/confirmations'
   })
-  return {location, said: {key: `identity.grant.said.${said}`}}
+  return {location, flash: {key: `identity.grant.said.${flashKey}`}}
 }

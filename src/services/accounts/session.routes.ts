@@ -37,14 +37,14 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
       return here ? '/sign-in' : '/account/sessions'
     })
     if (here) return leave(ctx, deps, {key: 'identity.signIn.signedOut'})
-    return {location, said: {key: 'identity.session.ended'}}
+    return {location, flash: {key: 'identity.session.ended'}}
   })
 }
 
 /** After the present session has ended there is no page of one's own left to show. */
-function leave(ctx: Ctx, deps: Deps, said: Message): Done | null {
+function leave(ctx: Ctx, deps: Deps, flash: Message): Done | null {
   takeSession(ctx, deps.config)
-  if (!wantsJson(ctx)) return {location: '/sign-in', said}
+  if (!wantsJson(ctx)) return {location: '/sign-in', flash}
   ctx.body = {location: '/sign-in'}
   return null
 }

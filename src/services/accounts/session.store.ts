@@ -3,7 +3,7 @@
 import type {Kysely} from 'kysely'
 import {cachedQuery, type Database, type Reader, together, type Writer} from '#core'
 import {type Clock, hashToken, newId, newToken} from '#lib'
-import {readSetting, saidOf, settingFrom} from '#services/settings'
+import {readSetting, settingFrom, storedSetting} from '#services/settings'
 import type {Day} from '#thai'
 
 /** A session ends after `idleHours` without a request, and at the latest `absoluteHours` after signing in. */
@@ -62,8 +62,8 @@ const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: Asked) =>
       'account.officialId',
       'account.accessVersion',
       'account.closedAt',
-      saidOf(db, 'sessions.idleHours', today).as('idleSaid'),
-      saidOf(db, 'sessions.absoluteHours', today).as('absoluteSaid'),
+      storedSetting(db, 'sessions.idleHours', today).as('idleSaid'),
+      storedSetting(db, 'sessions.absoluteHours', today).as('absoluteSaid'),
     ])
     .where('session.tokenHash', 'in', Object.values(hashes)),
 )

@@ -68,7 +68,7 @@ async function submitSetup(ctx: Ctx, deps: Deps): Promise<Done> {
   const form = readForm(setupForm, ctx.state.body, passwordProblems(typed, sent(ctx, 'accountName')))
   const signed = await setUp(deps, ctx.state.caller, {...form, lang: ctx.state.lang}, browserOf(ctx))
   giveSession(ctx, deps.config, signed)
-  return {location: '/', said: {key: 'identity.setup.done'}, created: true}
+  return {location: '/', flash: {key: 'identity.setup.done'}, created: true}
 }
 
 function setupPage(ctx: Ctx, formState: FormState) {

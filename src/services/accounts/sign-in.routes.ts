@@ -39,7 +39,7 @@ export function signInRoutes(router: Routes, deps: Deps): void {
     const {sessionToken} = browserOf(ctx)
     if (sessionToken) await transact(deps, ctx.state.caller, (tx) => signOut(tx, sessionToken))
     takeSession(ctx, deps.config)
-    return {location: '/sign-in', said: {key: 'identity.signIn.signedOut'}}
+    return {location: '/sign-in', flash: {key: 'identity.signIn.signedOut'}}
   })
 }
 

@@ -47,7 +47,7 @@ export function tokenRoutes(router: Routes, deps: Deps): void {
     const location = await transact(deps, callerOf(ctx), async (tx) =>
       (await revokeToken(tx, String(ctx.params.id))) === ownerOf(ctx).id ? tokensPath : allTokensPath,
     )
-    return {location, said: {key: 'token.revoked'}}
+    return {location, flash: {key: 'token.revoked'}}
   })
   actionRoute(router, `${tokensPath}/:id/acknowledgement`, async (ctx) => {
     await transact(deps, {...callerOf(ctx), submission: null}, (tx) => knowToken(tx, String(ctx.params.id)))

@@ -127,7 +127,7 @@ async function signOne(ctx: Ctx, deps: Deps): Promise<Done> {
     await sign(tx, deps, id, readForm(newSignature, ctx.state.body))
     return decisionPath(id)
   })
-  return {location, said: {key: 'decision.said.signed'}}
+  return {location, flash: {key: 'decision.said.signed'}}
 }
 
 async function showPaperForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -169,7 +169,7 @@ async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
     })
     return decisionPath(id)
   })
-  return {location, said: {key: 'decision.said.recorded'}}
+  return {location, flash: {key: 'decision.said.recorded'}}
 }
 
 async function showRecall(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -185,7 +185,7 @@ async function takeBack(ctx: Ctx, deps: Deps): Promise<Done> {
     await recallPaper(tx, deps, id, readForm(recall, ctx.state.body))
     return decisionPath(id)
   })
-  return {location, said: {key: 'decision.said.recalled'}}
+  return {location, flash: {key: 'decision.said.recalled'}}
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -49,16 +49,16 @@ function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: 
 async function signMany(ctx: Ctx, deps: Deps): Promise<Done> {
   const {caller} = ctx.state
   const ids = [readForm(manySignatures, ctx.state.body).ids ?? []].flat().filter((id) => idPattern.test(id))
-  if (ids.length === 0) return {location: decisionsPath, said: {key: 'decision.said.noneChosen'}}
+  if (ids.length === 0) return {location: decisionsPath, flash: {key: 'decision.said.noneChosen'}}
   await transact(deps, callerOf(ctx), async () => decisionsPath)
   const read = await hasRead(deps.db, caller.actor.accountId ?? '', ids)
   let count = 0
   for (const id of ids.filter((each) => read.has(each))) count += (await agree(deps, caller, id)) ? 1 : 0
-  const said: Message =
+  const flash: Message =
     count === ids.length
       ? {key: 'decision.said.signedMany', values: {count}}
       : {key: 'decision.said.signedSome', values: {count, left: ids.length - count}}
-  return {location: decisionsPath, said}
+  return {location: decisionsPath, flash}
 }
 
 async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string): Promise<boolean> {

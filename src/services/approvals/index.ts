@@ -19,7 +19,7 @@ export {
   figure,
   heading,
   lines,
-  namesSaid,
+  nameFreezer,
   type Paper,
   type PaperBlock,
   type PaperDocument,

@@ -47,7 +47,7 @@ export type Paper = {
  * Helps to draw a paper that names units and people. Whoever is renamed while the paper is up keeps the earlier name in
  * it, because a name is not what is decided. `said` holds every name that was asked for.
  */
-export function namesSaid(frozen: Paper['names'] = {}) {
+export function nameFreezer(frozen: Paper['names'] = {}) {
   const said: Record<string, string> = {}
   const say = (id: string, nameNow: string): string => {
     const name = frozen[id] ?? nameNow

@@ -19,6 +19,6 @@ export function backupRoutes(router: Routes, deps: Deps): void {
       tx.record({type: keyCopied, subject: backupSubject, subjectId: newId(), unitId: null})
       return '/health'
     })
-    return {location, said: {key: 'health.key.said'}}
+    return {location, flash: {key: 'health.key.said'}}
   })
 }

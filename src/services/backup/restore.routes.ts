@@ -20,7 +20,7 @@ export function restoreRoutes(router: Routes, deps: Deps): void {
       if (await anyAccount(deps.db)) throw notFound()
       const {restoreFirst} = await import('./first-restore.ts')
       const {records, attachments} = await restoreFirst(deps, ctx.state.caller, readForm(wanted, ctx.state.body))
-      return {location: inLanguage(ctx, '/sign-in'), said: {key: 'backup.restored', values: {records, attachments}}}
+      return {location: inLanguage(ctx, '/sign-in'), flash: {key: 'backup.restored', values: {records, attachments}}}
     },
   })
 }

@@ -29,7 +29,7 @@ export function mondayRoutes(router: Routes, deps: Deps): void {
       await keepWish(tx.db, subjectId, monday === 'on')
       tx.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
     })
-    return {location: back, said: {key: `monday.mail.said.${monday}`}}
+    return {location: back, flash: {key: `monday.mail.said.${monday}`}}
   })
 }
 

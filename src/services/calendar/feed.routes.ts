@@ -41,7 +41,7 @@ export function feedRoutes(router: Routes, deps: Deps): void {
       await revokeFeed(tx, ownerOf(ctx).id)
       return path
     })
-    return {location, said: {key: 'calendar.revoked'}}
+    return {location, flash: {key: 'calendar.revoked'}}
   })
 }
 

@@ -41,7 +41,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
         const {back} = await sendByMail(tx, deps, ...asked(ctx), readForm(dispatchInput, ctx.state.body))
         return back
       })
-      return {location, said: {key: 'dispatch.said'}}
+      return {location, flash: {key: 'dispatch.said'}}
     },
   })
 }

@@ -36,8 +36,8 @@ export const exportJob =
       const until = new Date(Date.parse(tx.now) + days * 86_400_000).toISOString()
       await keepFile(tx, file, until)
       tx.record(sheet.told(count))
-      const said = {key: 'export.ready', values: {name: sheet.name, count, until}}
-      const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, said, rows: count}
+      const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
+      const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, flash: message, rows: count}
       await conclude(tx, result)
       return result
     })

@@ -102,5 +102,5 @@ async function plan(ctx: Ctx, deps: Deps, {forms, job, sheetOf}: ExportOf): Prom
     const id = await planJob(db, {kind: job, payload, accountId: actor.accountId})
     return `/jobs/${id}`
   })
-  return {location, said: {key: 'export.planned'}, created: true}
+  return {location, flash: {key: 'export.planned'}, created: true}
 }

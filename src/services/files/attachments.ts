@@ -56,7 +56,7 @@ export async function* uploadsFrom(
 }
 
 /** The message after sending, which mentions files that were there already. */
-export const saidOf = (key: string, {repeated}: Attached) =>
+export const attachedFlash = (key: string, {repeated}: Attached) =>
   repeated.length > 0 ? {key: `${key}Repeated`, values: {names: repeated.join(', '), count: repeated.length}} : {key}
 
 /** The uploaded files of the field. */

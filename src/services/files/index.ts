@@ -5,7 +5,7 @@ import {expiredFiles} from './file.store.ts'
 import {sealStoredFiles} from './seal-files.ts'
 
 export {acceptedFiles, type FileKind, tidyName} from '#lib/file-kinds'
-export {type Attached, attachAll, saidOf, uploadsFrom, uploadsOf} from './attachments.ts'
+export {type Attached, attachAll, attachedFlash, uploadsFrom, uploadsOf} from './attachments.ts'
 export {type CleanedUpload, cleanUploads, fileProblems, hasNeutralName, setUncleanAside} from './clean/index.ts'
 export {copyFiles} from './copy-files.ts'
 export {fileContent, fileName, type NewFile, removeFile, storeFile, wholeFile} from './file.actions.ts'

@@ -2,14 +2,14 @@
 import {can, type Module} from '#core'
 import {holdersOf} from '#services/accounts'
 import {isKeyCopied, lastBackup} from '#services/backup'
-import {isSettingSaid} from '#services/settings'
+import {isSettingStored} from '#services/settings'
 import type {Tile} from '#services/tasks'
 
 export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, config}, {ability}) => {
   if (config.demo || !can(ability, 'read', 'Health', {})) return []
   const today = clock.today()
   const [isNamed, administrators, isCopied, backup, heads] = await Promise.all([
-    isSettingSaid(db, 'office.name'),
+    isSettingStored(db, 'office.name'),
     holdersOf(db, 'administrator', today),
     isKeyCopied(db),
     lastBackup(db),

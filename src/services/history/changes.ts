@@ -7,11 +7,11 @@ import {fieldLabel, idsIn, type RecordNames, sayValue} from './words.ts'
 
 export type Change = {field: string; label: string; before: string | null; after: string | null}
 
-type Said = {event: Pick<EventTable, 'subject' | 'subjectId' | 'unitId'>; payload: Payload | null}
+type EventWithPayload = {event: Pick<EventTable, 'subject' | 'subjectId' | 'unitId'>; payload: Payload | null}
 
 /** All changed fields that have a name in words and that the reader may see. */
 export function changesOf(
-  {event, payload}: Said,
+  {event, payload}: EventWithPayload,
   kind: RecordKind,
   ability: Ability,
   lang: Lang,
@@ -30,7 +30,7 @@ export function changesOf(
 }
 
 /** The reason of an event, shown only to those who may see all its changes, because it may mention any of them. */
-export function reasonFor({event, payload}: Said, kind: RecordKind, ability: Ability): string | null {
+export function reasonFor({event, payload}: EventWithPayload, kind: RecordKind, ability: Ability): string | null {
   const may = kind.fields?.(ability, event) ?? (() => true)
   const fields = [...Object.keys(payload?.before ?? {}), ...Object.keys(payload?.after ?? {})]
   return payload?.reason && fields.every(may) ? payload.reason : null

@@ -3,7 +3,7 @@ import {tableAnswers} from './answer/answer.ts'
 import {sentTables} from './sent/sent.ts'
 
 export {answersOf, markOf, type Office, remember} from './answer/answer.ts'
-export {type AtColumn, atColumns, saidAt, versionSeen} from './previewed.ts'
+export {type AtColumn, atColumns, problemText, versionSeen} from './previewed.ts'
 export {refusedWorkbook} from './refused-workbook.ts'
 export {
   dropTable,

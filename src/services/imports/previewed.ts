@@ -24,7 +24,7 @@ export function atColumns(
   return all.filter((one, at) => all.findIndex(({column}) => column === one.column) === at)
 }
 
-export const saidAt = ({column, message, hint}: AtColumn, t: Translate): string =>
+export const problemText = ({column, message, hint}: AtColumn, t: Translate): string =>
   `${column}: ${t(message.key, message.values)}${hint ? ` · ${t(hint.key, hint.values)}` : ''}`
 
 const seen = z.object({version: optionalWholeNumber(0, 1_000_000)})

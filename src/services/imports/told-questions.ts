@@ -1,6 +1,6 @@
 // Questions and answers as the command line and other programs exchange them.
 import type {Translate} from '#core'
-import {type Answers, chosen, openQuestions, type Question, type Reading, said} from '#lib/tables'
+import {type Answers, chosen, message, openQuestions, type Question, type Reading} from '#lib/tables'
 
 /** Each of the `choices` may be given as the answer; `rows` is how many wait for it. */
 export type ToldQuestion = {
@@ -27,6 +27,6 @@ export const toldQuestions = (reading: Reading, t: Translate): ToldQuestion[] =>
 export const answeredBy = (answers: Answers, {questions, remarks}: Reading): Question[] =>
   Object.entries(answers).flatMap(([id, answer]) => {
     const question = questions.find((each) => each.id === id && chosen(each.choices, answer))
-    if (!question) remarks.push({problem: said('remark.notAsked', {id})})
+    if (!question) remarks.push({problem: message('remark.notAsked', {id})})
     return question ?? []
   })

@@ -16,7 +16,7 @@ const underWay = new Map<string, Progress>()
 export const progressHere = (id: string): Progress | null => underWay.get(id) ?? null
 
 export type Hold = {
-  progress(done: number, said?: Message): void
+  progress(done: number, message?: Message): void
   /** Aborted when the program closes, or when another one has taken the job over. */
   signal: AbortSignal
   release(): Promise<void>
@@ -54,8 +54,8 @@ export function holdJob(deps: Deps, lease: Lease, leaseMs: number, closing: Abor
   }, beat)
 
   return {
-    progress(done, said) {
-      told = {thousandths: Math.round(Math.min(1, Math.max(0, done)) * 1000), said: said ?? told.said}
+    progress(done, message) {
+      told = {thousandths: Math.round(Math.min(1, Math.max(0, done)) * 1000), said: message ?? told.said}
       underWay.set(lease.id, told)
     },
     signal: AbortSignal.any([closing, lost.signal]),

@@ -64,7 +64,7 @@ export function jobPage(job: Whole, mine: boolean, lang: Lang) {
       ...(job.finishedAt ? [fact('finishedAt', job.finishedAt)] : []),
     ],
     mine,
-    said: say(result?.said, t),
+    flash: say(result?.said, t),
     location: ownPath(result?.location),
     open: say(result?.open, t) ?? t('job.open'),
     error: mine ? say(read<Message>(job.error), t) : null,
@@ -73,7 +73,7 @@ export function jobPage(job: Whole, mine: boolean, lang: Lang) {
 }
 
 function noteOf(job: Whole, t: Translate): string | null {
-  const said = progressHere(job.id)?.said ?? read<Message>(job.said)
-  if (said) return say(said, t)
+  const message = progressHere(job.id)?.said ?? read<Message>(job.said)
+  if (message) return say(message, t)
   return job.state === 'waiting' && job.attempts > 0 ? t('job.tryingAgain', {count: job.attempts}) : null
 }

@@ -22,7 +22,7 @@ export type JobRun = {
   payload: Record<string, unknown>
   /** The account that asked, with its ability of today; the system for work that nobody asked for. */
   caller: Caller
-  progress(done: number, said?: Message): void
+  progress(done: number, message?: Message): void
   /**
    * Ends the job within the runner's own transaction, so that the work and its result are committed together: after a
    * crash the work is neither done twice nor reported wrongly. @throws Error when another program has taken the job

@@ -36,10 +36,10 @@ export function ownId(ctx: Ctx, deps: Deps): string {
 }
 
 export function addressRoutes(router: Routes, deps: Deps): void {
-  const changing = (said: string, act: (tx: Tx, ctx: Ctx) => Promise<void>) => async (ctx: Ctx) => {
+  const changing = (flashKey: string, act: (tx: Tx, ctx: Ctx) => Promise<void>) => async (ctx: Ctx) => {
     ownId(ctx, deps)
     const location = await transact(deps, callerOf(ctx), (tx) => act(tx, ctx).then(() => path))
-    return {location, said: {key: `mail.said.${said}`}}
+    return {location, flash: {key: `mail.said.${flashKey}`}}
   }
   formRoute(router, {
     path,

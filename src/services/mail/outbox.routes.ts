@@ -44,7 +44,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
         })
         return path
       })
-      return {location, said: {key: `mail.said.${verb}`}}
+      return {location, flash: {key: `mail.said.${verb}`}}
     }
   formRoute(router, {
     path,

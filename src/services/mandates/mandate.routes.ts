@@ -132,5 +132,5 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
       })
     return mandatePath(id)
   })
-  return {location, said: {key: 'mandate.said.recorded'}, created: true}
+  return {location, flash: {key: 'mandate.said.recorded'}, created: true}
 }

@@ -78,7 +78,7 @@ async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
     else if (differs(row, input)) await choices.change(tx, row, input)
     return noticesPath
   })
-  return {location, said: {key: 'notice.said'}}
+  return {location, flash: {key: 'notice.said'}}
 }
 
 /** The page says only what its address says, and reads no record: whoever gets the lines must still sign in. */

@@ -42,9 +42,9 @@ function stripped({keys, clock}: Deps, module: Module, it: Task | Tile, near: Da
   const when = day === null || day > near ? null : day < today ? ('late' as const) : ('near' as const)
   // without a session `/health` answers monitoring programs, and does not ask to sign in
   const href = it.href.startsWith('/health') ? '/' : it.href
-  const said = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
-  const unlisted = said.label === null || it.unlisted === true
-  const one = {...said, unlisted, day, when, key: keyOf(), count: count ?? 1, latest: it.latest ?? ''}
+  const payload = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
+  const unlisted = payload.label === null || it.unlisted === true
+  const one = {...payload, unlisted, day, when, key: keyOf(), count: count ?? 1, latest: it.latest ?? ''}
   return [
     {...one, kind: it.notice ?? 'other'},
     ...(when ? [{...one, kind: 'deadline' as const, key: keyOf(day, when)}] : []),

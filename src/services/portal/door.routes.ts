@@ -27,7 +27,7 @@ import {strangersFiles} from './strangers-files.ts'
 import {type Visit, visitsAt} from './visit.ts'
 
 /** What he adds, as it is kept, and what he is then told. */
-export type Addition = {keep(tx: Tx): Promise<unknown>; said: Message}
+export type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
 export type Counter<S extends Sender> = {
   door: Omit<Door, 'read'>
@@ -102,13 +102,13 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
   }
 
   /** Leads to the progress. A program gets it at once. */
-  async function letIn(ctx: Ctx, visit: Visit, said?: Message): Promise<Done | null> {
+  async function letIn(ctx: Ctx, visit: Visit, flash?: Message): Promise<Done | null> {
     if (wantsJson(ctx)) {
       await showVisit(ctx, visit, {form: null, formState: fresh})
       return null
     }
     visits.keep(ctx, visit)
-    return {location: pagePath, ...(said && {said})}
+    return {location: pagePath, ...(flash && {flash})}
   }
   return {address: pagePath, visits, following, showVisit, letIn}
 }
@@ -132,7 +132,7 @@ function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: V
   })
   actionRoute(router, `${path}/end`, async (ctx) => {
     visits.end(ctx)
-    return {location: path, said: {key: 'door.left'}}
+    return {location: path, flash: {key: 'door.left'}}
   })
 }
 
@@ -155,14 +155,14 @@ function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Cou
       },
     })
 
-  async function add(ctx: Ctx, {sender, visit}: Following<S>, {keep, said}: Addition) {
+  async function add(ctx: Ctx, {sender, visit}: Following<S>, {keep, flash}: Addition) {
     // another tab may have given another code since this page was shown
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
     await transact(deps, asSender(callerOf(ctx)), async (tx) => {
       await keep(tx)
       return path
     })
-    return letIn(ctx, visit, said)
+    return letIn(ctx, visit, flash)
   }
 
   for (const [form, read] of Object.entries(counter.forms))

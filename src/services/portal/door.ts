@@ -52,7 +52,7 @@ export function secretFiles(body: State['body'], sent: readonly CleanedUpload[])
   const {showsWriter} = readForm(z.object({showsWriter: flag()}), body)
   const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))
   const values = {count: files.length, sealed: files.filter(({isClean}) => !isClean).length}
-  return {files, said: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values}}
+  return {files, flash: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values}}
 }
 
 export const codePage = (area: string, path: string, formState: FormState, t: Translate) => ({

@@ -109,7 +109,7 @@ async function begin(ctx: Ctx, deps: Deps): Promise<Done> {
     await beginYear(tx, unitId, registerYear(tx.today))
     return registersPath
   })
-  return {location, said: {key: 'register.said.begun'}, created: true}
+  return {location, flash: {key: 'register.said.begun'}, created: true}
 }
 
 async function requireEditableProvince(ctx: Ctx, deps: Deps): Promise<string> {
@@ -128,7 +128,7 @@ async function submitKind(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     registerPath(await addKind(tx, unitId, readForm(newKind, ctx.state.body), registerYear(tx.today))),
   )
-  return {location, said: {key: 'register.said.kindAdded'}, created: true}
+  return {location, flash: {key: 'register.said.kindAdded'}, created: true}
 }
 
 async function showRegister(ctx: Ctx, deps: Deps): Promise<void> {
@@ -153,13 +153,13 @@ async function showForm(ctx: Ctx, deps: Deps, form: RegisterForm, formState: For
 
 type Act = (tx: Tx, id: string) => Promise<unknown>
 
-async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
+async function change(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promise<Done> {
   const {id} = await registerOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id)
     return registerPath(id)
   })
-  return {location, said: {key: `register.said.${said}`}}
+  return {location, flash: {key: `register.said.${flashKey}`}}
 }
 
 function submitForm(ctx: Ctx, deps: Deps, form: RegisterForm): Promise<Done> {

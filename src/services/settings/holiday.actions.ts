@@ -3,7 +3,7 @@ import {conflict, invalid, invalidField, newId, notFound} from '#lib'
 import {buddhistOffset, type Day, shippedHolidays, yearOf} from '#thai'
 import {addChanges, addYear, changesOfDay, holidaysOf, officeHolidays} from './holiday.store.ts'
 import {type HolidayChange, type HolidayLine, holidayLines, type NewHoliday, readYear} from './holiday.ts'
-import {said} from './setting.actions.ts'
+import {setBy} from './setting.actions.ts'
 import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
 
 /** Adds a holiday of the office's own. @throws Refusal invalid when that day is one already */
@@ -42,7 +42,7 @@ async function lineOf(tx: Tx, day: Day): Promise<HolidayLine | null> {
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
 async function say(tx: Tx, day: Day, verb: HolidayVerb, name: string | null, reason: string, version: number) {
-  await sayAll(tx, [{...said(tx), id: newId(), day, verb, name, reason, version: version + 1}])
+  await sayAll(tx, [{...setBy(tx), id: newId(), day, verb, name, reason, version: version + 1}])
   tx.record({
     ...happened[verb],
     subject: 'Holiday',
@@ -84,13 +84,13 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
   const gone = holidayLines(shipped, {latest, years}).filter(({day, removed}) => !removed && !listed.has(day))
   const word = (day: Day, verb: HolidayVerb, name: string | null): HolidayChangeTable => {
     const version = (latest.get(day)?.version ?? 0) + 1
-    return {...said(tx), id: newId(), day, verb, name, reason: input.reason, version}
+    return {...setBy(tx), id: newId(), day, verb, name, reason: input.reason, version}
   }
   await sayAll(tx, [
     ...days.map(({day, name}) => word(day, 'added', name)),
     ...gone.map((line) => word(line.day, 'removed', line.source === 'office' ? line.nameTh : null)),
   ])
-  await addYear(tx.db, {...said(tx), id: newId(), year, reason: input.reason})
+  await addYear(tx.db, {...setBy(tx), id: newId(), year, reason: input.reason})
   tx.record({
     type: 'settings.holiday.year-added',
     subject: 'Holiday',

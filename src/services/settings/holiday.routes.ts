@@ -82,7 +82,7 @@ async function submitDay(ctx: Ctx, deps: Deps): Promise<Done> {
     await addHoliday(tx, input)
     return location
   })
-  return {location, said: {key: 'setting.holiday.added', values: {day: input.day}}, created: true}
+  return {location, flash: {key: 'setting.holiday.added', values: {day: input.day}}, created: true}
 }
 
 async function showYearForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -100,7 +100,7 @@ async function submitYear(ctx: Ctx, deps: Deps): Promise<Done> {
     count = await addHolidayYear(tx, input)
     return location
   })
-  return {location, said: {key: 'setting.holiday.yearAdded', values: {year: input.year, count}}, created: true}
+  return {location, flash: {key: 'setting.holiday.yearAdded', values: {year: input.year, count}}, created: true}
 }
 
 async function lineAsked(ctx: Ctx, deps: Deps) {
@@ -121,7 +121,7 @@ async function showHoliday(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 
 type Act = (tx: Tx, day: Day, change: {reason: string; version: number}) => Promise<void>
 
-async function submitChange(ctx: Ctx, deps: Deps, act: Act, said: Message): Promise<Done> {
+async function submitChange(ctx: Ctx, deps: Deps, act: Act, flash: Message): Promise<Done> {
   const {day} = await lineAsked(ctx, deps)
   const change = readForm(holidayChange, ctx.state.body)
   const location = `${list}/${day}`
@@ -129,5 +129,5 @@ async function submitChange(ctx: Ctx, deps: Deps, act: Act, said: Message): Prom
     await act(tx, day, change)
     return location
   })
-  return {location, said}
+  return {location, flash}
 }

@@ -15,7 +15,7 @@ export {holidayCalendar} from './holiday.store.ts'
 export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.ts'
 export {changeSetting} from './setting.actions.ts'
 export {refusedCallout} from './setting.page.ts'
-export {isSettingSaid, readSetting, readSettings, saidOf, settingFrom} from './setting.store.ts'
+export {isSettingStored, readSetting, readSettings, settingFrom, storedSetting} from './setting.store.ts'
 export type {SettingKey, SettingValue} from './setting.ts'
 export {wrongDays} from './setting.ts'
 

@@ -25,7 +25,7 @@ export async function changeSetting(tx: Tx, key: SettingKey, change: SettingChan
       toDay: to,
       version: change.version + 1,
       reason,
-      ...said(tx),
+      ...setBy(tx),
     })
   } catch (error) {
     if (isDuplicate(error)) throw changedMeanwhile((await settingRows(tx.db, key))[0])
@@ -46,4 +46,4 @@ export async function changeSetting(tx: Tx, key: SettingKey, change: SettingChan
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
 /** Who changes the setting, and when. */
-export const said = ({actor, now}: Tx) => ({setBy: actor.accountId, setByName: actor.name, setAt: now})
+export const setBy = ({actor, now}: Tx) => ({setBy: actor.accountId, setByName: actor.name, setAt: now})

@@ -49,5 +49,5 @@ async function submitSetting(ctx: Ctx, deps: Deps): Promise<Done> {
     await changeSetting(tx, key, change)
     return location
   })
-  return {location, said: {key: 'setting.changed', values: {label: settingLabel(key, translatorFor(ctx))}}}
+  return {location, flash: {key: 'setting.changed', values: {label: settingLabel(key, translatorFor(ctx))}}}
 }

@@ -14,16 +14,16 @@ const inForce = (db: Reader, day: Day) =>
 /**
  * The office's value of a setting on a day, as a query that may be part of another one; `settingFrom` reads the result.
  */
-export const saidOf = (db: Reader, key: SettingKey, day: Day) =>
+export const storedSetting = (db: Reader, key: SettingKey, day: Day) =>
   inForce(db, day).select('value').where('settingKey', '=', key).orderBy('version', 'desc').limit(sql.lit(1))
 
 /** A setting's value: the office's own, or the shipped one if there is none. */
-export const settingFrom = <K extends SettingKey>(key: K, said: string | null | undefined): SettingValue<K> =>
-  (said == null ? knownSettings[key].default : JSON.parse(said)) as SettingValue<K>
+export const settingFrom = <K extends SettingKey>(key: K, text: string | null | undefined): SettingValue<K> =>
+  (text == null ? knownSettings[key].default : JSON.parse(text)) as SettingValue<K>
 
 /** A setting's value on a day: the office's own, or else the shipped one. */
 export async function readSetting<K extends SettingKey>(db: Reader, key: K, day: Day): Promise<SettingValue<K>> {
-  return settingFrom(key, (await saidOf(db, key, day).executeTakeFirst())?.value)
+  return settingFrom(key, (await storedSetting(db, key, day).executeTakeFirst())?.value)
 }
 
 /** Several settings on a day, in one query. */
@@ -33,8 +33,8 @@ export async function readSettings(db: Reader, keys: readonly SettingKey[], day:
     .where('settingKey', 'in', keys)
     .orderBy('version')
     .execute()
-  const said = new Map(rows.map(({settingKey, value}) => [settingKey, value]))
-  return <K extends SettingKey>(key: K): SettingValue<K> => settingFrom(key, said.get(key))
+  const payload = new Map(rows.map(({settingKey, value}) => [settingKey, value]))
+  return <K extends SettingKey>(key: K): SettingValue<K> => settingFrom(key, payload.get(key))
 }
 
 /** All rows of one setting or of all, latest first. */
@@ -51,5 +51,5 @@ export const settingRows = (db: Reader, key?: SettingKey): Promise<SettingTable[
 export const addSetting = (db: Writer, row: SettingTable) => db.insertInto('setting').values(row).execute()
 
 /** Whether the office has ever set it. */
-export const isSettingSaid = async (db: Reader, key: SettingKey): Promise<boolean> =>
+export const isSettingStored = async (db: Reader, key: SettingKey): Promise<boolean> =>
   (await settingRows(db, key)).length > 0

@@ -113,7 +113,7 @@ export const seenVersion = () => optionalWholeNumber(0, Number.MAX_SAFE_INTEGER)
 
 export const switched = ['on', 'off'] as const
 
-const saidValue = (definition: SettingDefinition) => {
+const valueSchema = (definition: SettingDefinition) => {
   if (definition.kind === 'number') return wholeNumber(definition.min, definition.max)
   if (definition.kind === 'list') return words(definition.max)
   if (definition.kind === 'roles')
@@ -127,7 +127,7 @@ const saidValue = (definition: SettingDefinition) => {
 /** The schema for the form of a setting. */
 export const changeOf = (definition: SettingDefinition) =>
   z.object({
-    value: saidValue(definition),
+    value: valueSchema(definition),
     from: optionalThaiDate(),
     to: optionalThaiDate(),
     reason: requiredText(1000),

@@ -2,15 +2,15 @@ declare module '#core' {
   interface Database {
     setting: SettingTable
     holidayChange: HolidayChangeTable
-    holidayYear: Said & {id: string; year: number}
+    holidayYear: SetBy & {id: string; year: number}
   }
 }
 
 /** Who made the change, when and why. */
-type Said = {setBy: string | null; setByName: string; setAt: string; reason: string | null}
+type SetBy = {setBy: string | null; setByName: string; setAt: string; reason: string | null}
 
 /** `value` is JSON, in force between two days, both included. A row is never changed; a new version follows it. */
-export type SettingTable = Said & {
+export type SettingTable = SetBy & {
   id: string
   settingKey: string
   value: string
@@ -22,7 +22,7 @@ export type SettingTable = Said & {
 export type HolidayVerb = 'added' | 'removed' | 'restored'
 
 /** The office's change of a single day in the shipped table; the highest version of a day counts. */
-export type HolidayChangeTable = Said & {
+export type HolidayChangeTable = SetBy & {
   id: string
   day: string
   verb: HolidayVerb

@@ -20,7 +20,7 @@ export type FormState = {
 }
 
 /** Where to go after the change, what to say there, and whether a new record was created. */
-export type Done = {location: string; said?: Message; created?: true}
+export type Done = {location: string; flash?: Message; created?: true}
 
 export type FormRoute = {
   /** Where the form is shown. */
@@ -57,7 +57,7 @@ async function sendForm(ctx: Ctx, {show, submit}: Pick<FormRoute, 'submit'> & Pa
   try {
     if (ctx.state.unread) throw ctx.state.unread
     const after = await submit(ctx)
-    if (after) await done(ctx, after.location, after.said, after.created)
+    if (after) await done(ctx, after.location, after.flash, after.created)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     if (typeof error.detail.location === 'string') return done(ctx, error.detail.location)
@@ -96,11 +96,11 @@ export function callerOf(ctx: Ctx): Caller {
  */
 export const changing =
   (of: (ctx: Ctx, deps: Deps) => Promise<{id: string}>, leadsTo: (id: string) => string, text = '') =>
-  async (ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<unknown>): Promise<Done> => {
+  async (ctx: Ctx, deps: Deps, flashKey: string, act: (tx: Tx, id: string) => Promise<unknown>): Promise<Done> => {
     const {id} = await of(ctx, deps)
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       await act(tx, id)
       return leadsTo(id)
     })
-    return {location, said: {key: text + said}}
+    return {location, flash: {key: text + flashKey}}
   }

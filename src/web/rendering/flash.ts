@@ -4,28 +4,28 @@ import type {Message} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import {cookieOf} from '../http/cookie.ts'
 
-const said = 'mukda_said'
+const flashCookie = 'mukda_said'
 
 /** For a change without a message. It is a cookie of its own, so that a second click erases no message of the first. */
 const saved = 'mukda_saved'
 
 export const sayOnce = (ctx: Ctx, message?: Message): unknown =>
   message
-    ? ctx.cookies.set(said, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
+    ? ctx.cookies.set(flashCookie, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
     : ctx.cookies.set(saved, 'yes', {sameSite: 'lax'})
 
 /** Whether this page follows a form that was accepted, whose draft the browser may then forget. It is true once. */
 export function takeSaved(ctx: Ctx): boolean {
   const isMarked = Boolean(cookieOf(ctx, saved))
   if (isMarked) ctx.cookies.set(saved, null)
-  return ctx.method === 'POST' ? ctx.status < 400 : isMarked || Boolean(cookieOf(ctx, said))
+  return ctx.method === 'POST' ? ctx.status < 400 : isMarked || Boolean(cookieOf(ctx, flashCookie))
 }
 
 /** The message to show once, taken from its cookie. */
-export function takeSaid(ctx: Ctx): string | null {
-  const kept = cookieOf(ctx, said)
+export function takeFlash(ctx: Ctx): string | null {
+  const kept = cookieOf(ctx, flashCookie)
   if (!kept) return null
-  ctx.cookies.set(said, null)
+  ctx.cookies.set(flashCookie, null)
   try {
     const {key, values} = JSON.parse(Buffer.from(kept, 'base64url').toString()) as Message
     return translator(ctx.state.lang)(key, values)

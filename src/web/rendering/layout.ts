@@ -2,7 +2,7 @@
 import {type Ability, type Caller, type Deps, langs, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Ctx} from '../http/context.ts'
-import {takeSaid, takeSaved} from './flash.ts'
+import {takeFlash, takeSaved} from './flash.ts'
 import type {NavEntry} from './navigation.ts'
 
 const mostEntries = 7
@@ -22,7 +22,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     path: ctx.path,
     saved: takeSaved(ctx),
     formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? shownUrl(ctx) : null,
-    flash: takeSaid(ctx),
+    flash: takeFlash(ctx),
   }
 }
 

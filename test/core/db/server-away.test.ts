@@ -34,22 +34,22 @@ async function started(databaseUrl: string, later: (act: () => void) => void): P
   const child = spawn(process.execPath, ['--import=./src/quick-start.js', 'src/main.ts'], {
     env: {...process.env, ...own},
   })
-  let said = ''
+  let text = ''
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (chunk: Buffer) => {
-      said += chunk
+      text += chunk
     })
   later(() => {
     child.kill('SIGKILL')
     rmSync(folder, {recursive: true, force: true})
   })
   for (let attempt = 0; attempt < 600; attempt++) {
-    const url = /^Mukda: (\S+)$/m.exec(said)?.[1]
-    if (url) return {url, child, said: () => said}
-    if (child.exitCode !== null) throw new Error(said)
+    const url = /^Mukda: (\S+)$/m.exec(text)?.[1]
+    if (url) return {url, child, said: () => text}
+    if (child.exitCode !== null) throw new Error(text)
     await pause(100)
   }
-  throw new Error(`does not listen: ${said}`)
+  throw new Error(`does not listen: ${text}`)
 }
 
 const setup = (url: string) => fetch(`${url}/setup`, {headers: {accept: 'text/html'}})

@@ -13,7 +13,7 @@ test('an amount is written in words as on official papers', (t) => {
     1000001: 'หนึ่งล้านเอ็ดบาทถ้วน',
     12500000: 'สิบสองล้านห้าแสนบาทถ้วน',
   }
-  for (const [baht, said] of Object.entries(labels)) t.is(bahtText(Number(baht) * 100), said)
+  for (const [baht, text] of Object.entries(labels)) t.is(bahtText(Number(baht) * 100), text)
   t.is(bahtText(15_025), 'หนึ่งร้อยห้าสิบบาทยี่สิบห้าสตางค์')
   t.is(bahtText(50), 'ห้าสิบสตางค์')
 })

@@ -142,9 +142,9 @@ test('an agency sees first what it has to do first, whether that is to answer or
   await bring({state: 'fieldwork'})
   await issued({title: 'ชี้แจงภายใน 10 กุมภาพันธ์', dueOn: '30/6/2570'})
   const of = {agencyId: agency, title: 'ชี้แจง สตง. ภายใน 1 กุมภาพันธ์', source: 'state-audit-office', severity: 'สูง'}
-  const said = {conditionFound: 'ไม่ประกาศราคากลาง', recommendation: 'ให้ประกาศทุกโครงการ'}
+  const payload = {conditionFound: 'ไม่ประกาศราคากลาง', recommendation: 'ให้ประกาศทุกโครงการ'}
   const days = {sourceLetter: 'ตผ 0001/1', issuedOn: '5/1/2570', dueOn: '1/2/2570'}
-  await send(t, auditor, '/audit/findings/others', {...of, ...said, ...days})
+  await send(t, auditor, '/audit/findings/others', {...of, ...payload, ...days})
   const {findings} = await read(contact, '/audits')
   t.deepEqual(
     findings.map(({title, dueOn}: {title: string; dueOn: string}) => [title, dueOn]),

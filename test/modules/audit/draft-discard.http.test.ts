@@ -9,8 +9,8 @@ const reason = 'ตั้งปีงบประมาณผิด'
 
 /** The message on the list after a form was sent. */
 async function saidOn(who: Staff, list: string, headers: Headers, lang = 'th') {
-  const said = headers.getSetCookie().find((each) => each.startsWith('mukda_said')) ?? ''
-  return (await who.client.get(`${list}?lang=${lang}`, {cookie: `${who.cookie}; ${said.split(';')[0]}`})).text
+  const text = headers.getSetCookie().find((each) => each.startsWith('mukda_said')) ?? ''
+  return (await who.client.get(`${list}?lang=${lang}`, {cookie: `${who.cookie}; ${text.split(';')[0]}`})).text
 }
 
 const discarded = async (t: Parameters<typeof send>[0], who: Staff, draft: string, list: string) => {
@@ -41,7 +41,7 @@ test('a plan drafted by mistake goes with all in it, and the unit keeps that it 
   t.deepEqual(await deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', idIn(plan)).execute(), [])
   const {items} = await read(governor, `/trail?subject=AuditUnit&id=${unit}`)
   const event = await governor.client.get(items[0].href)
-  for (const said of ['ลบฉบับร่าง', 'แผนการตรวจสอบประจำปี พ.ศ. 2571', reason]) t.true(event.text.includes(said), said)
+  for (const text of ['ลบฉบับร่าง', 'แผนการตรวจสอบประจำปี พ.ศ. 2571', reason]) t.true(event.text.includes(text), text)
   t.like((await verifyTrail(deps.db)) as object, {problems: []})
   await send(t, auditor, '/audit/plans', {year: '2571'})
   await send(t, auditor, `${road}/removal`)

@@ -176,7 +176,7 @@ test('findings hang on rows, seen from both sides, and only those of the same en
   const finding = await fill(t, aide, `${one}/findings/new`, {title: 'แบ่งซื้อยา', severity: 'สูง'})
   t.notRegex(JSON.stringify((await read(aide, matrix)).notices), /ยังไม่มีข้อตรวจพบ/)
   const {text} = await aide.client.get(finding)
-  for (const said of [one, failed.resultNote, 'สอบทานกับแผน']) t.true(text.includes(said), said)
+  for (const message of [one, failed.resultNote, 'สอบทานกับแผน']) t.true(text.includes(message), message)
   const link = {rowId: idIn(other), findingId: idIn(finding)}
   await send(t, aide, `${matrix}/findings`, link)
   t.is((await aide.client.post(`${matrix}/findings`, link)).status, 422)

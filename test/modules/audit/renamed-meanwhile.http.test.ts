@@ -22,10 +22,10 @@ test('units and auditors that are renamed while a plan is up do not hold it up, 
   await renameAll(t, office)
   await send(t, governor, `${paper}/signature`, approval)
   t.is((await read(auditor, plan)).badge.label, 'อนุมัติแล้ว')
-  const said = JSON.stringify((await read(governor, paper)).document)
-  t.regex(said, /สำนักงานคลังจังหวัดมุกดาหาร/)
-  t.regex(said, /ใจดี/)
-  t.notRegex(said, /มั่นคง/)
+  const text = JSON.stringify((await read(governor, paper)).document)
+  t.regex(text, /สำนักงานคลังจังหวัดมุกดาหาร/)
+  t.regex(text, /ใจดี/)
+  t.notRegex(text, /มั่นคง/)
 })
 
 test('so does neither a long-term plan nor a charter wait for its unit that is renamed', async (t) => {

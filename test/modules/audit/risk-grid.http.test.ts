@@ -23,7 +23,7 @@ const row = (id: string, digits: string, more: {was?: string; reason?: string} =
 
 const rowOf = async (who: Staff, id: string, year = 2571): Promise<Row> =>
   (await read(who, `${grid}?year=${year}&thing=${id}`)).items[0]
-const said = ({lines}: Row, kind: string) =>
+const textOf = ({lines}: Row, kind: string) =>
   lines
     .find((line) => line.kind === kind)
     ?.cells.map(({text, differs}) => (differs ? `≠${text}` : text))
@@ -46,7 +46,7 @@ test('one form scores many subjects, and shows each auditor the other’s scores
     {risk: 100, assessors: 2},
     {risk: null, assessors: 0},
   ])
-  t.is(said(await rowOf(chief, a), 'colleague'), '3 2 ≠3 2 1')
+  t.is(textOf(await rowOf(chief, a), 'colleague'), '3 2 ≠3 2 1')
   t.like((await read(chief, `${page}&show=differs`)).items, [{id: a, notes: 'เห็นต่างกัน 1 ด้าน'}])
   t.like((await read(chief, `${page}&show=mine`)).items, [{id: c}])
   t.like((await read(chief, `${page}&q=${encodeURIComponent('๑๐๐๑')}`)).items, [{id: b}])
@@ -143,8 +143,8 @@ test('last year stands beside the scores, and what others found raises the sugge
   const [well = '', copy = ''] = (await read(chief, `/audit/universe?year=2572&agency=${agency}`)).items.map(
     (it: Row) => it.id,
   )
-  const suggested = async (of: string) => said(await rowOf(chief, of, 2572), 'suggested')
-  t.is(said(await rowOf(chief, copy, 2572), 'last'), '3 3 3 3 3')
+  const suggested = async (of: string) => textOf(await rowOf(chief, of, 2572), 'suggested')
+  t.is(textOf(await rowOf(chief, copy, 2572), 'last'), '3 3 3 3 3')
   t.deepEqual([await suggested(copy), await suggested(land)], ['3 3 1 3 3', '– 2 1 1 –'])
   const found = await send(t, chief, '/audit/findings/others', {
     ...{source: 'state-audit-office', sourceLetter: 'ตผ 1', issuedOn: '4/1/2570', dueOn: '4/3/2570', severity: 'สูง'},

@@ -97,9 +97,9 @@ test('leave, another engagement, too many days and other months are warned of, a
     chief.client.post('/audit/schedule/slots', placing(both, head, {...days, ...more}))
   const warned = await post({})
   t.is(warned.status, 422)
-  const said = problemsOf(warned.text)
+  const text = problemsOf(warned.text)
   for (const each of [/ไม่อยู่ในช่วงนี้ ตั้งแต่ 8 พ\.ย\./, /มีงาน “ตรวจสอบ/, /มีวันทำการเพียง 22 วัน/, /เดือน พ\.ย\. เหลือวันทำการ/])
-    t.regex(said, each)
+    t.regex(text, each)
   const accept = ['leave', 'engagement', 'tooManyDays', 'capacity']
   t.is((await post({accept: ['leave'], reason: 'เร่งด่วน'})).status, 422, 'each is to be accepted')
   t.regex(problemsOf((await post({accept})).text), /เหตุผลที่จัดตามนี้/)

@@ -158,7 +158,7 @@ test('too few came: the meeting is given up and called again, when a third is en
   t.is((await secretary.getJson(next)).json().agenda[3].items.length, 1, 'the same agenda')
   const letters = [await secretary.getJson(`${meeting}/invitation`), await secretary.getJson(`${next}/invitation`)]
   t.deepEqual(
-    letters.map((letter) => letter.json().resolved.some((said: string) => said.includes('หนึ่งในสาม'))),
+    letters.map((letter) => letter.json().resolved.some((text: string) => text.includes('หนึ่งในสาม'))),
     [false, true],
     'a third is enough only where the letter says so',
   )

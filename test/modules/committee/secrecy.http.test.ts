@@ -107,8 +107,8 @@ test('a secretary whom an item concerns neither sees nor keeps it: another one d
   const name = 'ให้เลขานุการไปช่วยราชการ'
   const sent = await secretary.post(`${meeting}/items`, matter({title: name, parties: 'เลขา ถนัดจด'}))
   t.is(sent.location, meeting)
-  const [, said = ''] = /mukda_said=([\w-]+)/.exec(sent.headers.getSetCookie().join()) ?? []
-  t.is(JSON.parse(Buffer.from(said, 'base64url').toString()).key, 'agenda.said.concernsYou')
+  const [, text = ''] = /mukda_said=([\w-]+)/.exec(sent.headers.getSetCookie().join()) ?? []
+  t.is(JSON.parse(Buffer.from(text, 'base64url').toString()).key, 'agenda.said.concernsYou')
   const other = secretary.as((await person(deps, {roles: ['committee-secretary'], unitId, name: 'นายช่วย งานดี'})).cookie)
   const item = (await other.getJson(meeting)).json().agenda[3].items[1].href
   t.regex((await other.get(item)).text, /นางเลขา ถนัดจด เป็นเลขานุการที่เรื่องนี้เกี่ยวข้อง/)

@@ -120,12 +120,12 @@ test('whatever the attendance, recusals and votes, a meeting decides as sections
       seen.none += 1
       continue
     }
-    const said = (id: string) => (['for', 'against', 'abstain'] as const)[people[Number(id)]?.says ?? 2] ?? null
-    const choices = new Map(people.map(({id}) => [id, said(id)]))
+    const textOf = (id: string) => (['for', 'against', 'abstain'] as const)[people[Number(id)]?.says ?? 2] ?? null
+    const choices = new Map(people.map(({id}) => [id, textOf(id)]))
     const present = there.map(({id}) => id)
     const vote: Vote = {way: 'by-name', for: null, against: null, casting: null, choices}
     const first = tallyOf(vote, present)
-    const silent = present.every((id) => said(id) === 'abstain')
+    const silent = present.every((id) => textOf(id) === 'abstain')
     if (silent) {
       t.true('problems' in first, about)
       continue

@@ -18,21 +18,21 @@ test('whoever left the room for an item is told that it is withheld, not that th
   await send(t, secretary, `${meeting}/ending`)
   await send(t, secretary, `${meeting}/minutes`)
   await send(t, secretary, `${meeting}/minutes/sending`)
-  const said = 'เรื่องที่ 4.1 ไม่แสดงให้ท่าน เพราะท่านไม่มีส่วนร่วมในเรื่องนั้น'
+  const text = 'เรื่องที่ 4.1 ไม่แสดงให้ท่าน เพราะท่านไม่มีส่วนร่วมในเรื่องนั้น'
   const sheet = (await concerned.client.get(`${meeting}/print`)).text
   t.regex(sheet, /4\.1 ไม่แสดง/)
   t.false(sheet.includes(title))
   t.true((await chair.client.get(`${meeting}/print`)).text.includes(title))
   for (const path of [meeting, `${meeting}/minutes`, `${meeting}/minutes/print`]) {
     const [his, hers] = [await concerned.client.get(path), await chair.client.get(path)]
-    t.true(his.text.includes(said), path)
+    t.true(his.text.includes(text), path)
     t.false(his.text.includes(title), path)
     t.false(hers.text.includes('ไม่แสดงให้ท่าน'), path)
   }
   const parts = (await concerned.client.getJson(`${meeting}/minutes`)).json().document.parts
   t.deepEqual(
     parts.map(({none}: {none: string | null}) => none),
-    ['ไม่มีข้อมูล', 'ไม่มีข้อมูล', 'ไม่มีข้อมูล', said, 'ไม่มีข้อมูล'],
+    ['ไม่มีข้อมูล', 'ไม่มีข้อมูล', 'ไม่มีข้อมูล', text, 'ไม่มีข้อมูล'],
   )
 })
 

@@ -22,6 +22,6 @@ test('no shipped rule shows a Thai reader a code', (t) => {
   for (const rule of catalogue.rules.values())
     for (const {applies, requires, parameters} of rule.versions)
       for (const condition of applies ? [applies, requires] : [requires])
-        for (const said of texts(conditionInWords(condition, {rule, parameters, lang: 'th'})))
-          t.notRegex(said.replace(/\bCIA\b/, ''), /[a-z]/i, rule.id)
+        for (const text of texts(conditionInWords(condition, {rule, parameters, lang: 'th'})))
+          t.notRegex(text.replace(/\bCIA\b/, ''), /[a-z]/i, rule.id)
 })

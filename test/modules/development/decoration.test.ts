@@ -13,7 +13,7 @@ const career = (more: Partial<Career>): Career => ({
   ...{enteredOn: '2010-01-01', levelSince: '2015-01-01', decorations: [], penalties: [], ...paid(22_130), ...more},
 })
 
-function said(more: Partial<Career>): string {
+function textOf(more: Partial<Career>): string {
   const {decoration, why} = orderFor(career(more), terms)
   return decoration?.replace(/.*\(|\)/g, '') ?? why.map(({key}) => key.split('.').at(-1)).join(' ')
 }
@@ -44,7 +44,7 @@ test('the highest class whose conditions hold is reached, or all that is missing
     [{personnelType: 'พนักงานราชการ', grade: 'professional'}, 'จ.ม.'],
     [{personnelType: 'พนักงานราชการ', grade: null}, 'noGrade'],
   ]
-  for (const [more, expected] of cases) t.is(said(more), expected, JSON.stringify(more))
+  for (const [more, expected] of cases) t.is(textOf(more), expected, JSON.stringify(more))
 })
 
 test('the table has every level, and names only classes that a file can hold', (t) => {

@@ -158,8 +158,8 @@ test('the rules judge a year, and its page tells what they found', async (t) => 
   await submitted(office)
   await checkAll(deps, {full: true})
   const {text} = await hr.get(year.address)
-  for (const said of ['มี 29 ข้อที่ขาด', 'ไม่ได้ส่งภายใน 31 ', 'คะแนนรวม 17.86 ยังไม่ถึงเป้าหมาย 300', 'ไม่มีข้อใดนับคะแนนข้ามขั้น'])
-    t.true(text.includes(said), said)
+  for (const message of ['มี 29 ข้อที่ขาด', 'ไม่ได้ส่งภายใน 31 ', 'คะแนนรวม 17.86 ยังไม่ถึงเป้าหมาย 300', 'ไม่มีข้อใดนับคะแนนข้ามขั้น'])
+    t.true(text.includes(message), message)
 })
 
 test('a new year takes drafts and open actions from the last, and stands beside its score', async (t) => {

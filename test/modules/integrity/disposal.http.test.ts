@@ -94,9 +94,9 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
     const waiting = deps.db.selectFrom('decision').selectAll().where('closedAt', 'is', null)
     for (const who of outcome === 'return' ? [chief] : [chief, governor]) {
       const paper = await waiting.orderBy('id', 'desc').executeTakeFirstOrThrow()
-      const said = who === chief && outcome === 'approve' ? 'agree' : outcome
+      const text = who === chief && outcome === 'approve' ? 'agree' : outcome
       await post(who, `/decisions/${paper.id}/signature`, {
-        outcome: said,
+        outcome: text,
         words: word,
         returnTo: '0',
         version: paper.version,

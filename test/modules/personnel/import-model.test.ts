@@ -11,19 +11,25 @@ import {allFields, fileOf, idOf, person} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
 
 /** The fields of an official that the files of this test change. */
-type Said = {salary: number; phone: string | null; positionLevel: string; positionSince: string; status: string}
+type ImportModelPayload = {
+  salary: number
+  phone: string | null
+  positionLevel: string
+  positionSince: string
+  status: string
+}
 
-type Row = {number: number; said: Said}
+type Row = {number: number; said: ImportModelPayload}
 
 type Step = {verb: 'import'; rows: Row[]; withPhone: boolean} | {verb: 'undo'; which: number}
 
 /** The expected register, and what each import did to it. */
 type Model = {
-  people: Map<number, Said & {version: number}>
-  imports: {created: number[]; changed: Map<number, Said>; left: Map<number, number>; isUndone: boolean}[]
+  people: Map<number, ImportModelPayload & {version: number}>
+  imports: {created: number[]; changed: Map<number, ImportModelPayload>; left: Map<number, number>; isUndone: boolean}[]
 }
 
-const said: fc.Arbitrary<Said> = fc.record({
+const payload: fc.Arbitrary<ImportModelPayload> = fc.record({
   salary: fc.constantFrom(20_000, 25_470, 30_000.5),
   phone: fc.constantFrom(null, '042-111-111', '042-222-222'),
   positionLevel: fc.constantFrom('ปฏิบัติการ', 'ชำนาญการ', 'ชำนาญการพิเศษ'),
@@ -31,7 +37,7 @@ const said: fc.Arbitrary<Said> = fc.record({
   status: fc.constantFrom('ปฏิบัติราชการ', 'ลาศึกษาต่อ'),
 })
 
-const rows = fc.uniqueArray(fc.record({number: fc.nat(4), said}), {
+const rows = fc.uniqueArray(fc.record({number: fc.nat(4), said: payload}), {
   minLength: 1,
   maxLength: 4,
   selector: ({number}) => number,
@@ -47,7 +53,7 @@ function foresee(model: Model, input: Step) {
   if (input.verb === 'undo') return foreseeUndo(model, input.which)
   const made = {
     created: [] as number[],
-    changed: new Map<number, Said>(),
+    changed: new Map<number, ImportModelPayload>(),
     left: new Map<number, number>(),
     isUndone: false,
   }
@@ -68,7 +74,7 @@ function foresee(model: Model, input: Step) {
   return {created: made.created.length, changed: made.changed.size, unchanged}
 }
 
-const plain = ({salary, phone, positionLevel, positionSince, status}: Said): Said => ({
+const plain = ({salary, phone, positionLevel, positionSince, status}: ImportModelPayload): ImportModelPayload => ({
   salary,
   phone,
   positionLevel,

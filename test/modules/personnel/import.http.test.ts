@@ -284,14 +284,14 @@ test('the same form sent twice has one effect', async (t) => {
 test('what is no workbook is told so in the form, and nothing of it is kept', async (t) => {
   const at = await hrOffice(t)
   const program = Buffer.concat([Buffer.from('MZ'), Buffer.alloc(200)])
-  for (const [bytes, name, said] of [
+  for (const [bytes, name, payload] of [
     [program, 'บุคลากร.xlsx', /ไม่ใช่สมุดงาน/],
     [Buffer.alloc(0), 'ว่าง.xlsx', /ว่างเปล่า/],
     [Buffer.from('<html><table></table>'), 'บุคลากร.xls', /หน้าเว็บ/],
   ] as const) {
     const answer = await sendBytes(at.client, bytes, name)
     t.is(answer.status, 422, name)
-    t.regex(answer.text, said)
+    t.regex(answer.text, payload)
   }
   const missing = await at.client.post('/personnel/imports', {})
   t.is(missing.status, 422)

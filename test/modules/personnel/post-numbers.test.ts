@@ -51,13 +51,13 @@ async function register(t: ExecutionContext) {
 test('nobody gets the post of another ministry, department or title, and the import says so', async (t) => {
   const {post, warnings, links} = await register(t)
   await post(office, '111')
-  const said = await warnings([
+  const text = await warnings([
     row(1, treasury, '111'),
     row(2, works, '111'),
     row(3, office, '111', {positionTitle: 'นิติกร'}),
   ])
   t.deepEqual(await links(), [null, null, null])
-  t.regex(said, /^2 .*กระทรวงมหาดไทย.*\n3 .*สำนักงานจังหวัด.*\n4 .*นักจัดการงานทั่วไป.*$/)
+  t.regex(text, /^2 .*กระทรวงมหาดไทย.*\n3 .*สำนักงานจังหวัด.*\n4 .*นักจัดการงานทั่วไป.*$/)
   const own = await post(works, '111')
   t.deepEqual(await links(), [null, own, null])
 })

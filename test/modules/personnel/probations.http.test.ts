@@ -96,8 +96,8 @@ test('a number the office set moves the day, as it does in the results of the ru
   await begun('ช้า', '2027-01-15')
   t.is((await hr.getJson(path)).json().items[0].last.dueOn, '2027-07-15')
   const rule = '/compliance/rules/civil-service/probation-evaluated/parameters/months'
-  const said = await hr.post(rule, {value: '4', from: '15/1/2570', to: '', reason: 'มติ อ.ก.พ.', version: '0'})
-  t.is(said.status, 303)
+  const payload = await hr.post(rule, {value: '4', from: '15/1/2570', to: '', reason: 'มติ อ.ก.พ.', version: '0'})
+  t.is(payload.status, 303)
   const [item] = (await hr.getJson(path)).json().items
   t.is(item.last.dueOn, '2027-05-15')
 })

@@ -62,7 +62,7 @@ test('a wrong code, or a file that cannot be used, leaves the new installation a
   const damaged = join(folder, 'damaged.backup')
   cpSync(file, damaged)
   writeFileSync(damaged, readFileSync(file).subarray(0, 5000))
-  for (const [input, said] of [
+  for (const [input, payload] of [
     [{code: 'AAAAA-AAAAA', file}, /รหัส/],
     [{code, file: damaged}, /ไม่ใช่ไฟล์สำรองที่สมบูรณ์/],
     [{code, file: join(folder, 'none.backup')}, /ไม่พบไฟล์/],
@@ -71,7 +71,7 @@ test('a wrong code, or a file that cannot be used, leaves the new installation a
   ] as const) {
     const answer = await client.post(path, input)
     t.is(answer.status, 422, JSON.stringify(input))
-    t.regex(answer.text, said)
+    t.regex(answer.text, payload)
   }
   t.is(await firstRunCode(deps), code)
   t.is((await client.get('/setup')).status, 200)

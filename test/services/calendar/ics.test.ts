@@ -6,12 +6,12 @@ import {addDays} from '#thai'
 import {entriesIn} from '../../support/calendars.ts'
 
 const writing = {lang: 'th', site: 'https://mukda.example', now: '2027-01-15T02:00:00.000Z'} as const
-const said = (place: string) => ({key: 'calendar.meeting.place', values: {place}})
+const messageOf = (place: string) => ({key: 'calendar.meeting.place', values: {place}})
 const entry = (text: string, more: Partial<CalendarEntry> = {}): CalendarEntry => ({
   key: 'meeting-1',
   kind: 'meeting',
-  label: said(text),
-  place: said(text),
+  label: messageOf(text),
+  place: messageOf(text),
   href: '/meetings/1',
   day: '2027-01-20',
   ...more,

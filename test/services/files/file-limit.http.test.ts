@@ -7,16 +7,16 @@ import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 
 const evidence = '/audit/quality/standards/7.2/evidence/new'
-const said = (html: string) => /<p [^>]*id="f-files-limit">(.*?)<\/p>/.exec(html)?.[1]?.replace(/<[^>]*>/g, '')
+const textOf = (html: string) => /<p [^>]*id="f-files-limit">(.*?)<\/p>/.exec(html)?.[1]?.replace(/<[^>]*>/g, '')
 
 test('a field for attachments says the limit that the office has set, before anything is chosen', async (t) => {
   const {deps, chief} = await auditOffice(t)
   const page = (await chief.client.get(evidence)).text
-  t.is(said(page), 'ไฟล์ละไม่เกิน 25 MB ครั้งละไม่เกิน 20 ไฟล์')
+  t.is(textOf(page), 'ไฟล์ละไม่เกิน 25 MB ครั้งละไม่เกิน 20 ไฟล์')
   t.deepEqual(await htmlProblems(page), [])
   const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
   await admin.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
-  t.is(said((await chief.client.get(`${evidence}?lang=en`)).text), 'At most 10 MB a file, and 20 files at a time')
+  t.is(textOf((await chief.client.get(`${evidence}?lang=en`)).text), 'At most 10 MB a file, and 20 files at a time')
 })
 
 test('there is one field for files, so that none is without its limit', (t) => {

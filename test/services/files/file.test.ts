@@ -78,7 +78,7 @@ test('a file larger than the office allows is refused, and what it allows can be
   const problem = async (megabytes: number) =>
     ((await t.throwsAsync(store(deps, caller, {name: 'a.txt', bytes: text(megabytes)}))) as Refusal).problems[0]
   t.like(await problem(26), {field: 'file', message: {key: 'file.tooLarge', values: {megabytes: 25, size: 26}}})
-  const said = {setBy: null, setByName: 'x', setAt: deps.clock.now(), reason: null, toDay: null, version: 1}
+  const payload = {setBy: null, setByName: 'x', setAt: deps.clock.now(), reason: null, toDay: null, version: 1}
   await deps.db
     .insertInto('setting')
     .values({
@@ -86,7 +86,7 @@ test('a file larger than the office allows is refused, and what it allows can be
       settingKey: 'files.megabytes',
       value: '1',
       fromDay: '2020-01-01',
-      ...said,
+      ...payload,
     })
     .execute()
   t.like(await problem(2), {message: {values: {megabytes: 1, size: 2}}})

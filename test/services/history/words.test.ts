@@ -12,12 +12,14 @@ test('every type of event that the program records has words in both languages',
   const types = new Set(files.flatMap((name) => typesIn(readFileSync(join('src', name), 'utf8'))))
   t.true(types.size > 5)
   const missing = langs.flatMap((lang) =>
-    [...types].filter((type) => !said(() => translator(lang)(`event.${type}`))).map((type) => `${lang} event.${type}`),
+    [...types]
+      .filter((type) => !textOf(() => translator(lang)(`event.${type}`)))
+      .map((type) => `${lang} event.${type}`),
   )
   t.deepEqual(missing, [])
 })
 
-const said = (say: () => string) => {
+const textOf = (say: () => string) => {
   try {
     return say()
   } catch {

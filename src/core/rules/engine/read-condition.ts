@@ -40,7 +40,7 @@ function readGroup(kind: 'all' | 'any', node: Record<string, unknown>, property:
   if (!onlyKeys(node, [kind], property, scope)) return null
   if (!Array.isArray(children)) return fail<Condition>(scope, place, 'notList')
   if (children.length === 0) return fail<Condition>(scope, place, 'emptyGroup', {kind})
-  const surer = kind === 'all' ? new Set([...sure, ...children.flatMap(saidToBeKnown)]) : sure
+  const surer = kind === 'all' ? new Set([...sure, ...children.flatMap(declaredKnown)]) : sure
   const read = children.map((child, index) => readCondition(child, `${place}[${index}]`, scope, surer))
   if (read.some((child) => child === null)) return null
   const conditions = read as Condition[]
@@ -48,7 +48,7 @@ function readGroup(kind: 'all' | 'any', node: Record<string, unknown>, property:
 }
 
 /** The facts that a condition asks to be known: `{fact, operator: 'known', value: true}`. */
-const saidToBeKnown = (node: unknown): string[] =>
+const declaredKnown = (node: unknown): string[] =>
   isObject(node) && node.operator === 'known' && node.value === true && typeof node.fact === 'string' ? [node.fact] : []
 
 function readLeaf(node: Record<string, unknown>, property: string, scope: Scope, sure: Sure): Leaf | null {

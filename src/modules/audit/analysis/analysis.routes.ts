@@ -119,5 +119,5 @@ async function submitSample(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ledger} = await testedLedger(ctx, deps)
   const asked = readForm(sampleInput(ledger.rowCount ?? 0), ctx.state.body)
   const location = await sampleLedger(deps, callerOf(ctx), ledger, asked)
-  return {location, said: {key: 'paper.said.sampled'}, created: true}
+  return {location, flash: {key: 'paper.said.sampled'}, created: true}
 }

@@ -148,7 +148,7 @@ export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Locale) {
   return [
     fact('ledger', t('analysis.source.rows', {title: ledger.title, rows: ledger.rowCount ?? 0}), ledgerPath(ledger)),
     fact('file', ledger.fileName),
-    fact('tie', tieSaid(ledger, t)),
+    fact('tie', tieText(ledger, t)),
     fact('fileHash', inBlocks(ledger.fileHash)),
     fact('rowsHash', inBlocks(ledger.rowsHash)),
     fact('by', `${result.recordedByName} · ${formatInstant(result.recordedAt, lang)}`),
@@ -156,7 +156,7 @@ export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Locale) {
 }
 
 /** Whether the rows are known to be all there are. */
-export const tieSaid = (ledger: LedgerTable, t: Translate): string =>
+export const tieText = (ledger: LedgerTable, t: Translate): string =>
   isTied(ledger, ledger)
     ? t('analysis.source.tied', {total: ledger.total ?? 0, source: ledger.controlSource ?? ''})
     : t('analysis.source.notTied', {reason: ledger.differenceReason ?? ''})

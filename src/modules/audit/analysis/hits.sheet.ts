@@ -31,19 +31,19 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
   ]
   const blank = isSample(result.kind) ? [t('paper.sample.heading.outcome')] : []
   async function* rows() {
-    let said: string | null = source.join(' · ')
+    let text: string | null = source.join(' · ')
     for await (const some of hitLines(db, read)) {
       const lines = some.map(({line}) => line)
       const found = await rowsByLine(db, ledger.id, lines)
       for (const {number, line, hit} of some) {
         const cells = columns.map((column) => cellOf(column, found.get(line) as LedgerRowTable))
-        yield [number, ...cells, noteOf(result.kind, hit, t), ...blank.map(() => null), said]
-        said = null
+        yield [number, ...cells, noteOf(result.kind, hit, t), ...blank.map(() => null), text]
+        text = null
       }
       await letOthersIn()
     }
     // an empty sheet would read as if every row had been found clean
-    if (said !== null) yield [null, ...columns.map(() => null), t('analysis.found.none'), said]
+    if (text !== null) yield [null, ...columns.map(() => null), t('analysis.found.none'), text]
   }
   return {
     name: `${nameOf(result.kind, t)} ${ledger.title}`.replaceAll('/', '-'),

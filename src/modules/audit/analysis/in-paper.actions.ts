@@ -12,7 +12,7 @@ import {lastReference, papers} from '../paper/working-paper.store.ts'
 import {type HeldResult, nextReference, resultsIn, workingPaper} from '../paper/working-paper.ts'
 import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
-import {firstHits, hitTable, numberedHits, type ResultRead, tieSaid} from './hits.page.ts'
+import {firstHits, hitTable, numberedHits, type ResultRead, tieText} from './hits.page.ts'
 import {findingsFrom, keepLedgerFinding, paperChoices, papersWith, resultsById} from './result.store.ts'
 import {askedOf, countsOf, coverageOf, hashOfResult, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
@@ -66,7 +66,7 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
     reference,
     title: `${name}: ${title}`.slice(0, 240),
     purpose: t(`analysis.paper.${purpose}`, {title}),
-    source: t('analysis.paper.source', {title, file, rows: rowCount ?? 0, tie: tieSaid(ledger, t)}),
+    source: t('analysis.paper.source', {title, file, rows: rowCount ?? 0, tie: tieText(ledger, t)}),
     workDone: each((result) => sentenceOf(ledger, askedOf(result), t)),
     // what a sample shows is known only once its items were examined
     result:

@@ -86,7 +86,7 @@ export async function resultsInPrint(db: Reader, ability: Ability, paper: Workin
   return all.flatMap((held, at): PaperBlock[] => {
     const blank = held.isSample ? [cell('')] : []
     const hasNotes = held.hits.some(({said}) => said.length > 0)
-    const noted = (said: string) => (hasNotes ? [cell(said)] : [])
+    const noted = (text: string) => (hasNotes ? [cell(text)] : [])
     const rows = held.hits.flatMap(({place, said, rows}) =>
       rows.map((cells, row) => [
         figure(row === 0 ? String(place) : ''),

@@ -92,7 +92,7 @@ async function planHits(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async ({db, actor}) => {
     return `/jobs/${await planJob(db, {kind: exportHitsJob, payload, accountId: actor.accountId})}`
   })
-  return {location, said: {key: 'export.planned'}, created: true}
+  return {location, flash: {key: 'export.planned'}, created: true}
 }
 
 async function showPaperForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -114,7 +114,7 @@ async function submitPaper(ctx: Ctx, deps: Deps): Promise<Done> {
     const id = await putInPaper(tx, ledger, results, paperId === 'new' ? null : paperId)
     return paperPath({engagementId: ledger.engagementId, id})
   })
-  return {location, said: {key: 'analysis.said.inPaper'}}
+  return {location, flash: {key: 'analysis.said.inPaper'}}
 }
 
 const ofHit = z.object({hit: wholeNumber(1, maxStoredRows)})
@@ -123,5 +123,5 @@ async function submitFinding(ctx: Ctx, deps: Deps): Promise<Done> {
   const read = await endedResult(ctx, deps)
   const hit = ctx.state.body.hit === 'all' ? null : readForm(ofHit, ctx.state.body).hit
   const location = await transact(deps, callerOf(ctx), async (tx) => findingPath(await findingFromHit(tx, read, hit)))
-  return {location, said: {key: 'analysis.said.finding'}, created: true}
+  return {location, flash: {key: 'analysis.said.finding'}, created: true}
 }

@@ -85,7 +85,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     annualReportPath(await beginAnnualReport(tx, unit.id, readForm(newAnnualReport, ctx.state.body).year)),
   )
-  return {location, said: {key: 'annualReport.said.begun'}, created: true}
+  return {location, flash: {key: 'annualReport.said.begun'}, created: true}
 }
 
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
@@ -123,7 +123,7 @@ async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
     await writeAnnualReport(tx, id, readForm(annualReportText, ctx.state.body))
     return annualReportPath(id)
   })
-  return {location, said: {key: 'audit.said.edited'}}
+  return {location, flash: {key: 'audit.said.edited'}}
 }
 
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -147,5 +147,5 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     decisionPath(await proposeAnnualReport(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
-  return {location, said: {key: 'audit.said.proposed'}}
+  return {location, flash: {key: 'audit.said.proposed'}}
 }

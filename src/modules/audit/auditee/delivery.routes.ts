@@ -2,7 +2,7 @@ import {can, type Deps, transact} from '#core'
 import {idPattern, newId, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {successorOf} from '#modules/personnel'
-import {type Attached, filesFor, saidOf, uploadsOf} from '#services/files'
+import {type Attached, attachedFlash, filesFor, uploadsOf} from '#services/files'
 import {formatDay} from '#thai'
 import {type Ctx, callerOf, type Done, type FormState, formModel, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -104,5 +104,5 @@ async function submitDelivery(ctx: Ctx, deps: Deps): Promise<Done> {
     attached = await deliver(tx, id, {note}, uploadsOf(ctx.state.uploads))
     return agencyRequestPath(id)
   })
-  return {location, said: saidOf('auditee.said.delivered', attached)}
+  return {location, flash: attachedFlash('auditee.said.delivered', attached)}
 }

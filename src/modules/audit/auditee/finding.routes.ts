@@ -1,7 +1,7 @@
 import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
-import {type Attached, filesForMany, saidOf, uploadsOf} from '#services/files'
+import {type Attached, attachedFlash, filesForMany, uploadsOf} from '#services/files'
 import {
   actionRoute,
   type Ctx,
@@ -188,13 +188,13 @@ async function changeWithFiles(
   const after = await change(ctx, deps, {key}, async (tx, id) => {
     attached = await act(tx, id, uploadsOf(ctx.state.uploads))
   })
-  return {...after, said: saidOf(key, attached)}
+  return {...after, flash: attachedFlash(key, attached)}
 }
 
 async function change(
   ctx: Ctx,
   deps: Deps,
-  said: Message,
+  flash: Message,
   act: (tx: Tx, id: string) => Promise<unknown>,
 ): Promise<Done> {
   const {id} = await findingOf(ctx, deps)
@@ -202,5 +202,5 @@ async function change(
     await act(tx, id)
     return agencyFindingPath(id)
   })
-  return {location, said}
+  return {location, flash}
 }

@@ -50,7 +50,7 @@ export async function giveResponse(
   if (edition !== undefined && edition !== editionOf(finding)) throw conflict('answer.problem.amended')
   if ((waiting?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (!mayAnswerAnew(seen, confirmed !== null)) throw conflict('auditee.problem.reportOut')
-  const said = {
+  const payload = {
     ...input,
     edition: finding.edition,
     givenBy: tx.actor.accountId,
@@ -59,8 +59,8 @@ export async function giveResponse(
     ...notReturned,
   }
   const {unitId} = finding
-  if (waiting) await answers.change(tx, waiting, said, 'response-changed', {unitId})
-  const answerId = waiting?.id ?? (await answers.add(tx, {...said, findingId: id}, 'response-prepared', {unitId}))
+  if (waiting) await answers.change(tx, waiting, payload, 'response-changed', {unitId})
+  const answerId = waiting?.id ?? (await answers.add(tx, {...payload, findingId: id}, 'response-prepared', {unitId}))
   const earlier = all.map((row) => row.id)
   const attached = await attachAll(tx, uploads, {subject: answerFiles, subjectId: answerId, unitId, earlier})
   if (confirm) await makeOfficial(tx, finding, await answers.locked(tx, answerId, null))
@@ -81,11 +81,11 @@ const notReturned = {returnedByName: null, returnedOn: null, returnedWords: null
 
 /** Makes the response the official answer of the agency. */
 async function makeOfficial(tx: Tx, finding: FindingTable, response: FindingResponseTable): Promise<void> {
-  const said = await answers.update(tx, response, {confirmedByName: tx.actor.name, confirmedOn: tx.today})
+  const payload = await answers.update(tx, response, {confirmedByName: tx.actor.name, confirmedOn: tx.today})
   const respondedOn = finding.respondedOn ?? tx.today
   const changes: Partial<FindingTable> = finding.state === 'issued' ? {state: 'responded', respondedOn} : {respondedOn}
   const {stance, givenByName} = response
-  await findings.change(tx, finding, changes, 'response-confirmed', {after: {...said.after, stance, givenByName}})
+  await findings.change(tx, finding, changes, 'response-confirmed', {after: {...payload.after, stance, givenByName}})
 }
 
 /** @throws Refusal conflict: nothing to confirm, or changed since it was read */

@@ -165,5 +165,5 @@ async function submitConfirmation(ctx: Ctx, deps: Deps): Promise<Done> {
     await confirmIndependence(tx, String(ctx.params.id), readForm(newConfirmation, ctx.state.body))
     return auditorsPath
   })
-  return {location, said: {key: 'audit.said.confirmed'}}
+  return {location, flash: {key: 'audit.said.confirmed'}}
 }

@@ -73,7 +73,7 @@ export async function reviewCharter(tx: Tx, id: string, input: CharterReview): P
   const {reviewedOn, result, note} = input
   if (reviewedOn > tx.today) throw invalidField('reviewedOn', 'audit.problem.notYet')
   if (row.approvedOn && reviewedOn < row.approvedOn) throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
-  const {said} = await reviews.insert(tx, {charterId: id, reviewedOn, result, note})
+  const {payload} = await reviews.insert(tx, {charterId: id, reviewedOn, result, note})
   const latest = row.reviewedOn && row.reviewedOn > reviewedOn ? row.reviewedOn : reviewedOn
-  await charters.change(tx, row, {reviewedOn: latest}, 'reviewed', {...said, ...(note && {reason: note})})
+  await charters.change(tx, row, {reviewedOn: latest}, 'reviewed', {...payload, ...(note && {reason: note})})
 }

@@ -1,7 +1,7 @@
 // The charter as a paper for the governor.
 
 import type {Reader} from '#core'
-import {namesSaid, type Paper, type PaperKind} from '#services/approvals'
+import {nameFreezer, type Paper, type PaperKind} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
@@ -29,7 +29,7 @@ export const charterPaper: PaperKind = {
 async function drawCharter(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
   const row = await charterById(db, id)
   if (!row) return null
-  const {say, said} = namesSaid(frozen)
+  const {say, said} = nameFreezer(frozen)
   const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
   return {
     unitId: row.unitId,

@@ -112,7 +112,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     charterPath(await draftCharter(tx, unit.id, readForm(charterText, ctx.state.body))),
   )
-  return {location, said: {key: 'audit.said.drafted'}, created: true}
+  return {location, flash: {key: 'audit.said.drafted'}, created: true}
 }
 
 /** Forms are shown only to those who may submit them. */
@@ -153,7 +153,7 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     decisionPath(await proposeCharter(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
-  return {location, said: {key: 'audit.said.proposed'}}
+  return {location, flash: {key: 'audit.said.proposed'}}
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

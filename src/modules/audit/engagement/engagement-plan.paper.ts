@@ -16,7 +16,7 @@ import type {SignOffTable} from './tables.ts'
 const t = translator('th')
 const long = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 const short = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'short'))
-const text = (said: string | null): PaperBlock => ({kind: 'text', text: said ?? '-'})
+const text = (text: string | null): PaperBlock => ({kind: 'text', text: text ?? '-'})
 
 export type Signer = {name: string; post: string; when: string | null; how: string | null}
 

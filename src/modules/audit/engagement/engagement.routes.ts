@@ -88,14 +88,14 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     action: Action<'Engagement'>,
     of: Form,
     act: Act,
-    said = 'audit.said.edited',
+    flashKey = 'audit.said.edited',
     post = place,
   ) =>
     formRoute(router, {
       path: `${one}${place}`,
       action: `${one}${post}`,
       show: (ctx, formState) => showOwnForm(ctx, deps, action, of, formState),
-      submit: (ctx) => changeEngagement(ctx, deps, said, (tx, id) => act(tx, id, ctx)),
+      submit: (ctx) => changeEngagement(ctx, deps, flashKey, (tx, id) => act(tx, id, ctx)),
     })
   form('/plan', 'work', planForm, (tx, id, ctx) => planEngagement(tx, id, readForm(engagementPlan, ctx.state.body)))
   form('/conclusion', 'work', conclusionForm, (tx, id, ctx) =>
@@ -225,14 +225,14 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     engagementPath(await openSpecial(tx, unit.id, readForm(specialEngagement, ctx.state.body))),
   )
-  return {location, said: {key: 'engagement.said.opened'}, created: true}
+  return {location, flash: {key: 'engagement.said.opened'}, created: true}
 }
 
 async function submitPlanned(ctx: Ctx, deps: Deps): Promise<Done> {
   const item = String(ctx.params.item)
   if (!idPattern.test(item)) throw notFound()
   const location = await transact(deps, callerOf(ctx), async (tx) => engagementPath(await openPlanned(tx, item)))
-  return {location, said: {key: 'engagement.said.opened'}, created: true}
+  return {location, flash: {key: 'engagement.said.opened'}, created: true}
 }
 
 /** Forms are shown only to those who may submit them. */

@@ -34,11 +34,11 @@ const usualAnswerDays = 30
 
 export function stepRoutes(router: Routes, deps: Deps): void {
   const today = () => deps.clock.today()
-  const step = (place: string, form: Parameters<typeof showOwnForm>[3], said: string, act: Act) =>
+  const step = (place: string, form: Parameters<typeof showOwnForm>[3], flashKey: string, act: Act) =>
     formRoute(router, {
       path: `${one}${place}`,
       show: (ctx, formState) => showOwnForm(ctx, deps, 'lead', form, formState),
-      submit: (ctx) => changeEngagement(ctx, deps, said, (tx, id) => act(tx, id, ctx)),
+      submit: (ctx) => changeEngagement(ctx, deps, flashKey, (tx, id) => act(tx, id, ctx)),
     })
   step(
     '/notice',

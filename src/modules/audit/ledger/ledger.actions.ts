@@ -29,8 +29,8 @@ export async function ledgerIntake({db}: Deps, {ability}: Caller, about: About):
       } else {
         await requireTeam(tx, await writtenEngagement(tx, engagementId, 'work'))
         const input = {engagementId, unitId, kind: kind as LedgerKind, title, fileName, ...unread, jobId: await plan()}
-        const {said} = await ledgers.insert(tx, input, id)
-        ledgers.tell(tx, {id, unitId}, 'sent', said)
+        const {payload} = await ledgers.insert(tx, input, id)
+        ledgers.tell(tx, {id, unitId}, 'sent', payload)
       }
       return {location: ledgerPath({engagementId, id})}
     },

@@ -58,14 +58,14 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
       if (((await sentOf(deps, ledger.id))?.draft ?? '{}') !== '{}') throw conflict('ledger.problem.chosenNotRead')
       const location = ledgerPath(ledger)
       await transact(deps, callerOf(ctx), (tx) => confirmLedger(tx, ledger, tie).then(() => location))
-      return {location, said: {key: 'ledger.said.confirmed'}}
+      return {location, flash: {key: 'ledger.said.confirmed'}}
     },
   })
   actionRoute(router, `${ledgerRoute}/removal`, async (ctx) => {
     const ledger = await ledgerToWrite(ctx, deps)
     const location = ledgersPath(ledger.engagementId)
     await transact(deps, callerOf(ctx), (tx) => removeLedger(tx, ledger).then(() => location))
-    return {location, said: {key: 'ledger.said.removed'}}
+    return {location, flash: {key: 'ledger.said.removed'}}
   })
 }
 

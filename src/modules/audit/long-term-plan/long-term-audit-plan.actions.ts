@@ -150,7 +150,7 @@ export async function proposeLongTermPlan(
 
 export async function longTermPlanEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
-  const said = {after: {day: ended.on}, ...(ended.words && {reason: ended.words})}
-  await longTermPlans.change(tx, row, changesOf(ended), ended.state, said)
+  const payload = {after: {day: ended.on}, ...(ended.words && {reason: ended.words})}
+  await longTermPlans.change(tx, row, changesOf(ended), ended.state, payload)
   if (ended.state === 'approved') await supersedeLongTermPlans(tx.db, row)
 }

@@ -1,7 +1,7 @@
 // The long-term plan as a paper for the governor.
 
 import {type Reader, translator} from '#core'
-import {cell, figure, namesSaid, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
+import {cell, figure, nameFreezer, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
@@ -30,7 +30,7 @@ export const longTermPaper: PaperKind = {
 async function drawLongTermPlan(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
   const row = await longTermPlanById(db, id)
   if (!row) return null
-  const {say, said} = namesSaid(frozen)
+  const {say, said} = nameFreezer(frozen)
   const items = (await itemsOf(db, id)).map((item) => ({...item, agencyName: say(item.agencyId, item.agencyName)}))
   const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
   const years = yearsOf(row)

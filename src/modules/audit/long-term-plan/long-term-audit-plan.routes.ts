@@ -102,7 +102,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     longTermPlanPath(await draftLongTermPlan(tx, unit.id, input)),
   )
-  return {location, said: {key: 'audit.said.drafted'}, created: true}
+  return {location, flash: {key: 'audit.said.drafted'}, created: true}
 }
 
 /** The plan named by the address, for those who may do this to it. */
@@ -123,7 +123,7 @@ async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
     await editLongTermPlan(tx, id, readForm(longTermPlanInput, ctx.state.body))
     return longTermPlanPath(id)
   })
-  return {location, said: {key: 'audit.said.edited'}}
+  return {location, flash: {key: 'audit.said.edited'}}
 }
 
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -146,7 +146,7 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     decisionPath(await proposeLongTermPlan(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
-  return {location, said: {key: 'audit.said.proposed'}}
+  return {location, flash: {key: 'audit.said.proposed'}}
 }
 
 async function submitEdition(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -154,7 +154,7 @@ async function submitEdition(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     longTermPlanPath(await nextLongTermEdition(tx, id)),
   )
-  return {location, said: {key: 'audit.said.drafted'}, created: true}
+  return {location, flash: {key: 'audit.said.drafted'}, created: true}
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -72,7 +72,7 @@ async function showItem(ctx: Ctx, deps: Deps, formState: FormState, id: string |
 async function change(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  flashKey: string,
   act: (tx: Tx, plan: LongTermAuditPlanTable) => Promise<void>,
 ): Promise<Done> {
   const plan = await longTermPlanOf(ctx, deps)
@@ -81,5 +81,5 @@ async function change(
     await act(tx, plan)
     return longTermPlanPath(plan.id)
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }

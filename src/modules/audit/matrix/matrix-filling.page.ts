@@ -5,7 +5,7 @@ import type {FormState, Option} from '#web'
 import type {Earlier} from '../engagement/earlier.store.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {Period} from '../programme/due-days.ts'
-import {periodSaid} from '../programme/procedure-form.page.ts'
+import {periodText} from '../programme/procedure-form.page.ts'
 import {pathWith} from '../universe/auditable.ts'
 import type {EarlierMatrix} from './earlier.store.ts'
 import type {LibraryRow} from './library/library.ts'
@@ -73,7 +73,7 @@ export function copyingPage({file, earlier, others, period}: Last, formState: Fo
     action: chosen ? `${path}?from=${chosen.id}` : path,
     fields: [
       ticks(offered),
-      field('withProcedures', 'checkbox', {help: 'matrix.help.withProcedures', values: {days: periodSaid(period, t)}}),
+      field('withProcedures', 'checkbox', {help: 'matrix.help.withProcedures', values: {days: periodText(period, t)}}),
     ],
     values: {ids: closest.map(({value}) => value), withProcedures: 'yes'},
   }
@@ -101,7 +101,7 @@ export function testsPage({file, team, self, period}: Tests, formState: FormStat
   const form = {
     key: 'tests',
     action: `${matrixPath(file.engagement.id)}/tests`,
-    lead: `${t('matrix.form.tests.lead')} ${periodSaid(period, t)}`,
+    lead: `${t('matrix.form.tests.lead')} ${periodText(period, t)}`,
     fields: [ticks(options), field('officialId', 'select', who)],
     values: {ids: options.map(({value}) => value), officialId: self ?? ''},
   }

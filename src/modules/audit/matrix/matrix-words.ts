@@ -27,7 +27,7 @@ export const standingBadge = (row: MatrixRow, t: Translate) => ({
 })
 
 /** Who carries the control out, how often, and of which kind it is. */
-export const controlSaid = ({controlOwner, frequency, controlKind}: RowTexts, t: Translate): string | null =>
+export const controlText = ({controlOwner, frequency, controlKind}: RowTexts, t: Translate): string | null =>
   [controlOwner, frequency && t(`matrix.frequency.${frequency}`), controlKind && t(`matrix.controlKind.${controlKind}`)]
     .filter(Boolean)
     .join(' · ') || null
@@ -40,7 +40,7 @@ export const wordsShown = (row: RowTexts, t: Translate) => ({
   impact: row.impact,
   level: levelBadge(row, t),
   control: row.control,
-  controlFacts: controlSaid(row, t),
+  controlFacts: controlText(row, t),
   test: row.test,
 })
 

@@ -59,9 +59,10 @@ async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: Hung, w
   for (const {id: procedureId, subject} of await proceduresInFile(tx.db, id)) {
     const link = held.find((each) => each.procedureId === procedureId)
     if (wanted.includes(procedureId) === (link !== undefined)) continue
-    const said = {matrixRisk: row.risk, auditSubject: subject}
-    if (link) await links.remove(tx, link, 'procedure-unlinked', {unitId, before: said})
-    else await links.add(tx, {engagementId: id, rowId: row.id, procedureId}, 'procedure-linked', {unitId, after: said})
+    const payload = {matrixRisk: row.risk, auditSubject: subject}
+    if (link) await links.remove(tx, link, 'procedure-unlinked', {unitId, before: payload})
+    else
+      await links.add(tx, {engagementId: id, rowId: row.id, procedureId}, 'procedure-linked', {unitId, after: payload})
     changed = true
   }
   return changed

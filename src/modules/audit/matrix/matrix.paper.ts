@@ -5,7 +5,7 @@ import {cell, figure, heading, type PaperBlock, text} from '#services/approvals'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {gapsOf, levelOf, levelsFrom, type MatrixRow, type Standing, standingOf} from './matrix.ts'
-import {caveatsOf, controlSaid, findingsOn, levelBadge, noteOf} from './matrix-words.ts'
+import {caveatsOf, controlText, findingsOn, levelBadge, noteOf} from './matrix-words.ts'
 
 const t = translator('th')
 
@@ -13,13 +13,13 @@ type Read = Pick<EngagementFile, 'matrix'> & {findings: readonly FindingTable[]}
 
 const stacked = (...lines: (string | null | false)[]) => cell(lines.filter(Boolean).join('\n') || '-')
 /** Thai has no full stop to tell one part of a cell from the next. */
-const beside = (said: string | null) => said && `(${said})`
+const beside = (text: string | null) => text && `(${text})`
 const listed = (label: string, numbers: readonly number[]) => numbers.length > 0 && `(${label} ${numbers.join(', ')})`
 
 function resultCell(row: MatrixRow, standing: Standing, findings: Read['findings']) {
   const numbers = findingsOn(row, findings).map(({number}) => number)
-  const said = [t(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
-  return stacked(said, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, t).map(beside))
+  const text = [t(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
+  return stacked(text, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, t).map(beside))
 }
 
 /** `results`: with what the tests showed, and the findings of these that hang on each row. Null for the plan. */
@@ -34,7 +34,7 @@ export function matrixBlocks(
     stacked(row.subject, `วัตถุประสงค์: ${row.objective}`),
     stacked(row.risk),
     stacked(levelBadge(row, t).label, `${row.likelihood}×${row.impact}`),
-    stacked(row.control ?? t('matrix.standing.no-control'), beside(controlSaid(row, t))),
+    stacked(row.control ?? t('matrix.standing.no-control'), beside(controlText(row, t))),
     stacked(row.test, listed('แนวการตรวจสอบข้อ', numbers(row))),
     ...(results ? [resultCell(row, standingOf(row), results.findings)] : []),
   ])

@@ -49,13 +49,13 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
   const change = (act: (tx: Tx, ids: Ids, ctx: Ctx) => Promise<[location: string, said: string]>) =>
     async function submit(ctx: Ctx): Promise<Done> {
       const ids = {engagementId: (await engagementOf(ctx, deps)).id, id: String(ctx.params.row)}
-      let said = ''
+      let flashKey = ''
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         const [to, key] = await act(tx, ids, ctx)
-        said = key
+        flashKey = key
         return to
       })
-      return {location, said: {key: `matrix.said.${said}`}}
+      return {location, flash: {key: `matrix.said.${flashKey}`}}
     }
   const subjectsFor = async ({engagement}: FileRead, ctx: Ctx) =>
     (await libraryOf(deps.db, ctx.state.caller.ability, engagement.unitId)).inUse.map(({subject}) => subject)

@@ -76,7 +76,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 async function change(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  flashKey: string,
   act: (tx: Tx, engagementId: string, fromId: string) => Promise<void>,
 ): Promise<Done> {
   const {engagement} = await paperFileOf(ctx, deps)
@@ -85,5 +85,5 @@ async function change(
     await act(tx, engagement.id, end.id)
     return hrefOf(end, engagement.id)
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }

@@ -18,7 +18,7 @@ export async function unitNameOf(deps: Deps, unitId: string): Promise<string> {
 export async function changePaper(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  text: string,
   act: (tx: Tx, engagementId: string, paperId: string) => Promise<void>,
 ): Promise<Done> {
   const {engagement} = await paperFileOf(ctx, deps)
@@ -27,5 +27,5 @@ export async function changePaper(
     await act(tx, engagement.id, paper.id)
     return paperPath(paper)
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: text}}
 }

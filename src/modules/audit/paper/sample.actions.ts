@@ -23,7 +23,7 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Abo
     atOnce: true,
     async take(tx, {name}, table) {
       await samplePaper(tx, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})
-      return {location: paperPath(paper), said: {key: 'paper.said.sampled'}}
+      return {location: paperPath(paper), flash: {key: 'paper.said.sampled'}}
     },
   }
 }
@@ -47,12 +47,12 @@ export async function samplePaper(
   }
   await writeInPaper(tx, paper, {sample: JSON.stringify(sample)})
   papers.tell(tx, paper, 'sampled', {
-    ...(paper.sample === null ? {} : {before: saidOf(JSON.parse(paper.sample) as Sample)}),
-    after: saidOf(sample),
+    ...(paper.sample === null ? {} : {before: payloadOf(JSON.parse(paper.sample) as Sample)}),
+    after: payloadOf(sample),
   })
 }
 
-const saidOf = ({count, size, method, seed}: Sample) => ({
+const payloadOf = ({count, size, method, seed}: Sample) => ({
   population: count,
   sampleSize: size,
   sampleMethod: method,

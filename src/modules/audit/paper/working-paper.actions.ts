@@ -100,9 +100,14 @@ export async function editPaper(
   const {paper} = await paperToWrite(tx, engagementId, paperId, version)
   const is = await procedureNamed(tx, engagementId, input.procedureId)
   const was = await procedureNamed(tx, engagementId, paper.procedureId)
-  const said = await writeInPaper(tx, paper, {...input, referenceKey: referenceKey(input.reference)})
+  const payload = await writeInPaper(tx, paper, {...input, referenceKey: referenceKey(input.reference)})
   const moved = input.procedureId !== paper.procedureId
-  papers.tell(tx, paper, 'edited', moved ? {before: {...said.before, ...was}, after: {...said.after, ...is}} : said)
+  papers.tell(
+    tx,
+    paper,
+    'edited',
+    moved ? {before: {...payload.before, ...was}, after: {...payload.after, ...is}} : payload,
+  )
 }
 
 /**

@@ -147,7 +147,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
     const id = await openPaper(tx, engagement.id, readForm(workingPaper, ctx.state.body))
     return paperPath({engagementId: engagement.id, id})
   })
-  return {location, said: {key: 'paper.said.opened'}, created: true}
+  return {location, flash: {key: 'paper.said.opened'}, created: true}
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
@@ -193,5 +193,5 @@ async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
     await removePaper(tx, engagement.id, String(ctx.params.paperId))
     return papersPath(engagement.id)
   })
-  return {location, said: {key: 'paper.said.removed'}}
+  return {location, flash: {key: 'paper.said.removed'}}
 }

@@ -2,7 +2,16 @@
 // out.
 
 import {type Reader, translator} from '#core'
-import {cell, figure, heading, namesSaid, type Paper, type PaperBlock, type PaperKind, text} from '#services/approvals'
+import {
+  cell,
+  figure,
+  heading,
+  nameFreezer,
+  type Paper,
+  type PaperBlock,
+  type PaperKind,
+  text,
+} from '#services/approvals'
 import {holidayCalendar} from '#services/settings'
 import {formatBaht, formatDay} from '#thai'
 import {throughDeputy, toGovernor} from '../approval.ts'
@@ -48,7 +57,7 @@ async function drawPlan(db: Reader, planId: string, frozen?: Paper['names']): Pr
   const plan = await planById(db, planId)
   const [edition] = await editionsOfPlans(db, [planId])
   if (!edition || !plan) return null
-  const {say, said} = namesSaid(frozen)
+  const {say, said} = nameFreezer(frozen)
   const unitName = say(plan.unitId, (await auditUnitNames(db, [plan.unitId])).get(plan.unitId) ?? '')
   const items = (await itemsOf(db, edition.id)).map((item) => ({
     ...item,
@@ -75,7 +84,7 @@ async function blocksOf(
   plan: AnnualAuditPlanTable,
   edition: PlanEditionTable,
   items: PlanItemRow[],
-  {say, tellsGap}: {say: ReturnType<typeof namesSaid>['say']; tellsGap: boolean},
+  {say, tellsGap}: {say: ReturnType<typeof nameFreezer>['say']; tellsGap: boolean},
 ): Promise<PaperBlock[]> {
   const {unitId, fiscalYear: year} = plan
   const assessment = await assessmentOf(db, unitId, year)

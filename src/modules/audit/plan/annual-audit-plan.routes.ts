@@ -131,7 +131,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     planPath(await makePlan(tx, unit.id, readForm(newPlan, ctx.state.body).year)),
   )
-  return {location, said: {key: 'audit.said.drafted'}, created: true}
+  return {location, flash: {key: 'audit.said.drafted'}, created: true}
 }
 
 async function showFoundation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -208,5 +208,5 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     decisionPath(await proposePlan(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
-  return {location, said: {key: 'audit.said.proposed'}}
+  return {location, flash: {key: 'audit.said.proposed'}}
 }

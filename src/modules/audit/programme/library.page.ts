@@ -9,7 +9,7 @@ import type {PageReader} from '../reader.ts'
 import {cursorOf, pathWith} from '../universe/auditable.ts'
 import type {Period} from './due-days.ts'
 import {type ProcedureTexts, programmePath, sameProcedure} from './procedure.ts'
-import {periodSaid, programmeCrumbs} from './procedure-form.page.ts'
+import {periodText, programmeCrumbs} from './procedure-form.page.ts'
 import {pageSize} from './procedure-template.store.ts'
 import {filterFields, type LibraryFilter, libraryPath, templatePath} from './procedure-template.ts'
 
@@ -157,7 +157,7 @@ export function takingPage(found: Taking, formState: FormState, t: Translate) {
   return {
     title,
     crumbs: [...programmeCrumbs(engagement, t), {label: title, href: null}],
-    lead: `${t('programme.form.library.lead', {title: engagement.title})} ${periodSaid(found.period, t)}`,
+    lead: `${t('programme.form.library.lead', {title: engagement.title})} ${periodText(found.period, t)}`,
     verb: t('programme.form.library.submit'),
     ...tools(action, found, false, t),
     action,

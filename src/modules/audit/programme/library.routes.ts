@@ -80,7 +80,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
     await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))
     return libraryPath
   })
-  return {location, said: {key: 'programme.said.templateAdded'}, created: true}
+  return {location, flash: {key: 'programme.said.templateAdded'}, created: true}
 }
 
 /** The template named by the address, if this reader may see it. */

@@ -48,7 +48,7 @@ export const programmeCrumbs = (engagement: EngagementRow, t: Translate): Crumb[
 ]
 
 /** Says beforehand which days procedures from elsewhere will get. */
-export const periodSaid = (period: Period | null, t: Translate): string =>
+export const periodText = (period: Period | null, t: Translate): string =>
   period
     ? t(`programme.period.${period.basis}`, {from: period.days[0] ?? '', to: period.days.at(-1) ?? ''})
     : t('programme.period.over')

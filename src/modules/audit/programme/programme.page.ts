@@ -13,7 +13,7 @@ import {rowLink} from '../matrix/matrix-words.ts'
 import {papersPath, whyNotWritten} from '../paper/working-paper.ts'
 import type {Period} from './due-days.ts'
 import {type Progress, procedurePath, programmePath, progressOf, sameProcedure} from './procedure.ts'
-import {periodSaid} from './procedure-form.page.ts'
+import {periodText} from './procedure-form.page.ts'
 import {libraryPath} from './procedure-template.ts'
 import {above, type EngagementReader, type FileRead, mayWork} from './programme-reading.ts'
 import {signaturesOf} from './programme-review.page.ts'
@@ -76,7 +76,7 @@ export function programmePage({engagement, file, asked, earlier}: Read, reader: 
       edits && earlier && missing && missing.length > 0
         ? {
             ...button('copy', `${base}/copy`, {title: earlier.title, year: earlier.fiscalYear, count: missing.length}),
-            follows: [periodSaid(earlier.period, t)],
+            follows: [periodText(earlier.period, t)],
           }
         : null,
     submit: edits && (state === 'draft' || state === 'changed') ? button('submit', `${base}/submission`) : null,

@@ -80,5 +80,5 @@ async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
     await distribute(tx, id, paper, readForm(newDistribution, ctx.state.body))
     return distributionPath(id)
   })
-  return {location, said: {key: 'distribution.said.recorded'}}
+  return {location, flash: {key: 'distribution.said.recorded'}}
 }

@@ -28,7 +28,7 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
   if (isConsulting(engagement)) return adviceDocument(engagement, report)
   const findings = await findingsOf(db, engagement.id)
   const orders = await ordersOf(db, report.id)
-  const said = await answeredBy(db, await answersIn(db, engagement.id))
+  const payload = await answeredBy(db, await answersIn(db, engagement.id))
   const editions = await editionsIssuedIn(db, engagement.id)
   const time = {responseDueOn: engagement.responseDueOn, final: report.state !== 'draft'}
   return {
@@ -36,14 +36,14 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
     blocks: [
       heading('บทสรุปผู้บริหาร'),
       ...lines(report.summary),
-      {kind: 'facts', rows: [...factsOf(engagement, report, findings), ...answerFacts(findings, said, time.final)]},
+      {kind: 'facts', rows: [...factsOf(engagement, report, findings), ...answerFacts(findings, payload, time.final)]},
       ...(engagement.scope ? [heading('ขอบเขต'), ...lines(engagement.scope)] : []),
       ...objectiveBlocks(file),
       ...(engagement.conclusion ? [heading('สรุปผลโดยรวม'), ...lines(engagement.conclusion)] : []),
       ...findings.flatMap((row) => [
         ...findingBlocks(row),
         ...amendedBlocks(editions, row.id),
-        ...answerBlocks(row, said.get(row.id), time),
+        ...answerBlocks(row, payload.get(row.id), time),
       ]),
       ...totalBlocks(findings),
       ...withdrawnBlocks(editions),

@@ -168,5 +168,5 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     decisionPath(await proposeReport(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
-  return {location, said: {key: 'audit.said.proposed'}}
+  return {location, flash: {key: 'audit.said.proposed'}}
 }

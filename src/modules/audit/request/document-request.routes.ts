@@ -93,7 +93,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
     count = await askForDocuments(tx, id, readForm(requestsAsked, ctx.state.body))
     return requestsPath(id)
   })
-  return {location, said: {key: 'auditee.said.asked', values: {count}}, created: true}
+  return {location, flash: {key: 'auditee.said.asked', values: {count}}, created: true}
 }
 
 async function placeOf(ctx: Ctx, deps: Deps, formState: FormState) {
@@ -110,7 +110,7 @@ async function placeOf(ctx: Ctx, deps: Deps, formState: FormState) {
 async function change(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  flashKey: string,
   act: (tx: Tx, id: string, request: string) => Promise<unknown>,
 ): Promise<Done> {
   const {id} = await engagementOf(ctx, deps)
@@ -118,5 +118,5 @@ async function change(
     await act(tx, id, String(ctx.params.request))
     return requestsPath(id)
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }

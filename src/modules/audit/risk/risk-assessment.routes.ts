@@ -129,7 +129,7 @@ async function submitConclusion(ctx: Ctx, deps: Deps): Promise<Done> {
     await concludeAssessment(tx, unit.id, input)
     return `${riskPath}?year=${input.year}`
   })
-  return {location, said: {key: 'audit.said.concluded'}}
+  return {location, flash: {key: 'audit.said.concluded'}}
 }
 
 async function submitReopening(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -139,7 +139,7 @@ async function submitReopening(ctx: Ctx, deps: Deps): Promise<Done> {
     await reopenAssessment(tx, unit.id, input)
     return `${riskPath}?year=${input.year}`
   })
-  return {location, said: {key: 'audit.said.reopened'}}
+  return {location, flash: {key: 'audit.said.reopened'}}
 }
 
 async function showBasis(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -156,7 +156,7 @@ async function submitBasis(ctx: Ctx, deps: Deps): Promise<Done> {
     await settleBasis(tx, unit.id, input)
     return `${riskPath}?year=${input.fromYear}`
   })
-  return {location, said: {key: 'audit.said.settled'}}
+  return {location, flash: {key: 'audit.said.settled'}}
 }
 
 async function showOpinion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -182,5 +182,5 @@ async function submitOpinion(ctx: Ctx, deps: Deps): Promise<Done> {
     await giveOpinion(tx, row.id, readForm(newOpinion(basis), ctx.state.body))
     return auditablePath(row.id)
   })
-  return {location, said: {key: 'audit.said.scored'}}
+  return {location, flash: {key: 'audit.said.scored'}}
 }

@@ -88,5 +88,5 @@ async function submitCarry(ctx: Ctx, deps: Deps): Promise<Done> {
     await carryScores(tx, unit.id, input)
     return `${riskPath}?year=${input.year}`
   })
-  return {location, said: {key: 'risk.carry.said', values: {count: input.things.length}}}
+  return {location, flash: {key: 'risk.carry.said', values: {count: input.things.length}}}
 }

@@ -22,9 +22,9 @@ export function opinionForm(
 ) {
   const back = auditablePath(row.id)
   const scores = own ? (JSON.parse(own.scores) as Record<string, number>) : {}
-  const before = (last?.opinions ?? []).map(({scores: said, accountName}) => ({
+  const before = (last?.opinions ?? []).map(({scores: text, accountName}) => ({
     name: accountName,
-    scores: JSON.parse(said) as Record<string, number>,
+    scores: JSON.parse(text) as Record<string, number>,
   }))
   const fields: FieldDefinition[] = [
     ...factorKeys.map(

@@ -71,5 +71,5 @@ async function submitGrid(ctx: Ctx, deps: Deps): Promise<Done> {
   const {year} = readForm(yearForm, body)
   const filter = readGridFilter({...queryOf(ctx), ...(typeof body.after === 'string' && {after: body.after})})
   await transact(deps, callerOf(ctx), (tx) => scoreGrid(tx, unit.id, year, body))
-  return {location: gridPathOf(year, filter), ...(filter.thing === '' && {said: {key: 'audit.said.scored'}})}
+  return {location: gridPathOf(year, filter), ...(filter.thing === '' && {flash: {key: 'audit.said.scored'}})}
 }

@@ -33,10 +33,13 @@ export const gridPathOf = (year: number, filter: Partial<GridFilter> = {}): stri
     ...Object.entries(filter).filter(([name, value]) => value !== '' && !(name === 'show' && value === 'all')),
   ])
 
-type Said = Record<FactorKey, number> & {reason: string | null}
+type RiskGridPayload = Record<FactorKey, number> & {reason: string | null}
 
-const markOf = (said: Said): string =>
-  hash('sha256', JSON.stringify([...factorKeys.map((key) => said[key]), said.reason ?? '']), 'base64url').slice(0, 16)
+const markOf = (payload: RiskGridPayload): string =>
+  hash('sha256', JSON.stringify([...factorKeys.map((key) => payload[key]), payload.reason ?? '']), 'base64url').slice(
+    0,
+    16,
+  )
 
 export const markOfOpinion = (opinion: RiskOpinionTable | undefined): string =>
   opinion ? markOf({...scoresOf(opinion), reason: opinion.reason}) : ''
@@ -67,7 +70,7 @@ export const thingsSent = (body: State['body']): string[] => [
   ),
 ]
 
-export type ChangedRow = {id: string; was: string; mark: string; said: Said}
+export type ChangedRow = {id: string; was: string; mark: string; said: RiskGridPayload}
 
 /** The rows that the person changed, and what is wrong in any. @throws Refusal invalid: too many rows */
 export function readGrid(body: State['body'], scale: number): {rows: ChangedRow[]; problems: Problem[]} {

@@ -68,7 +68,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
     await recordLeave(tx, input)
     return scheduleOf(fiscalYearOf(input.fromDay))
   })
-  return {location, said: {key: 'schedule.said.leaveRecorded'}, created: true}
+  return {location, flash: {key: 'schedule.said.leaveRecorded'}, created: true}
 }
 
 async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -78,7 +78,7 @@ async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
     await changeLeave(tx, id, input)
     return scheduleOf(fiscalYearOf(input.fromDay))
   })
-  return {location, said: {key: 'schedule.said.leaveChanged'}}
+  return {location, flash: {key: 'schedule.said.leaveChanged'}}
 }
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -87,5 +87,5 @@ async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
     await removeLeave(tx, id, Number(ctx.state.body.version))
     return scheduleOf(fiscalYearOf(fromDay))
   })
-  return {location, said: {key: 'schedule.said.leaveRemoved'}}
+  return {location, flash: {key: 'schedule.said.leaveRemoved'}}
 }

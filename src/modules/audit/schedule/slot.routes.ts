@@ -108,11 +108,16 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
   const location = await transact(deps, callerOf(ctx), (tx) => placeSlot(tx, readForm(newSlot, ctx.state.body)))
-  return {location, said: {key: 'schedule.said.placed'}, created: true}
+  return {location, flash: {key: 'schedule.said.placed'}, created: true}
 }
 
-async function change(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<string>): Promise<Done> {
+async function change(
+  ctx: Ctx,
+  deps: Deps,
+  flashKey: string,
+  act: (tx: Tx, id: string) => Promise<string>,
+): Promise<Done> {
   const {id} = await slotOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), (tx) => act(tx, id))
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }

@@ -66,11 +66,16 @@ async function showEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), formState, translatorFor(ctx)), formState.status)
 }
 
-async function change(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<void>): Promise<Done> {
+async function change(
+  ctx: Ctx,
+  deps: Deps,
+  flashKey: string,
+  act: (tx: Tx, id: string) => Promise<void>,
+): Promise<Done> {
   const row = await auditorOf(ctx, deps, 'keep')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, row.id)
     return kinPath(row.id)
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }

@@ -53,12 +53,12 @@ const team = `${engagementsPath}/:id/team`
 
 export function teamRoutes(router: Routes, deps: Deps): void {
   router.get(team, (ctx) => showTeam(ctx as Ctx, deps))
-  const form = (place: string, post: string, said: string, of: Form, act: Act) =>
+  const form = (place: string, post: string, flashKey: string, of: Form, act: Act) =>
     formRoute(router, {
       path: `${team}${place}`,
       action: `${team}${post}`,
       show: (ctx, formState) => showForm(ctx, deps, of, formState),
-      submit: (ctx) => changeTeam(ctx, deps, said, act),
+      submit: (ctx) => changeTeam(ctx, deps, flashKey, act),
     })
   form('/members/new', '/members', 'team.said.assigned', newMemberForm, (tx, id, ctx) =>
     assignMember(tx, id, readForm(newMember, ctx.state.body)),
@@ -213,11 +213,11 @@ async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
   )
 }
 
-async function changeTeam(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
+async function changeTeam(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promise<Done> {
   const {id} = await engagementOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, id, ctx)
     return teamPath(id)
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }

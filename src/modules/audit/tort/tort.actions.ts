@@ -69,8 +69,8 @@ export async function recordStep(
   if (early && !can(tx.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
   const input = readForm(stepInput(kind, {before: taken, later: [], today: tx.today}), body)
   const row = there ?? (await open(tx, finding))
-  const {id, said} = await steps.insert(tx, {caseId: row.id, kind, ...input})
-  await cases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', said)
+  const {id, payload} = await steps.insert(tx, {caseId: row.id, kind, ...input})
+  await cases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', payload)
   return attach(tx, row, id, files)
 }
 
@@ -95,8 +95,8 @@ export async function correctStep(
   if (row.closedOn !== null && step.kind !== 'closed' && input.amount !== step.amount)
     throw invalidField('amount', 'tort.problem.closedAmount')
   if (!differs(step, input) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
-  const said = {...(await steps.update(tx, step, input)), reason: readForm(withReason, body).reason}
-  await cases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', said)
+  const payload = {...(await steps.update(tx, step, input)), reason: readForm(withReason, body).reason}
+  await cases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', payload)
   return attach(tx, row, stepId, files)
 }
 
@@ -105,8 +105,8 @@ export async function withdrawStep(tx: Tx, findingId: string, {reason, version}:
   const {row, taken} = await held(tx, findingId, 'keep', version)
   const step = taken.at(-1)
   if (!row || !step) throw conflict('tort.problem.noStep')
-  const said = await steps.update(tx, step, {withdrawnReason: reason})
-  await cases.change(tx, row, {closedOn: null}, 'step-withdrawn', {...said, reason})
+  const payload = await steps.update(tx, step, {withdrawnReason: reason})
+  await cases.change(tx, row, {closedOn: null}, 'step-withdrawn', {...payload, reason})
 }
 
 /** Puts another auditor in charge. @throws Refusal invalid: not of this unit, or not independent of the agency */

@@ -129,11 +129,11 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
 
 function nextOf({next, due}: Standing, limits: Limits, {today, t}: PageReader) {
   if (next === null) return null
-  const said = {stage: next, what: t('tort.nextIs', {what: t(`tort.next.${next}`)}), dueOn: due?.on ?? null}
-  if (!due) return {...said, tone: 'info', when: null, why: null}
+  const payload = {stage: next, what: t('tort.nextIs', {what: t(`tort.next.${next}`)}), dueOn: due?.on ?? null}
+  if (!due) return {...payload, tone: 'info', when: null, why: null}
   const kind = due.by?.endsWith('Years') ? 'byLimitation' : 'bySetting'
   return {
-    ...said,
+    ...payload,
     tone: due.on < today ? 'attention' : 'info',
     when: t('tort.dueWords', {day: due.on, left: daysText(due.on, today, t)}),
     why: due.by === null ? t('tort.byLetter') : t(`tort.${kind}`, {limit: limitValue(due.by, limits, t)}),

@@ -195,7 +195,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
     const {year, ...input} = readForm(newAuditable, ctx.state.body)
     return auditablePath(await addAuditable(tx, unit.id, year, input))
   })
-  return {location, said: {key: 'audit.said.added'}, created: true}
+  return {location, flash: {key: 'audit.said.added'}, created: true}
 }
 
 async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -213,7 +213,7 @@ async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
     await changeAuditable(tx, id, readForm(auditableChange, ctx.state.body))
     return auditablePath(id)
   })
-  return {location, said: {key: 'audit.said.edited'}}
+  return {location, flash: {key: 'audit.said.edited'}}
 }
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -222,7 +222,7 @@ async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
     await removeAuditable(tx, id)
     return `${universePath}?year=${fiscalYear}`
   })
-  return {location, said: {key: 'audit.said.removed'}}
+  return {location, flash: {key: 'audit.said.removed'}}
 }
 
 async function submitCopy(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -233,5 +233,5 @@ async function submitCopy(ctx: Ctx, deps: Deps): Promise<Done> {
     count = await copyFromLastYear(tx, unit.id, year)
     return `${universePath}?year=${year}`
   })
-  return {location, said: {key: 'audit.said.copied', values: {count}}}
+  return {location, flash: {key: 'audit.said.copied', values: {count}}}
 }

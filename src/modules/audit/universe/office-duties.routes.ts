@@ -84,5 +84,5 @@ async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
       ['kind', 'duty'],
     ])
   })
-  return {location, said: {key: 'audit.said.dutiesAdded', values: {count}}}
+  return {location, flash: {key: 'audit.said.dutiesAdded', values: {count}}}
 }

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {readingPanel, receiveTable, saidAt, sentOf, tableField, versionSeen} from '#services/imports'
+import {problemText, readingPanel, receiveTable, sentOf, tableField, versionSeen} from '#services/imports'
 import {fiscalYearOf} from '#thai'
 import {
   actionRoute,
@@ -145,7 +145,7 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
         name: each.name,
         agency: each.agency,
         badge: {tone: tones[each.outcome], label: t(`audit.import.outcome.${each.outcome}`)},
-        problems: each.outcome === 'refused' ? each.problems.map((problem) => saidAt(problem, t)) : [],
+        problems: each.outcome === 'refused' ? each.problems.map((problem) => problemText(problem, t)) : [],
       })),
     more: rows.length > shownRows ? t('audit.import.more', {count: rows.length - shownRows}) : null,
     next: null,
@@ -162,7 +162,7 @@ async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
     count = done.count
     return `${universePath}?year=${done.year}`
   })
-  return {location, said: {key: 'audit.said.imported', values: {count}}}
+  return {location, flash: {key: 'audit.said.imported', values: {count}}}
 }
 
 async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -172,5 +172,5 @@ async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
     callerOf(ctx),
     async (tx) => `${universePath}?year=${await discardImport(tx, id)}`,
   )
-  return {location, said: {key: 'audit.said.discarded'}}
+  return {location, flash: {key: 'audit.said.discarded'}}
 }

@@ -65,14 +65,14 @@ export function readUniverse(
   return rows.map((row) => {
     const {values, written} = row
     const agency = agencies.get(values.agencyId ?? '')?.name ?? cleanCell(written.agencyId)
-    const said = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), agency}
+    const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), agency}
     const amounts = {budget: amountIn(row, 'budget'), disbursed: amountIn(row, 'disbursed')}
     const {data, error} = auditableChange.safeParse({...values, ...amounts, version: 0})
     const problems = atColumns(row, columnsRead, error ? zodProblems(error) : seen.has(sameness(data)) ? [twice] : [])
-    if (!data || problems.length > 0) return {...said, outcome: 'refused', problems}
+    if (!data || problems.length > 0) return {...payload, outcome: 'refused', problems}
     const {version: _, ...read} = data
     const input = {...read, openFindings: read.openFindings && earlierOf(read.openFindings, values.followed)}
     seen.add(sameness(input))
-    return {...said, outcome: known.has(sameness(input)) ? 'same' : 'new', input}
+    return {...payload, outcome: known.has(sameness(input)) ? 'same' : 'new', input}
   })
 }

@@ -99,7 +99,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
 export async function changeOfItem(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  flashKey: string,
   act: (tx: Tx, id: string, item: string) => Promise<unknown>,
 ): Promise<Done> {
   const {id} = await meetingOf(ctx, deps)
@@ -108,7 +108,7 @@ export async function changeOfItem(
     await act(tx, id, item)
     return itemPath({id: item, meetingId: id})
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }
 
 /** A secretary who enters himself as concerned loses the item at once. He is told so and led to the meeting instead. */
@@ -116,7 +116,7 @@ export async function unlessConcerned(ctx: Ctx, deps: Deps, done: Done): Promise
   const [meetingId = '', id = ''] = done.location.slice(meetingPath('').length).split('/items/')
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   if (await visibleItem(deps.db, ability, meetingId, id)) return done
-  return {...done, location: meetingPath(meetingId), said: {key: 'agenda.said.concernsYou'}}
+  return {...done, location: meetingPath(meetingId), flash: {key: 'agenda.said.concernsYou'}}
 }
 
 /** The item of the address, if the reader may see it. */
@@ -151,7 +151,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     itemPath({id: await addItem(tx, id, readForm(itemForm, ctx.state.body)), meetingId: id}),
   )
-  const done = await unlessConcerned(ctx, deps, {location, said: {key: 'agenda.said.added'}, created: true})
+  const done = await unlessConcerned(ctx, deps, {location, flash: {key: 'agenda.said.added'}, created: true})
   return ctx.state.body.from === 'room' ? {...done, location: roomPath(id)} : done
 }
 

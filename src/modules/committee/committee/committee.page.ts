@@ -183,17 +183,17 @@ function warningOf(warning: Forewarning, keeps: string | null, {today, t}: PageR
   const tone = warning.dueOn !== null && warning.dueOn < today ? 'danger' : 'attention'
   const until = warning.dueOn === null ? '' : t('committee.warning.until', {day: warning.dueOn})
   if (warning.about !== 'vacancy') {
-    const said = t(`committee.warning.${warning.about}`, {count: warning.seats.length, on: warning.on})
-    return {tone, title: null, text: `${said} ${until}`.trim(), items: []}
+    const text = t(`committee.warning.${warning.about}`, {count: warning.seats.length, on: warning.on})
+    return {tone, title: null, text: `${text} ${until}`.trim(), items: []}
   }
   const {seat, since, optional} = warning
   const values = {name: seat.name, capacity: t(`committee.capacity.${seat.capacity}`), since}
-  const said = t(`committee.warning.${optional ? 'vacancyOptional' : 'vacancy'}`, values)
+  const text = t(`committee.warning.${optional ? 'vacancyOptional' : 'vacancy'}`, values)
   const href = `${keeps}/members/new?capacity=${seat.capacity}&replacesId=${seat.id}`
   return {
     tone,
     title: null,
-    text: `${said} ${until}`.trim(),
+    text: `${text} ${until}`.trim(),
     items: keeps ? [{text: t('committee.warning.fill'), href}] : [],
   }
 }

@@ -138,5 +138,5 @@ async function submitEstablishment(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     committeePath(await establishCommittee(tx, readForm(newCommittee, ctx.state.body))),
   )
-  return {location, said: {key: 'committee.said.established'}, created: true}
+  return {location, flash: {key: 'committee.said.established'}, created: true}
 }

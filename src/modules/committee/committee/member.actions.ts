@@ -179,7 +179,7 @@ export async function endMember(
   const isFollowed = (await seatsOf(tx.db, [id])).some(({replacesId}) => replacesId === seat.id)
   if (isFollowed) throw conflict('committee.problem.endedAlready')
   if (lastDay < seat.fromDay) throw invalidField('lastDay', 'committee.problem.endsBeforeItBegins')
-  const said = {unitId: committee.unitId, after: {member: seat.name, toDay: lastDay}, reason}
-  await members.change(tx, seat, {endedOn: addDays(lastDay, 1), endedReason: reason}, 'ended', said)
+  const payload = {unitId: committee.unitId, after: {member: seat.name, toDay: lastDay}, reason}
+  await members.change(tx, seat, {endedOn: addDays(lastDay, 1), endedReason: reason}, 'ended', payload)
   await settleAccess(tx, committee)
 }

@@ -170,7 +170,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
     if (!canSome(tx.ability, 'keep', meetingSubject)) throw forbidden()
     return meetingPath(await planMeeting(tx, readForm(meetingForm, ctx.state.body)))
   })
-  return {location, said: {key: 'meeting.said.planned'}, created: true}
+  return {location, flash: {key: 'meeting.said.planned'}, created: true}
 }
 
 async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {

@@ -130,11 +130,11 @@ export async function replyToNotice(tx: Tx, id: string, memberId: string, input:
     reason: input.answer === 'attends' ? null : input.reason,
     substitute: input.answer === 'substitute' ? input.substitute : null,
   }
-  const said = {unitId: row.unitId, after: {name: seat.name}}
+  const payload = {unitId: row.unitId, after: {name: seat.name}}
   const before = (await repliesOf(tx.db, id)).find((each) => each.memberId === memberId)
-  if (!before) await replies.add(tx, {...reply, meetingId: id, memberId}, 'answered', said)
+  if (!before) await replies.add(tx, {...reply, meetingId: id, memberId}, 'answered', payload)
   else {
     const recorded = {recordedAt: tx.now, recordedByName: tx.actor.name}
-    await replies.change(tx, before, {...reply, ...recorded}, 'answered', said)
+    await replies.change(tx, before, {...reply, ...recorded}, 'answered', payload)
   }
 }

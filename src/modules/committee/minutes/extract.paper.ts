@@ -16,8 +16,8 @@ type Extracted = {item: AgendaItemTable; minutes: MinutesTable; document: Minute
 /** Null if the minutes do not contain the item. */
 export function extractSheet({item, minutes, document}: Extracted) {
   const part = document.parts.find(({items}) => items.some(({itemId}) => itemId === item.id))
-  const said = part?.items.find(({itemId}) => itemId === item.id)
-  if (!part || !said) return null
+  const payload = part?.items.find(({itemId}) => itemId === item.id)
+  if (!part || !payload) return null
   return {
     title: `${document.title} (เฉพาะเรื่อง)`,
     crumbs: [],
@@ -27,7 +27,7 @@ export function extractSheet({item, minutes, document}: Extracted) {
     when: document.when,
     where: document.where,
     heading: part.heading,
-    item: said,
+    item: payload,
     standing: minutes.confirmedOn
       ? `ที่ประชุมรับรองรายงานการประชุมนี้แล้วเมื่อวันที่ ${formatDay(minutes.confirmedOn, 'th', 'long')}`
       : 'ที่ประชุมยังไม่ได้รับรองรายงานการประชุมนี้',

@@ -86,9 +86,9 @@ const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: 
 const hourOf = (instant: string | null): string =>
   instant === null ? '-' : `${hours.format(new Date(instant)).replace(':', '.')} น.`
 
-type Said = Pick<Recorded, 'file' | 'dissents' | 'tasks'>
+type MinutesDocumentPayload = Pick<Recorded, 'file' | 'dissents' | 'tasks'>
 
-function itemOf(item: AgendaItemTable, {file, dissents, tasks}: Said): MinutesItem {
+function itemOf(item: AgendaItemTable, {file, dissents, tasks}: MinutesDocumentPayload): MinutesItem {
   const {numbers, recusals, resolutions, seats} = file
   const name = (memberId: string) => seats.find(({id}) => id === memberId)?.name ?? ''
   const out = recusals.filter((recusal) => recusal.itemId === item.id && isOut(recusal))

@@ -53,7 +53,7 @@ const wordings: readonly [RegExp, string][] = [
 export function wordingsToMend(texts: readonly (string | null)[]): {said: string; better: string}[] {
   const all = texts.join('\n')
   return wordings.flatMap(([wrong, better]) => {
-    const [said] = all.match(wrong) ?? []
-    return said ? [{said, better}] : []
+    const [text] = all.match(wrong) ?? []
+    return text ? [{said: text, better}] : []
   })
 }

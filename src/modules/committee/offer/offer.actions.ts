@@ -125,8 +125,8 @@ export async function putOffered(tx: Tx, offer: OfferTable, meeting: MeetingTabl
 
 export async function refuseOffer(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
   const offer = await editableOffer(tx, id, version)
-  const said = {subject: offer.subject, after: {name: offer.committeeName}, reason}
-  await allOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', said)
+  const payload = {subject: offer.subject, after: {name: offer.committeeName}, reason}
+  await allOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', payload)
 }
 
 /** Takes an offer back before the secretary has dealt with it. @throws Refusal not-found, conflict */

@@ -26,10 +26,10 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
   if (items.length + offers.length === 0 && !mayOffer) return []
   const model = {
     items: items.map((item) => ({
-      ...itemSaid(item, ability, t),
-      minutes: kind.hearsMinutes ? minutesSaid(item, ability, t) : null,
+      ...describeItem(item, ability, t),
+      minutes: kind.hearsMinutes ? describeMinutes(item, ability, t) : null,
     })),
-    offers: offers.map((offer) => offerSaid(offer, mayOffer, t)),
+    offers: offers.map((offer) => describeOffer(offer, mayOffer, t)),
     cite: subject === 'Order' && (await draftToCite(db, ability, id)) ? citationPath(id) : null,
     make: mayOffer ? `${offersPath}/new?${new URLSearchParams({subject, id})}` : null,
   }
@@ -37,7 +37,7 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
 }
 
 /** The text of a secret resolution is shown only to readers who may open the item. */
-function itemSaid(item: SourcedItem, ability: Ability, t: Translate) {
+function describeItem(item: SourcedItem, ability: Ability, t: Translate) {
   const reads = can(ability, 'read', 'AgendaItem', item)
   const {committeeName: committee, number, year, heldOn, carried, decided} = item
   const outcome = carried === null ? null : carried === 1 ? 'carried' : 'lost'
@@ -55,14 +55,14 @@ function itemSaid(item: SourcedItem, ability: Ability, t: Translate) {
   }
 }
 
-function minutesSaid(item: SourcedItem, ability: Ability, t: Translate) {
+function describeMinutes(item: SourcedItem, ability: Ability, t: Translate) {
   const {minutesState: state, secrecy, background, discussion} = item
   if (state === null || state === 'draft' || item.state === 'withdrawn') return null
   if (secrecy !== 'open' && !can(ability, 'read', 'AgendaItem', item)) return null
   return {label: t(`offer.minutes.${state}`), paragraphs: [background, discussion].filter((each) => each !== null)}
 }
 
-function offerSaid(
+function describeOffer(
   {id, version, committeeName, state, refusal, recordedAt}: OfferRow,
   mayOffer: boolean,
   t: Translate,

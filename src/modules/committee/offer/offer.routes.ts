@@ -32,7 +32,7 @@ export function offerRoutes(router: Routes, deps: Deps): void {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         itemPath(await placeOffer(tx, String(ctx.params.offer), readForm(placingForm, ctx.state.body))),
       )
-      return unlessConcerned(ctx, deps, {location, said: {key: 'offer.said.placed'}, created: true})
+      return unlessConcerned(ctx, deps, {location, flash: {key: 'offer.said.placed'}, created: true})
     },
   })
   formRoute(router, {
@@ -51,7 +51,7 @@ export function offerRoutes(router: Routes, deps: Deps): void {
         await refuseOffer(tx, String(ctx.params.offer), readForm(reasonForm, ctx.state.body))
         return offersPath
       })
-      return {location, said: {key: 'offer.said.refused'}}
+      return {location, flash: {key: 'offer.said.refused'}}
     },
   })
   actionRoute(router, `${one}/withdrawal`, async (ctx) => {
@@ -59,7 +59,7 @@ export function offerRoutes(router: Routes, deps: Deps): void {
       const {version} = readForm(withdrawalForm, ctx.state.body)
       return recordPath(deps, await withdrawOffer(tx, deps, String(ctx.params.offer), version))
     })
-    return {location, said: {key: 'offer.said.withdrawn'}}
+    return {location, flash: {key: 'offer.said.withdrawn'}}
   })
 }
 
@@ -135,5 +135,5 @@ async function submitOffering(ctx: Ctx, deps: Deps): Promise<Done> {
       ? recordPath(deps, {subject: input.subject, subjectId: only})
       : `${offersPath}/new?subject=${input.subject}`
   })
-  return {location, said: {key: 'offer.said.made', values: {count: input.ids.length}}, created: true}
+  return {location, flash: {key: 'offer.said.made', values: {count: input.ids.length}}, created: true}
 }

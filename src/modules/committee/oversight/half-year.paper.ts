@@ -53,14 +53,18 @@ export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) 
       .filter(({id}) => touched.has(id))
       .map((project) => ({
         name: project.name,
-        visits: visits.filter(({projectId}) => projectId === project.id).map((visit) => visitSaid(visit, all.letters)),
-        letters: letters.filter(({projectId}) => projectId === project.id).map((letter) => letterSaid(letter, project)),
+        visits: visits
+          .filter(({projectId}) => projectId === project.id)
+          .map((visit) => describeVisit(visit, all.letters)),
+        letters: letters
+          .filter(({projectId}) => projectId === project.id)
+          .map((letter) => describeLetter(letter, project)),
       })),
     chair,
   }
 }
 
-function visitSaid(visit: OversightVisitTable, letters: readonly OversightLetterTable[]) {
+function describeVisit(visit: OversightVisitTable, letters: readonly OversightLetterTable[]) {
   const owed = untold([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงาน' : ''
   return {
     head: `ลงพื้นที่วันที่ ${long(visit.visitedOn)}`,
@@ -70,7 +74,7 @@ function visitSaid(visit: OversightVisitTable, letters: readonly OversightLetter
   }
 }
 
-const letterSaid = (row: OversightLetterTable, project: OversightProjectTable) => ({
+const describeLetter = (row: OversightLetterTable, project: OversightProjectTable) => ({
   head:
     `${thai(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one')} ถึง${addresseeName(row.addressee, project, thai)} ` +
     `หนังสือที่ ${row.letter} ลงวันที่ ${long(row.sentOn)}`,

@@ -123,7 +123,7 @@ async function submitChoice(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     projectPath(await chooseProject(tx, id, readForm(projectForm, ctx.state.body))),
   )
-  return {location, said: {key: 'oversight.said.chosen'}, created: true}
+  return {location, flash: {key: 'oversight.said.chosen'}, created: true}
 }
 
 /** The project of the address, if the reader may see it. */

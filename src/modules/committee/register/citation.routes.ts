@@ -53,5 +53,5 @@ async function submitCitation(ctx: Ctx, deps: Deps): Promise<Done> {
     await citeResolution(tx, id, {version, cited: row ? {id: row.id, words: citedText(row)} : null})
     return `/personnel/orders/${id}`
   })
-  return {location, said: {key: 'resolutions.cite.said'}}
+  return {location, flash: {key: 'resolutions.cite.said'}}
 }

@@ -22,7 +22,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const {id} = await taskOf(ctx, deps)
       await transact(deps, callerOf(ctx), (tx) => recordDone(tx, id, readForm(doneForm, ctx.state.body)))
-      return {location: tasksPath, said: {key: 'resolutions.said.done'}}
+      return {location: tasksPath, flash: {key: 'resolutions.said.done'}}
     },
   })
 }

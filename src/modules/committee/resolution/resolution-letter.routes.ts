@@ -64,7 +64,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 async function submit(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  flashKey: string,
   act: (tx: Tx, id: string, input: LetterInput) => Promise<void>,
 ): Promise<Done> {
   const {resolution} = await letterOf(ctx, deps)
@@ -74,5 +74,5 @@ async function submit(
     await act(tx, id, input)
     return itemPath({id: itemId, meetingId})
   })
-  return {location, said: {key: `resolutionLetter.said.${said}`}}
+  return {location, flash: {key: `resolutionLetter.said.${flashKey}`}}
 }

@@ -108,13 +108,13 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
   if (own ? own.choice !== 'against' : resolution.way === 'by-name')
     throw invalidField('memberId', 'resolution.problem.notAgainst', {name: seat.name})
   const {reason} = input
-  const said = {after: {name: seat.name}, reason, unitId: resolution.unitId}
-  if (own) await ballots.change(tx, own, {reason}, 'dissented', said)
+  const payload = {after: {name: seat.name}, reason, unitId: resolution.unitId}
+  if (own) await ballots.change(tx, own, {reason}, 'dissented', payload)
   else {
     if (cast.length >= resolution.votesAgainst)
       throw invalidField('memberId', 'resolution.problem.allNamed', {count: resolution.votesAgainst})
     const ballot = {resolutionId: resolution.id, memberId: seat.id, choice: 'against', reason} as const
-    await ballots.add(tx, ballot, 'dissented', said)
+    await ballots.add(tx, ballot, 'dissented', payload)
   }
 }
 
@@ -128,9 +128,9 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
   const ballot = (await ballotsOf(tx.db, resolution.id)).find(({id, reason}) => id === ballotId && reason !== null)
   if (!ballot) throw notFound()
   const name = room.seats.find(({id}) => id === ballot.memberId)?.name ?? ''
-  const said = {before: {name, reason: ballot.reason}, unitId: resolution.unitId}
-  if (resolution.way === 'by-name') await ballots.change(tx, ballot, {reason: null}, 'dissent-removed', said)
-  else await ballots.remove(tx, ballot, 'dissent-removed', said)
+  const payload = {before: {name, reason: ballot.reason}, unitId: resolution.unitId}
+  if (resolution.way === 'by-name') await ballots.change(tx, ballot, {reason: null}, 'dissent-removed', payload)
+  else await ballots.remove(tx, ballot, 'dissent-removed', payload)
 }
 
 /** Records who is to do what by when. */

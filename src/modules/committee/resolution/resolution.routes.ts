@@ -27,16 +27,16 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
       const {id} = await editableMeetingOf(ctx, deps)
       const itemId = String(ctx.params.item)
       const {remarks} = await confirmedBy(deps, ctx, await itemInRoom(ctx, deps))
-      let said = 'resolution.said.taken'
+      let flashKey = 'resolution.said.taken'
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await resolve(tx, id, itemId, readForm(voteForm, ctx.state.body))
         const {corrected} = readForm(correctedForm, ctx.state.body)
         const answers = answersIn(readForm(answersForm(remarks), ctx.state.body))
         const minutes = await confirmAsResolved(tx, deps, {meetingId: id, itemId, corrected, answers})
-        if (minutes) said = `resolution.said.minutes.${minutes}`
+        if (minutes) flashKey = `resolution.said.minutes.${minutes}`
         return roomPath(id)
       })
-      return {location, said: {key: said}, created: true}
+      return {location, flash: {key: flashKey}, created: true}
     },
   })
   formRoute(router, {

@@ -53,7 +53,7 @@ export const choicesIn = (body: Readonly<Record<string, unknown>>) =>
   new Map(
     Object.entries(body)
       .filter(([name]) => name.startsWith('choice-'))
-      .map(([name, said]) => [name.slice('choice-'.length), choice3.find((each) => each === said) ?? null]),
+      .map(([name, payload]) => [name.slice('choice-'.length), choice3.find((each) => each === payload) ?? null]),
   )
 
 export const dissentForm = z.object({memberId: requiredText(26), reason: requiredText(8000)})

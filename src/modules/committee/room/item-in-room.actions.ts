@@ -131,8 +131,8 @@ export async function recuse(tx: Tx, meetingId: string, id: string, input: Recus
     keepVotesOf: votes === null ? null : unchallenged,
     kept: kept ? 1 : 0,
   }
-  const said = {unitId: item.unitId, after: {name: seat.name}}
-  await recusals.add(tx, recusal, kept ? 'kept-after-challenge' : 'recused', said)
+  const payload = {unitId: item.unitId, after: {name: seat.name}}
+  await recusals.add(tx, recusal, kept ? 'kept-after-challenge' : 'recused', payload)
   await renewAbilities(tx)
   return kept
 }

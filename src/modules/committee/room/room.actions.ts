@@ -43,8 +43,8 @@ export async function arrive(tx: Tx, id: string, memberId: string, substitute: s
   if (there) throw refused('room.problem.thereAlready', {name: seat.name, at: there.arrivedAt})
   if (substitute !== null && !kindOn(row.committeeKind, row.heldOn).substitutes)
     throw conflict('meeting.problem.noSubstitutes')
-  const said = {unitId: row.unitId, after: {name: substitute ?? seat.name}}
-  await stays.add(tx, {meetingId: id, memberId, arrivedAt: tx.now, substitute}, 'arrived', said)
+  const payload = {unitId: row.unitId, after: {name: substitute ?? seat.name}}
+  await stays.add(tx, {meetingId: id, memberId, arrivedAt: tx.now, substitute}, 'arrived', payload)
 }
 
 /** @throws Refusal conflict: not in the room */
@@ -55,8 +55,8 @@ export async function depart(tx: Tx, id: string, memberId: string): Promise<void
   if (!seat) throw notFound()
   const stay = room.stays.find((each) => each.memberId === memberId && isThere(each))
   if (!stay) throw refused('room.problem.notThere', {name: seat.name})
-  const said = {unitId: row.unitId, after: {name: stay.substitute ?? seat.name}}
-  await stays.change(tx, stay, {leftAt: tx.now}, 'left', said)
+  const payload = {unitId: row.unitId, after: {name: stay.substitute ?? seat.name}}
+  await stays.change(tx, stay, {leftAt: tx.now}, 'left', payload)
 }
 
 /** @throws Refusal conflict: no quorum, already open, or not possible today */

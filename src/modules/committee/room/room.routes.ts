@@ -84,13 +84,13 @@ async function inRoom(
   act: (ctx: Ctx, tx: Tx, id: string) => Promise<Message | undefined>,
 ): Promise<Done> {
   const {id} = await editableMeetingOf(ctx, deps)
-  let said: Message | undefined
+  let flash: Message | undefined
   await transact(deps, callerOf(ctx), async (tx) => {
-    said = await act(ctx, tx, id)
+    flash = await act(ctx, tx, id)
     return roomPath(id)
   })
   const over = isOver(await editableMeetingOf(ctx, deps))
-  return {location: over ? meetingPath(id) : roomPath(id), ...(said ? {said} : {})}
+  return {location: over ? meetingPath(id) : roomPath(id), ...(flash ? {flash} : {})}
 }
 
 async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
@@ -167,6 +167,6 @@ const recusalRoute = (deps: Deps): FormRoute => ({
     })
     open = (await itemOf(ctx, deps)).item.state === 'open'
     const location = open ? roomPath(id) : itemPath({id: itemId, meetingId: id})
-    return {location, said: {key: kept ? 'room.said.kept' : 'room.said.out'}}
+    return {location, flash: {key: kept ? 'room.said.kept' : 'room.said.out'}}
   },
 })

@@ -25,7 +25,7 @@ function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageRea
   const href = `${assessmentPath(row.assessmentId)}/rows/${row.id}`
   const progress = row.progress && t(`control.progress.${row.progress}`)
   const dueOn = row.dueOn && formatDay(row.dueOn, lang, 'short')
-  const said = {
+  const payload = {
     risk,
     earlierImprovement,
     progress,
@@ -38,7 +38,7 @@ function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageRea
   return {
     name: `${at + 1}. ${process}`,
     badge: evaluation === null && {tone: 'attention', label: t('control.unevaluated')},
-    facts: factsOf({...said, owner, dueOn}, t),
+    facts: factsOf({...payload, owner, dueOn}, t),
     ways: writes
       ? [stepLink('changeRow', href, t), !earlierImprovement && stepLink('removeRow', `${href}/removal`, t)]
       : [],

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {levelOf, levelsFrom} from '#modules/audit'
-import {namesSaid, type PaperKind, text} from '#services/approvals'
+import {nameFreezer, type PaperKind, text} from '#services/approvals'
 import {type PaperForm, unarchivedIn} from '#services/documents'
 import type {LivePage} from '#services/live-pages'
 import {matters, planPath, planSubject, routesTo} from '../control.ts'
@@ -104,7 +104,7 @@ const paper = (which: Which): PaperKind => ({
   async draw(db, id, names) {
     const [plan, risks] = [await planById(db, id), await risksOf(db, id)]
     if (!plan) return null
-    const {say, said} = namesSaid(names)
+    const {say, said} = nameFreezer(names)
     const [title, unitName] = [titleOf(which, plan), say(plan.unitId, plan.province)]
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
     const document = {

@@ -96,8 +96,8 @@ export async function toMerge(db: Reader, reportId: string) {
 
 export async function mergeReport(tx: Tx, id: string, input: z.output<typeof mergeInput>, version: number) {
   const report = await openReport(tx, id, version)
-  const {rows: chosen, verdict: said, ...texts} = input
-  const verdict = said ?? verdictOf(mergedOf(report))
+  const {rows: chosen, verdict: text, ...texts} = input
+  const verdict = text ?? verdictOf(mergedOf(report))
   const {sent, lines, missing} = await toMerge(tx.db, id)
   const rows = lines.filter((row) => chosen.includes(row.id))
   if (rows.length < chosen.length) throw invalidField('rows', 'form.choiceUnknown')

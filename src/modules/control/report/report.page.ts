@@ -35,8 +35,13 @@ function reviewSection(review: ReviewTable | undefined, isAuditor: boolean, {lan
   const section = {id: 'review', title: t('control.form.6')}
   if (!review || (review.state === 'draft' && !isAuditor)) return {...section, note: t('control.none.review')}
   const {state, opinion, risksSeen, observations, signedOn} = review
-  const said = {state: t(`control.state.${state}`), opinion: t(`control.opinion.${opinion}`), risksSeen, observations}
-  return {...section, facts: factsOf({...said, signedOn: signedOn && formatDay(signedOn, lang, 'short')}, t)}
+  const payload = {
+    state: t(`control.state.${state}`),
+    opinion: t(`control.opinion.${opinion}`),
+    risksSeen,
+    observations,
+  }
+  return {...section, facts: factsOf({...payload, signedOn: signedOn && formatDay(signedOn, lang, 'short')}, t)}
 }
 
 export async function reportPage(deps: Deps, report: ReportTable, reader: PageReader): Promise<View> {

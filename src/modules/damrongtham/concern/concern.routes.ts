@@ -35,7 +35,7 @@ export function concernRoutes(router: Routes, deps: Deps): void {
 export async function unlessShutOut(ctx: Ctx, deps: Deps, done: Done): Promise<Done> {
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   const isOpenToHim = await matters.one(deps.db, ability, String(ctx.params.id))
-  return isOpenToHim ? done : {location: mattersPath, said: {key: 'concern.shutOut'}}
+  return isOpenToHim ? done : {location: mattersPath, flash: {key: 'concern.shutOut'}}
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

@@ -53,8 +53,8 @@ export function stepPage<Case>(
 ) {
   if (formState.values === null && !step.offered(it)) throw conflict('counter.notNow')
   const say = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
-  const said = {title: say('title'), lead: say('lead'), verb: say('verb')}
-  return formPage({...place, ...said}, step.fields(it, t), formState, t, step.values(it))
+  const payload = {title: say('title'), lead: say('lead'), verb: say('verb')}
+  return formPage({...place, ...payload}, step.fields(it, t), formState, t, step.values(it))
 }
 
 export const typedDay = (day: Day | null | undefined): string => (day ? formatDay(day, 'th', 'numeric') : '')

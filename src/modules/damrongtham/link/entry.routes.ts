@@ -100,5 +100,5 @@ async function submit(ctx: Ctx, deps: Deps, name: ActName): Promise<Done> {
     await enterAct(tx, deps, {id, name, version: versionOf(ctx)}, input, uploadsOf(uploads))
     return after[name] ?? linkPath(id)
   })
-  return name === 'revealed' ? {location} : {location, said: {key: `link.act.${name}.said`}}
+  return name === 'revealed' ? {location} : {location, flash: {key: `link.act.${name}.said`}}
 }

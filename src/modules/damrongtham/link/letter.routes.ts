@@ -173,5 +173,5 @@ async function submit(ctx: Ctx, deps: Deps, {name, origin, link, write}: Occasio
     }
     return linkPath(await write(tx, readForm(letterInput, body)))
   })
-  return {location, said: {key: 'link.said.proposed'}, ...(name !== 'correct' && {created: true as const})}
+  return {location, flash: {key: 'link.said.proposed'}, ...(name !== 'correct' && {created: true as const})}
 }

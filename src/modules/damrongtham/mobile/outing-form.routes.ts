@@ -103,7 +103,7 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const unitId = await ownProvince(ctx, deps)
       const plan = async (tx: Tx) => outingPath(await act.planOuting(tx, unitId, ctx.state.body))
-      return {location: await transact(deps, callerOf(ctx), plan), said: {key: 'outing.said.new'}, created: true}
+      return {location: await transact(deps, callerOf(ctx), plan), flash: {key: 'outing.said.new'}, created: true}
     },
   })
   for (const [name, form] of Object.entries(forms))

@@ -4,7 +4,7 @@ import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, notFound, type Problem} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {lockProvince} from '#modules/personnel'
-import {type About, atColumns, type Intake, saidAt} from '#services/imports'
+import {type About, atColumns, type Intake, problemText} from '#services/imports'
 import {readSetting} from '#services/settings'
 import {type Day, searchText} from '#thai'
 import {zodProblems} from '#web/fields'
@@ -34,13 +34,16 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
       const rows = await judgeRows(tx, deps, outside, table, lists)
       const problems = table.rows.flatMap((row, at) =>
         atColumns(row, form.columns, rows[at]?.problems ?? []).map((problem) => {
-          const values = {row: rowsNamed([row.place], table.reading.sheets), said: saidAt(problem, translator('th'))}
+          const values = {
+            row: rowsNamed([row.place], table.reading.sheets),
+            said: problemText(problem, translator('th')),
+          }
           return {field: 'file', message: {key: 'outside.problem.atRow', values}}
         }),
       )
       if (problems.length > 0) throw invalid(problems)
       const values = await takeRows(tx, deps, outside, rows, lists)
-      return {location: systemPath(system), said: {key: 'outside.import.said', values}}
+      return {location: systemPath(system), flash: {key: 'outside.import.said', values}}
     },
   }
 }

@@ -101,7 +101,7 @@ async function submitTicks(ctx: Ctx, deps: Deps): Promise<Done> {
     await keepNumbers(tx, outside, all)
     return systemPath(system)
   })
-  return {location, said: {key: 'outside.said', values: {count: ids.length}}}
+  return {location, flash: {key: 'outside.said', values: {count: ids.length}}}
 }
 
 const version = z.coerce.number().int().min(0).catch(0)
@@ -163,7 +163,7 @@ async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
     await chooseColumns(tx, outside, headings, was)
     return systemPath(system)
   })
-  return {location, said: {key: 'outside.layout.said'}}
+  return {location, flash: {key: 'outside.layout.said'}}
 }
 
 async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

@@ -55,7 +55,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
         const location = await transact(deps, callerOf(ctx), async (tx) =>
           manualPath(await (id === undefined ? publishManual(tx, body) : reviseManual(tx, id, body))),
         )
-        return {location, said: {key: 'manual.said.published'}, created: true}
+        return {location, flash: {key: 'manual.said.published'}, created: true}
       },
     })
   router.get(manualPath(':id'), (ctx) => showManual(ctx as Ctx, deps))

@@ -45,7 +45,7 @@ export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, body:
       ? ({state: 'incomplete', supplyBy} as const)
       : ({state: 'complete', completeOn: receivedOn, dueOn: addDays(receivedOn, manual.days)} as const)),
   }
-  requests.tell(tx, {id, unitId}, 'received', (await requests.insert(tx, row, id)).said)
+  requests.tell(tx, {id, unitId}, 'received', (await requests.insert(tx, row, id)).payload)
   await archiveIssued(tx, deps, requestPapers.note, id, {on: receivedOn})
   return id
 }

@@ -53,7 +53,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         requestPath(await receiveRequest(tx, deps, String(ctx.params.id), ctx.state.body)),
       )
-      return {location, said: {key: 'permission.receive.said'}, created: true}
+      return {location, flash: {key: 'permission.receive.said'}, created: true}
     },
   })
   formRoute(router, {

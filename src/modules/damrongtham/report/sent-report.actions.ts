@@ -44,7 +44,7 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
     reason: earlier ? input.reason : null,
   }
   if (earlier) await sentReports.put(tx, earlier, row, 'corrected')
-  else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).said)
+  else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).payload)
   for (const form of Object.values(reportForms))
     await archiveIssued(tx, deps, form, id, {on: tx.today, reason: row.reason})
 }

@@ -55,7 +55,7 @@ export function sendingRoutes(router: Routes, deps: Deps): void {
         await sendReport(tx, deps, unitId, period, input)
         return reportPath(period)
       })
-      return {location, said: {key: 'centreReport.sending.done'}}
+      return {location, flash: {key: 'centreReport.sending.done'}}
     },
   })
 }

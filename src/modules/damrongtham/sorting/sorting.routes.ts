@@ -44,7 +44,7 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
         await sortMatter(tx, deps, matter.id, values, concern)
         return (values.end === 'hr' ? handoverPath : matterPath)(matter.id)
       })
-      return unlessShutOut(ctx, deps, {location, said: {key: `sorting.said.${values.end}`}})
+      return unlessShutOut(ctx, deps, {location, flash: {key: `sorting.said.${values.end}`}})
     },
   })
 }

@@ -25,12 +25,12 @@ export async function sendMatter(tx: Tx, deps: Deps, told: Told): Promise<{code:
   if (unitId === null) throw notFound()
   const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = told
   const where = {district: place?.district ?? null, subdistrict: place?.subdistrict ?? null, spot}
-  const said = {what, ...where, petitionerKind, replyWay, mayShare: Number(told.mayShare)}
+  const payload = {what, ...where, petitionerKind, replyWay, mayShare: Number(told.mayShare)}
   const identity = petitionerKind === 'unnamed' ? null : {name, phone, address, email: null}
   const arrival = {unitId, receivedOn: await receivedNow(tx.db, deps.clock), channel: thai('tell.channel')}
-  const entry = {...arrival, ...said, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
+  const entry = {...arrival, ...payload, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
   const {matter, code} = await beginMatter(tx, deps, entry, {identity})
-  const same = {...said, ...indexesOf(deps.keys, told)}
+  const same = {...payload, ...indexesOf(deps.keys, told)}
   const earlier = (await openUnder(tx.db, title, addDays(tx.today, -sameLetterDays))).find(
     (other) => other.id !== matter.id && !differs(other, same),
   )

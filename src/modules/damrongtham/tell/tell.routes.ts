@@ -39,19 +39,19 @@ export function tellRoutes(router: Routes, deps: Deps): void {
     forms: {
       words({state}, {id}) {
         const {words: text} = readForm(textInput, state.body)
-        return {keep: (tx) => addToMatter(tx, deps, id, text), said: {key: 'door.said.words'}}
+        return {keep: (tx) => addToMatter(tx, deps, id, text), flash: {key: 'door.said.words'}}
       },
       helped({state}, {id}) {
         const input = readForm(answerInput, state.body)
-        return {keep: (tx) => answer(tx, deps, id, input), said: {key: 'tell.thanks'}}
+        return {keep: (tx) => answer(tx, deps, id, input), flash: {key: 'tell.thanks'}}
       },
     },
     files({state}, sender, sent) {
       const values = {count: sent.length}
-      const {files, said} = isUnknown(sender)
+      const {files, flash} = isUnknown(sender)
         ? secretFiles(state.body, sent)
-        : {files: sent, said: {key: 'door.said.files', values}}
-      return {keep: (tx) => addToMatter(tx, deps, sender.id, thai('tell.sentFiles', values), files), said}
+        : {files: sent, flash: {key: 'door.said.files', values}}
+      return {keep: (tx) => addToMatter(tx, deps, sender.id, thai('tell.sentFiles', values), files), flash}
     },
   })
 }

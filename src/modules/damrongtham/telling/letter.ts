@@ -9,7 +9,7 @@ import {tellingForLetter} from './telling.store.ts'
 
 const name = 'petitioner-letter'
 
-const said = {progress: 'ความคืบหน้า', result: 'ผลการดำเนินการ'}
+const payload = {progress: 'ความคืบหน้า', result: 'ผลการดำเนินการ'}
 
 export async function letterModel(deps: Deps, db: Reader, id: string) {
   const telling = await tellingForLetter(db, id)
@@ -17,7 +17,7 @@ export async function letterModel(deps: Deps, db: Reader, id: string) {
   const [{unit}, number, about] = [
     await officeNames(deps, db, telling.unitId),
     matterNumber(telling),
-    said[telling.what],
+    payload[telling.what],
   ]
   const received = formatDay(telling.receivedOn, 'th', 'long')
   return {

@@ -136,7 +136,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const {unitId} = await yearAsked(ctx, deps, 'keep')
       const plan = async (tx: Tx) => it.coursePath(await act.planCourse(tx, unitId, ctx.state.body))
-      return {location: await transact(deps, callerOf(ctx), plan), said: {key: 'course.said.edit'}, created: true}
+      return {location: await transact(deps, callerOf(ctx), plan), flash: {key: 'course.said.edit'}, created: true}
     },
   })
   for (const [name, form] of Object.entries(forms))

@@ -18,7 +18,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
 
 function factsOf(course: Course, lang: Lang, t: Translate) {
   const {need, letter, venue, audience, funds, reason, cost} = course
-  const said = {
+  const payload = {
     need,
     provider: course.organiser ?? t(`course.provider.${course.provider}`),
     letter,
@@ -32,7 +32,7 @@ function factsOf(course: Course, lang: Lang, t: Translate) {
     costInBaht: cost === null ? null : formatBaht(cost),
     reason,
   }
-  return Object.entries(said).flatMap(([name, value]) =>
+  return Object.entries(payload).flatMap(([name, value]) =>
     value === null ? [] : [{label: t(`course.field.${name}`), value, href: null, note: null}],
   )
 }

@@ -31,7 +31,7 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const asked = await askedOf(ctx, deps)
       const count = await transact(deps, callerOf(ctx), (tx) => advance(tx, asked, ctx.state.body))
-      return {location: asked.address({}), said: {key: 'decoration.said', values: {count}}}
+      return {location: asked.address({}), flash: {key: 'decoration.said', values: {count}}}
     },
   })
   router.get(`${decorationsPath}/export.xlsx`, (ctx) => sendList(ctx as Ctx, deps))

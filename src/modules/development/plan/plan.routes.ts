@@ -111,7 +111,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
   router.get(it.plansPath, (ctx) => showList(ctx as Ctx, deps))
   actionRoute(router, it.plansPath, async (ctx) => {
     const begin = async (tx: Tx) => it.planPath(await act.beginPlan(tx, queryOf(ctx).appraisal ?? null))
-    return {location: await transact(deps, callerOf(ctx), begin), said: {key: 'individualPlan.said.begun'}}
+    return {location: await transact(deps, callerOf(ctx), begin), flash: {key: 'individualPlan.said.begun'}}
   })
   router.get(one, async (ctx) => {
     const {caller, lang} = (ctx as Ctx).state

@@ -36,7 +36,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
     submit: async (ctx) => {
       const year = await yearAsked(ctx, deps, 'keep')
       await transact(deps, callerOf(ctx), (tx) => planYear(tx, year, ctx.state.body))
-      return {location: yearPath(year.fiscalYear), said: {key: 'development.said'}}
+      return {location: yearPath(year.fiscalYear), flash: {key: 'development.said'}}
     },
   })
   for (const [name, page] of Object.entries(papers))

@@ -45,7 +45,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
       const unitId = await provinceOf(ctx, deps)
       const {question} = readForm(z.object({question: requiredText(most)}), ctx.state.body)
       await transact(deps, callerOf(ctx), (tx) => ask(tx, unitId, question).then(() => ethicsPath))
-      return {location: ethicsPath, said: {key: 'advice.asked'}, created: true}
+      return {location: ethicsPath, flash: {key: 'advice.asked'}, created: true}
     },
   })
   router.get(questionPath(':id'), (ctx) => showQuestion(ctx as Ctx, deps))
@@ -76,7 +76,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
       })
       const {version, ...values} = readForm(input, ctx.state.body)
       await transact(deps, callerOf(ctx), (tx) => advise(tx, id, version, values).then(() => ethicsPath))
-      return {location: ethicsPath, said: {key: 'dutyItem.said'}}
+      return {location: ethicsPath, flash: {key: 'dutyItem.said'}}
     },
   })
 }

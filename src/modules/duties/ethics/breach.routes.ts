@@ -75,7 +75,7 @@ async function submit(ctx: Ctx, deps: Deps) {
     } else await breaches.add(tx, 'keep', {...values, ...of})
     return breachesPath
   })
-  return {location, said: {key: 'dutyItem.said'}}
+  return {location, flash: {key: 'dutyItem.said'}}
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

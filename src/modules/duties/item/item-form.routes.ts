@@ -78,7 +78,7 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const [{duty}, input] = [await openedYear(ctx, deps, 'keep'), readForm(ownItem, ctx.state.body)]
       const location = await transact(deps, callerOf(ctx), async (tx) => itemPath(await addItem(tx, duty.id, input)))
-      return {location, said: {key: 'dutyItem.said'}, created: true}
+      return {location, flash: {key: 'dutyItem.said'}, created: true}
     },
   })
   route({

@@ -41,7 +41,7 @@ export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm
       await act(tx, opened, ctx)
       return itemPath(opened.item.id)
     })
-    return {location, said: {key: 'dutyItem.said'}}
+    return {location, flash: {key: 'dutyItem.said'}}
   },
 })
 

@@ -12,24 +12,24 @@ import type {DutyKind, ItemTable} from '../duty.ts'
 
 export const mostItems = 1000
 
-const said = (max: number) => z.string().trim().min(1).max(max)
+const trimmedText = (max: number) => z.string().trim().min(1).max(max)
 const more = z.record(z.string(), z.unknown()).default({})
 
 const listFile = z.strictObject({
-  source: said(2000),
+  source: trimmedText(2000),
   certainty: z.enum(certainties),
   more,
   items: z
     .array(
       z.strictObject({
         code: z.string().regex(/^[^\s+]\S{0,19}$/),
-        title: said(240),
-        demands: z.array(said(1000)).max(50).default([]),
+        title: trimmedText(240),
+        demands: z.array(trimmedText(1000)).max(50).default([]),
         // 29 February is not a day of every year
         due: z.string().refine((due) => isDay(`2001-${due.replace(/^\+/, '')}`), 'MM-DD, +MM-DD'),
-        page: said(60).nullable().default(null),
+        page: trimmedText(60).nullable().default(null),
         // without a default, so that a list that does not use it keeps its hash
-        doneBy: said(60).optional(),
+        doneBy: trimmedText(60).optional(),
         yearsBack: z.int().min(0).max(10).default(0),
         more,
       }),

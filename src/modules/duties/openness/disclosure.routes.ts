@@ -64,7 +64,7 @@ function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form):
         await act(tx, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
         return itemPath(opened.item.id)
       })
-      return {location, said: {key: `openness.said.${name}`}}
+      return {location, flash: {key: `openness.said.${name}`}}
     },
   })
 }

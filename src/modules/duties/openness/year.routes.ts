@@ -42,7 +42,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
         await publishAll(tx, deps, ids, values)
         return dutyPath(duty.id)
       })
-      return {location, said: {key: 'openness.said.all', values: {count: codes.length}}}
+      return {location, flash: {key: 'openness.said.all', values: {count: codes.length}}}
     },
   })
 }

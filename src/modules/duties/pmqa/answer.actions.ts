@@ -64,8 +64,8 @@ export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: New
   for (const claim of input.claims)
     claims[claim.point] = await evidenceFor(tx, deps, asked, standing.duty.fiscalYear, claim)
   const {approach, deployment, outcome} = input
-  const said = {approach, deployment, outcome, ties: JSON.stringify(input.ties), claims: JSON.stringify(claims)}
-  await answers.put(tx, asked.answer, {itemId, dutyId, unitId, ...said}, 'pmqa-answered')
+  const payload = {approach, deployment, outcome, ties: JSON.stringify(input.ties), claims: JSON.stringify(claims)}
+  await answers.put(tx, asked.answer, {itemId, dutyId, unitId, ...payload}, 'pmqa-answered')
   if (input.done && state !== 'done') await finishItem(tx, itemId)
   if (!input.done && state === 'done') await reopenItem(tx, itemId)
 }

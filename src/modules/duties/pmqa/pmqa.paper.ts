@@ -2,7 +2,7 @@
 
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {cell, figure, namesSaid, officeNames, type PaperKind, text} from '#services/approvals'
+import {cell, figure, nameFreezer, officeNames, type PaperKind, text} from '#services/approvals'
 import type {PaperForm} from '#services/documents'
 import {type Block, blocksModel, type LivePage} from '#services/live-pages'
 import {dutyById} from '../duty.store.ts'
@@ -135,7 +135,7 @@ export const pmqaPaper: PaperKind = {
   doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,
   async draw(db, id, frozen) {
     const {unitId, fiscalYear} = await dutyById(db, id)
-    const [[now, last], {say, said}] = [await twoYears(db, unitId, fiscalYear), namesSaid(frozen)]
+    const [[now, last], {say, said}] = [await twoYears(db, unitId, fiscalYear), nameFreezer(frozen)]
     if (!now) return null
     const {head, rows} = scoreTable(now, last, thai)
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))

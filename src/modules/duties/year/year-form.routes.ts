@@ -58,7 +58,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
       const input = z.object({kind: choice(kinds), fiscalYear: wholeNumber(2560, latest), copy: flag()})
       const values = {...readForm(input, ctx.state.body), unitId}
       const location = await transact(deps, callerOf(ctx), async (tx) => dutyPath(await openDuty(tx, deps, values)))
-      return {location, said: {key: 'duty.said.opened'}, created: true}
+      return {location, flash: {key: 'duty.said.opened'}, created: true}
     },
   })
   formRoute(router, {

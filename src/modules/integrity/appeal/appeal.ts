@@ -3,7 +3,7 @@
 import {penalties} from '#modules/committee'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
-import type {Said} from '../docket/dossier.ts'
+import type {StepSummary} from '../docket/dossier.ts'
 import {all, last} from '../docket/standing.ts'
 import {appealOf, isAfter, isGone, lastRuling, owedToRuling, penaltyOf, servingOf} from '../penalty/course.ts'
 import {numbersOn} from '../penalty/numbers.ts'
@@ -21,7 +21,7 @@ export async function inTime({db}: Pick<At, 'db'>, knownOn: Day, days: number, f
   return lastOn === null ? {lastOn} : {lastOn, late: filedOn > lastOn}
 }
 
-export function inTimeSaid({lastOn, late}: Partial<InTime>): Said {
+export function describeInTime({lastOn, late}: Partial<InTime>): StepSummary {
   const key = lastOn === undefined ? 'unserved' : lastOn === null ? 'noHolidays' : late ? 'late' : 'inTime'
   return [{label: 'appeal.lastOn', value: {key: `appeal.${key}`, values: {day: lastOn ?? ''}}}]
 }
@@ -43,7 +43,7 @@ export const appealed = stepKind({
     const knownOn = servingOf(at)?.details.knownOn
     return knownOn ? inTime(at, knownOn, (await numbersOn(at, knownOn)).appeal, onDay) : {}
   },
-  says: (_at, {details}) => inTimeSaid(details),
+  says: (_at, {details}) => describeInTime(details),
 })
 
 export const appealExtended = stepKind({

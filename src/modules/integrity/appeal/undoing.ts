@@ -46,8 +46,8 @@ export const penaltyCancelled = stepKind({
   async done(tx, at, step) {
     const {effect, penaltyStepId} = step.details
     const cancels = ever(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details.orderId ?? null
-    const said = {subject: 'ยกเลิกคำสั่งลงโทษ', cites: `มาตรา 105 แห่ง${act}`}
-    return {orderId: await filing.enter(tx, at, step, {kind: 'annul-penalty', effect, cancels, ...said})}
+    const payload = {subject: 'ยกเลิกคำสั่งลงโทษ', cites: `มาตรา 105 แห่ง${act}`}
+    return {orderId: await filing.enter(tx, at, step, {kind: 'annul-penalty', effect, cancels, ...payload})}
   },
 })
 

@@ -32,15 +32,15 @@ const soonDays = 7
 
 function badgeOf({metOn}: Clock, {state, lastDay}: Timing, {today, t}: Wording) {
   const days = Math.abs(daysBetween(metOn ?? today, lastDay))
-  const said = state === 'running' && days === 0 ? 'today' : state
+  const text = state === 'running' && days === 0 ? 'today' : state
   const tone = state === 'running' && days <= soonDays ? 'attention' : tones[state]
-  return {tone, label: t(`deadline.state.${said}`, {days, day: metOn ?? lastDay})}
+  return {tone, label: t(`deadline.state.${text}`, {days, day: metOn ?? lastDay})}
 }
 
 function holidayText({dueOn}: Clock, {holiday, state}: Timing, {calendar, lang, t}: Wording): string | null {
   const name = (lang === 'th' && calendar.holiday(dueOn)) || t('deadline.holiday.any')
-  const said = holiday === 'stays' && state !== 'running' ? 'stayed' : holiday
-  return said && t(`deadline.holiday.${said}`, {day: dueOn, name})
+  const text = holiday === 'stays' && state !== 'running' ? 'stayed' : holiday
+  return text && t(`deadline.holiday.${text}`, {day: dueOn, name})
 }
 
 function sourceWords(number: LawNumber, {sourceOf, t}: Wording) {

@@ -6,7 +6,7 @@ import {hiderOf, linesOf, longestPhrases, phraseProblems} from '#thai'
 import type {State} from '#web'
 import {alsoBetween, readForm, requiredText} from '#web/fields'
 import {dockets, stepRowsOf, steps} from '../docket/docket.store.ts'
-import type {Said} from '../docket/dossier.ts'
+import type {StepSummary} from '../docket/dossier.ts'
 import {holdDocket} from '../docket/held.ts'
 import {thai} from '../step/paper.ts'
 import {sealUnclean} from './complainant.actions.ts'
@@ -36,7 +36,7 @@ export async function maskInDocket(tx: Tx, keys: Keys, id: string, body: State['
   const more = {unitId: docket.unitId, reason: hide(reason)}
   for (const row of rows) {
     // a note may hold the title as it was before a correction
-    const facts = (JSON.parse(row.said) as Said).map((fact) =>
+    const facts = (JSON.parse(row.said) as StepSummary).map((fact) =>
       typeof fact.value === 'string' ? {...fact, value: hide(fact.value)} : fact,
     )
     const changes = {words: row.words && hide(row.words), said: JSON.stringify(facts)}

@@ -19,7 +19,7 @@ export function owedWord(dossier: Dossier): 'receipt' | 'result' | null {
 
 const sentence = 400
 
-const said = {
+const payload = {
   receipt: 'ได้รับเรื่องของท่านไว้แล้ว และจะแจ้งความคืบหน้าให้ทราบต่อไป',
   progress: 'ขอแจ้งความคืบหน้าดังนี้',
   result: 'ขอแจ้งผลการพิจารณาดังนี้',
@@ -51,7 +51,7 @@ export const told = stepKind({
     form: 'letter',
     title: thai(`complainant.what.${what}`),
     to: `ผู้ร้องเรียน เรื่องที่ ${docket.reference}`,
-    opening: `ตามที่ท่านได้ร้องเรียนต่อจังหวัด ซึ่งรับไว้เมื่อวันที่ ${longDay(docket.receivedOn)} นั้น จังหวัด${said[what]}`,
+    opening: `ตามที่ท่านได้ร้องเรียนต่อจังหวัด ซึ่งรับไว้เมื่อวันที่ ${longDay(docket.receivedOn)} นั้น จังหวัด${payload[what]}`,
     blocks: lines(text),
     closing: 'จึงเรียนมาเพื่อทราบ',
   }),

@@ -90,13 +90,13 @@ async function submitEntry(ctx: Ctx, deps: Deps): Promise<Done> {
     ...(bodies.includes(input.channel) ? open.map((file) => ({...file, isClean: true})) : await cleanUploads(open)),
     ...uploadsOf(uploads, 'sealedFiles').map((file) => ({...file, isClean: false})),
   ]
-  let said = 'entered'
+  let flashKey = 'entered'
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, given: input, accused, files})
-    said = isRepeated ? 'repeated' : 'entered'
+    flashKey = isRepeated ? 'repeated' : 'entered'
     return id === null ? complaintsPath : docketPath(id)
   })
   // a program is answered with the docket at once, which only his new duty opens
   ctx.state.caller.ability = await deps.abilityOf(ctx.state.caller.actor)
-  return {location, said: {key: `intake.said.${said}`}, created: true}
+  return {location, flash: {key: `intake.said.${flashKey}`}, created: true}
 }

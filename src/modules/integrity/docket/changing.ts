@@ -8,7 +8,7 @@ import {openDocket} from './held.ts'
 export async function changeDocket(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  text: string,
   act: (tx: Tx, id: string) => Promise<unknown>,
 ): Promise<Done> {
   const {id} = (await openDocket(ctx, deps)).docket
@@ -16,5 +16,5 @@ export async function changeDocket(
     await act(tx, id)
     return (await knownDocket(tx.db, tx.ability, id)) ? docketPath(id) : '/'
   })
-  return {location, said: {key: location === '/' ? 'docket.said.shutOut' : said}}
+  return {location, flash: {key: location === '/' ? 'docket.said.shutOut' : text}}
 }

@@ -3,7 +3,7 @@ import type {Details, StepName} from './details.ts'
 import type {AccusedTable, BarTable, DocketTable, DutyTable, StepTable} from './tables.ts'
 
 /** What a step says, for people. `label` is a message key. */
-export type Said = {label: string; value: string | Message | (string | Message)[]}[]
+export type StepSummary = {label: string; value: string | Message | (string | Message)[]}[]
 
 export type Step<K extends StepName = StepName> = {
   [Kind in K]: Omit<StepTable, 'kind' | 'details' | 'said' | 'typed' | 'paper' | 'signature'> & {

@@ -134,7 +134,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
 
 const thai = translator('th')
 const long = (day: Day) => formatDay(day, 'th', 'long')
-const said = (...words: (string | null | false)[]) => words.filter(Boolean).join(' ')
+const joinWords = (...words: (string | null | false)[]) => words.filter(Boolean).join(' ')
 
 /** The report in the order of the regulation's own form, with the decision under it. */
 export function giftSheet(gift: GiftTable, {office, governor}: {office: string; governor: string}, law: GiftLaw) {
@@ -165,7 +165,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
     ],
   }
   const document = {
-    opening: said(
+    opening: joinWords(
       `ข้าพเจ้า ${reporter}`,
       post && `ตำแหน่ง ${post}`,
       agency && `สังกัด ${agency}`,
@@ -185,12 +185,14 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
     back: giftPath(gift.id),
     signature: [`(${reporter})`, ...(post && post !== reporter ? [post] : [])],
     ruling: ruling
-      ? said(thai(`gift.ruling.${ruling}`), gift.rulingWords)
+      ? joinWords(thai(`gift.ruling.${ruling}`), gift.rulingWords)
       : rulingsOf(gift, law)
           .map((each) => `(${'\u00a0'.repeat(3)}) ${thai(`gift.ruling.${each}`)}`)
           .join(' '),
     decider: gift.decidedOn ? [`(${gift.decidedByName})`, long(gift.decidedOn)] : [`(${' '.repeat(46)})`, to],
     outcome:
-      outcome && settledOn && said(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${long(settledOn)}`, gift.settledWords),
+      outcome &&
+      settledOn &&
+      joinWords(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${long(settledOn)}`, gift.settledWords),
   }
 }

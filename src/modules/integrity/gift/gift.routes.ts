@@ -43,7 +43,7 @@ export function giftRoutes(router: Routes, deps: Deps): void {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         giftPath(await reportGift(tx, deps, ctx.state)),
       )
-      return {location, said: {key: 'gift.said.reported'}, created: true}
+      return {location, flash: {key: 'gift.said.reported'}, created: true}
     },
   })
   router.get(giftPath(':id'), (ctx) => showGift(ctx as Ctx, deps))
@@ -56,7 +56,7 @@ export function giftRoutes(router: Routes, deps: Deps): void {
       const location = await transact(deps, callerOf(ctx), (tx) =>
         correctGift(tx, id, ctx.state).then(() => giftPath(id)),
       )
-      return {location, said: {key: 'gift.said.corrected'}}
+      return {location, flash: {key: 'gift.said.corrected'}}
     },
   })
   recordFormRoutes(router, deps, giftForms)

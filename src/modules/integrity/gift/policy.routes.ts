@@ -23,7 +23,7 @@ export function policyRoutes(router: Routes, deps: Deps): void {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         decisionPath(await proposePolicy(tx, deps, unitId, ctx.state.body)),
       )
-      return {location, said: {key: 'giftPolicy.said'}, created: true}
+      return {location, flash: {key: 'giftPolicy.said'}, created: true}
     },
   })
   router.get(`${policyPath(':id')}/print`, async (ctx) => {

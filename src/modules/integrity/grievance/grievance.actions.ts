@@ -4,7 +4,7 @@ import {provinceUnit} from '#modules/compliance'
 import type {PostHeld} from '#modules/personnel'
 import {type Day, formatDay} from '#thai'
 import type {State, Upload} from '#web'
-import {inTime, inTimeSaid} from '../appeal/appeal.ts'
+import {describeInTime, inTime} from '../appeal/appeal.ts'
 import {beginDocket} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import {watchersOn} from '../docket/guard.store.ts'
@@ -92,7 +92,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
   const said = [
     {label: 'grievance.field.aggrieved', value: withPost(aggrieved)},
     {label: 'grievance.field.causeKnownOn', value: {key: 'docket.day', values: {day: causeKnownOn}}},
-    ...inTimeSaid(timely),
+    ...describeInTime(timely),
     {label: 'grievance.goesTo', value: {key: `grievance.decider.${deciders[cause]}`}},
   ]
   const details = {

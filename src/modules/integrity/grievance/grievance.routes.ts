@@ -16,7 +16,7 @@ export function grievanceRoutes(router: Routes, deps: Deps): void {
         const {id, isFree} = await fileGrievance(tx, deps, ctx.state.body, uploadsOf(ctx.state.uploads))
         return isFree ? docketPath(id) : '/'
       })
-      return {location, said: {key: location === '/' ? 'grievance.passedOn' : 'grievance.filed'}, created: true}
+      return {location, flash: {key: location === '/' ? 'grievance.passedOn' : 'grievance.filed'}, created: true}
     },
   })
 }

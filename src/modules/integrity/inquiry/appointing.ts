@@ -12,7 +12,7 @@ import {type Now, next, stepKind} from '../step/step.ts'
 import {composed, compositionAsks, compositionProblems, isJoint, vouched} from './composition.ts'
 import {followMembers} from './follow.ts'
 import {inquiryOf, within} from './members.ts'
-import {field, membersSaid, problem} from './naming.ts'
+import {describeMembers, field, problem} from './naming.ts'
 import {numberOf} from './numbers.ts'
 import {isInvestigating, isWithoutCommittee, sitting, sittingOf} from './stage.ts'
 import {unnamedProblems} from './unnamed.ts'
@@ -109,7 +109,7 @@ export const inquiryOrdered = stepKind({
     {label: 'docket.accused', value: chosen(at, details.accusedIds).map(({name}) => name)},
     {label: 'inquiry.field.gravity', value: {key: `inquiry.guilt.${details.serious ? 'serious' : 'minor'}`}},
     ...(details.together ? [{label: 'inquiry.field.together', value: details.together}] : []),
-    ...membersSaid(details.members),
+    ...describeMembers(details.members),
     ...vouched(answers),
   ],
   paper(at, {details: {accusedIds, serious, members, matter, together}}) {
@@ -177,7 +177,7 @@ export const membersChanged = stepKind({
       ...(await compositionProblems(at, {...details, fewest, accused}, chair)),
     ]
   },
-  says: (_at, {details}, answers) => [...membersSaid(details.members), ...vouched(answers)],
+  says: (_at, {details}, answers) => [...describeMembers(details.members), ...vouched(answers)],
   paper: async (at, {details, words: wording}) => ({
     form: 'order',
     title: 'เปลี่ยนแปลงกรรมการสอบสวน',

@@ -145,13 +145,13 @@ export const heard = stepKind({
     const serving = (lastOf(at, 'charge-served') as Step<'charge-served'>).details
     const known = `ตามที่ ${at.who && withPost(at.who)} ได้ทราบหรือถือว่าทราบข้อกล่าวหาและสรุปพยานหลักฐานเมื่อวันที่ ${longDay(serving.knownOn)} นั้น`
     const waived = answer === 'waived'
-    const said = waived
+    const message = waived
       ? `ผู้ถูกกล่าวหาไม่ได้ชี้แจงภายในวันที่ ${longDay(serving.answerBy ?? serving.knownOn)} จึงถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`
       : `ผู้ถูกกล่าวหาได้ชี้แจงเมื่อวันที่ ${longDay(onDay)} โดย${thai(`inquiry.answer.${answer}`)}${uploads.length > 0 ? ' รายละเอียดตามหนังสือชี้แจงในสำนวน' : ''}`
     return {
       form: 'record',
       title: waived ? 'บันทึกการไม่ชี้แจงแก้ข้อกล่าวหา' : 'บันทึกคำชี้แจงแก้ข้อกล่าวหา',
-      opening: `${known} ${said}`,
+      opening: `${known} ${message}`,
       blocks: part(waived ? 'หมายเหตุ' : 'คำชี้แจง', text),
       closing: 'จึงบันทึกไว้เป็นหลักฐานในสำนวน',
       signers: [...(waived ? [] : [[`(${at.who?.name})`, 'ผู้ถูกกล่าวหา']]), [`(${blank})`, 'ผู้บันทึก']],

@@ -4,7 +4,7 @@ import type {Problem} from '#lib'
 import {postsHeldOn} from '#modules/personnel'
 import {isCalled} from '#thai'
 import type {Member} from '../docket/details.ts'
-import type {Said} from '../docket/dossier.ts'
+import type {StepSummary} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {civilServant, jointOf} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
@@ -58,7 +58,7 @@ export async function composed(at: At, input: CompositionInput, refuse: Refuse, 
 }
 
 /** What the officer vouched for stays under the step. */
-export const vouched = (answers: Said): Said =>
+export const vouched = (answers: StepSummary): StepSummary =>
   answers.filter(({label}) => /\.(rankConfirmed|qualified|qualification)$/.test(label))
 
 const fieldOfFault: Record<Fault, string> = {

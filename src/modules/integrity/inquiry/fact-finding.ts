@@ -9,7 +9,7 @@ import {type At, next, stepKind} from '../step/step.ts'
 import {evidenceBlocks} from './evidence.ts'
 import {followMembers} from './follow.ts'
 import {within} from './members.ts'
-import {field, membersSaid, membersTyped, namingProblems, workProblems} from './naming.ts'
+import {describeMembers, field, membersTyped, namingProblems, workProblems} from './naming.ts'
 import {dayAfter} from './numbers.ts'
 import {factFindersOf, factFindingOf, hasBarred, isInvestigating} from './stage.ts'
 import {accusedListed, memberLines, orderCited, part, provinceOf, signing} from './wording.ts'
@@ -40,7 +40,7 @@ export const factFindingOrdered = stepKind({
   }),
   details: async (at, input, refuse) => ({members: await membersTyped(at, input, refuse)}),
   problems: (at, {details}) => namingProblems(at, details.members),
-  says: (_at, {details}) => membersSaid(details.members),
+  says: (_at, {details}) => describeMembers(details.members),
   async paper(at, {details: {members}, words: wording}) {
     const [earlier, {province}] = [factFindingOf(at), await provinceOf(at)]
     const reached = within(at, 'screened').at(-1)?.details.proposedOn

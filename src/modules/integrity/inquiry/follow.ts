@@ -3,7 +3,7 @@
 import type {Tx} from '#core'
 import {addDays} from '#thai'
 import type {Details, Member} from '../docket/details.ts'
-import type {Dossier, Said} from '../docket/dossier.ts'
+import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {addBar, endDuty, giveDuty, guard, isBarred, isSame} from '../docket/guard.ts'
 import type {At} from '../step/step.ts'
 import {writeStep} from '../step/step-write.ts'
@@ -13,7 +13,7 @@ import {factFindersOf, factFindingOf, inquiredInto, isInvestigating, sittingOf} 
 
 type Out = Details['member-out']
 
-export const outSaid = ({name}: Member, why: Out['why']): Said => [
+export const describeOut = ({name}: Member, why: Out['why']): StepSummary => [
   {label: 'inquiry.member-out.member', value: name},
   {label: 'inquiry.member-out.why', value: {key: `inquiry.why.${why}`}},
 ]
@@ -23,7 +23,7 @@ const writeOut = async (tx: Tx, at: At, member: Member, out: Omit<Out, 'memberKe
     kind: 'member-out',
     onDay,
     details: {memberKey: member.key, ...out},
-    said: outSaid(member, out.why),
+    said: describeOut(member, out.why),
   } as const
   return {...at, ...(await writeStep(tx, {...at, who: null}, step)).dossier}
 }

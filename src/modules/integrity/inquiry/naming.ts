@@ -4,7 +4,7 @@ import {newId, type Problem} from '#lib'
 import {leftService, type PostHeld, postsHeldOn} from '#modules/personnel'
 import {isCalled} from '#thai'
 import type {Member} from '../docket/details.ts'
-import type {Said} from '../docket/dossier.ts'
+import type {StepSummary} from '../docket/dossier.ts'
 import {concernsOf} from '../docket/guard.ts'
 import type {Somebody} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
@@ -28,7 +28,7 @@ export const memberChoices = (members: readonly Member[]): ask.Choice[] =>
 export const keyed = (members: readonly Member[], keys: readonly string[]): Member[] =>
   members.filter(({key}) => keys.includes(key))
 
-export const membersSaid = (members: readonly Member[]): Said =>
+export const describeMembers = (members: readonly Member[]): StepSummary =>
   members.map(({name, post, capacity}) => ({
     label: `inquiry.capacity.${members.length === 1 ? 'alone' : capacity}`,
     value: [name, post].filter(Boolean).join(' '),

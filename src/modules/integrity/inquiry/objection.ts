@@ -7,7 +7,7 @@ import type {Member} from '../docket/details.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
-import {followMembers, memberByKey, outSaid, recuse} from './follow.ts'
+import {describeOut, followMembers, memberByKey, recuse} from './follow.ts'
 import {grounds, servedSince} from './informing.ts'
 import {type Objection, objectionsOf, within} from './members.ts'
 import {memberChoices, problem} from './naming.ts'
@@ -196,7 +196,7 @@ export const memberOut = stepKind({
     why: ask.one(ask.worded('inquiry.why', ['kin', 'left', 'other'])),
   }),
   details: (_at, {member, why}) => ({memberKey: member, why, objectionStepId: null}),
-  says: (at, {details}) => outSaid(memberByKey(at, details.memberKey) as Member, details.why),
+  says: (at, {details}) => describeOut(memberByKey(at, details.memberKey) as Member, details.why),
   async done(tx, at, {details}) {
     const member = memberByKey(at, details.memberKey) as Member
     await followMembers(tx, details.why === 'kin' ? await recuse(tx, at, member) : at)

@@ -46,7 +46,7 @@ export function interestRoutes(router: Routes, deps: Deps): void {
         await declareInterest(tx, String(ctx.params.id), ctx.state.body)
         return backOf(ctx)
       })
-      return {location, said: {key: 'interest.said'}, created: true}
+      return {location, flash: {key: 'interest.said'}, created: true}
     },
   })
   recordFormRoutes(router, deps, interestForms)

@@ -153,7 +153,7 @@ export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered)
 }
 
 /** The register is not told why a suspension ended. */
-export const returnSaid = ({returns}: Effect) => ({
+export const describeReturn = ({returns}: Effect) => ({
   subject: returns ? 'ให้กลับเข้าปฏิบัติราชการ' : 'ให้การพักราชการหรือการออกจากราชการไว้ก่อนสิ้นสุด',
   cites: `มาตรา 101 แห่ง${act}`,
 })
@@ -161,5 +161,5 @@ export const returnSaid = ({returns}: Effect) => ({
 /** The `done` of a decision that ends a suspension beside what it decides. */
 export async function release(tx: Tx, at: At, step: Step<'discharged' | 'grounds-decided'>): Promise<void> {
   const {effect} = step.details
-  if (effect) await enter(tx, at, step, {kind: 'bring-back', effect, ...returnSaid(effect)})
+  if (effect) await enter(tx, at, step, {kind: 'bring-back', effect, ...describeReturn(effect)})
 }

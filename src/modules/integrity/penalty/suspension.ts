@@ -53,8 +53,8 @@ export const suspended = stepKind({
     }
   },
   async done(tx, at, step) {
-    const said = {subject: titleOf(step.details.removed), cites: `มาตรา 101 แห่ง${act}`}
-    return {orderId: await filing.enter(tx, at, step, {...orderOf(step.details), ...said})}
+    const payload = {subject: titleOf(step.details.removed), cites: `มาตรา 101 แห่ง${act}`}
+    return {orderId: await filing.enter(tx, at, step, {...orderOf(step.details), ...payload})}
   },
 })
 
@@ -92,7 +92,7 @@ export const broughtBack = stepKind({
     filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)),
   paper: (at, {details: {effect}, words: text}) => ({
     form: 'order',
-    title: effect ? filing.returnSaid(effect).subject : '',
+    title: effect ? filing.describeReturn(effect).subject : '',
     opening: `ตามที่ได้สั่ง${titleOf(suspensionOf(at)?.details.removed)}แก่ ${say.named(at)} นั้น บัดนี้`,
     blocks: say.paragraphs(text),
     closing: `${say.byVirtueOf('มาตรา 101', [])} จึง${filing.returnText(at, effect)}`,
@@ -100,7 +100,7 @@ export const broughtBack = stepKind({
   async done(tx, at, step) {
     const {effect} = step.details
     if (!effect) return
-    const orderId = await filing.enter(tx, at, step, {kind: 'bring-back', effect, ...filing.returnSaid(effect)})
+    const orderId = await filing.enter(tx, at, step, {kind: 'bring-back', effect, ...filing.describeReturn(effect)})
     return {orderId, backOn: effect.from ?? step.onDay}
   },
 })

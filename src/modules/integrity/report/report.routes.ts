@@ -39,12 +39,12 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     forms: {
       words({state}, sender) {
         const addition = readForm(textInput, state.body)
-        return {keep: (tx) => addToComplaint(tx, deps, sender, addition), said: {key: 'door.said.words'}}
+        return {keep: (tx) => addToComplaint(tx, deps, sender, addition), flash: {key: 'door.said.words'}}
       },
     },
     files({state}, sender, sent) {
-      const {files, said} = secretFiles(state.body, sent)
-      return {keep: (tx) => addToComplaint(tx, deps, sender, {files}), said}
+      const {files, flash} = secretFiles(state.body, sent)
+      return {keep: (tx) => addToComplaint(tx, deps, sender, {files}), flash}
     },
   })
 }

@@ -7,7 +7,7 @@ import {officialsCalled, type PostHeld, postsHeldOn} from '#modules/personnel'
 import {type Day, numberKey} from '#thai'
 import type {FieldDefinition, Option} from '#web'
 import * as read from '#web/fields'
-import type {Said} from '../docket/dossier.ts'
+import type {StepSummary} from '../docket/dossier.ts'
 
 /** `word`: a message key, for a label that is not a name. */
 export type Choice<V extends string = string> = {value: V} & ({word: string} | Pick<Option, 'label' | 'help'>)
@@ -16,7 +16,7 @@ export type Ask<T = unknown> = {
   field: Omit<FieldDefinition, 'name' | 'label' | 'options'> & {label?: string; choices?: readonly Choice[]}
   schema: z.ZodType<T>
   /** Null: it is not shown under the step. */
-  say(answer: T): Said[number]['value'] | null
+  say(answer: T): StepSummary[number]['value'] | null
   /** What the field holds at first, as typed. */
   first?: string | string[]
 }

@@ -6,7 +6,7 @@ import type {PaperForm} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, stepById} from '../docket/docket.store.ts'
 import {docketPath} from '../docket/docket.ts'
-import type {Dossier, Said} from '../docket/dossier.ts'
+import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {ever, type Whose} from '../docket/standing.ts'
 import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
@@ -26,7 +26,7 @@ export const facts = (rows: Record<string, string | null | undefined>): PaperBlo
   rows: Object.entries(rows).flatMap(([label, value]) => (value ? [{label, value}] : [])),
 })
 
-export const inWords = (said: Said, t: Translate) =>
+export const inWords = (said: StepSummary, t: Translate) =>
   said.map(({label, value}) => ({
     label: t(label),
     value: [value]

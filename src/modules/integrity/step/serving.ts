@@ -2,7 +2,7 @@
 import deemed from '#rules/parameters/deemed-receipt.json' with {type: 'json'}
 import {addDays, type Day} from '#thai'
 import type {Service} from '../docket/details.ts'
-import type {Said} from '../docket/dossier.ts'
+import type {StepSummary} from '../docket/dossier.ts'
 import * as ask from './ask.ts'
 import type {Refuse} from './step.ts'
 
@@ -35,7 +35,7 @@ export function served(
 }
 
 /** For `says`. */
-export const servingSays = (_at: unknown, {details}: {details: Served}, answers: Said): Said => [
+export const servingSays = (_at: unknown, {details}: {details: Served}, answers: StepSummary): StepSummary => [
   ...answers,
   {label: 'serving.knownOn', value: {key: 'docket.day', values: {day: details.knownOn}}},
 ]

@@ -7,7 +7,7 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {formatDay} from '#thai'
 import type {FieldDefinition, State, Upload} from '#web'
 import {zodProblems} from '#web/fields'
-import type {Said} from '../docket/dossier.ts'
+import type {StepSummary} from '../docket/dossier.ts'
 import {unnamedProblems} from '../inquiry/unnamed.ts'
 import * as ask from './ask.ts'
 import {orderNumberProblems} from './order-number.ts'
@@ -96,7 +96,7 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
   const draft = {kind: kind.kind, onDay, letter, words: text, details: await kind.details(at, input, refuse)} as Draft
   problems.push(...((await kind.problems?.(at, draft)) ?? []))
   if (problems.length > 0) throw invalid(problems)
-  const said: Said = Object.entries(asks).flatMap(([name, each]) => {
+  const said: StepSummary = Object.entries(asks).flatMap(([name, each]) => {
     const value = sharedNames.includes(name) ? null : each.say(answers[name])
     return value === null ? [] : [{label: labelOf(kind, name, each), value}]
   })

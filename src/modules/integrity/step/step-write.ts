@@ -8,7 +8,7 @@ import type {Upload} from '#web'
 import type {StepName} from '../docket/details.ts'
 import {steps} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
-import type {Dossier, Said} from '../docket/dossier.ts'
+import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
 import {restand} from '../docket/held.ts'
 import {type ArchivedPaper, stepPaper} from './paper.ts'
@@ -27,7 +27,7 @@ export const nextPlace = ({steps}: Dossier): number => (steps.at(-1)?.place ?? 0
 
 export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'details'> &
   Partial<Pick<Draft, 'onDay' | 'letter' | 'words'>> & {
-    said?: Said
+    said?: StepSummary
     paper?: StepPaper | undefined
     uploads?: readonly Upload[]
     /** The form of a step that waits for a signature. */

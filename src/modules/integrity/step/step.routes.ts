@@ -44,8 +44,10 @@ export function stepRoutes(router: Routes, deps: Deps): void {
         body: ctx.state.body,
         uploads: uploadsOf(ctx.state.uploads),
       }
-      const said = kindOf(kind)?.signed ? 'proposed' : 'recorded'
-      return changeDocket(ctx, deps, `docket.said.${said}`, (tx, docketId) => takeStep(tx, deps, {...taken, docketId}))
+      const flashKey = kindOf(kind)?.signed ? 'proposed' : 'recorded'
+      return changeDocket(ctx, deps, `docket.said.${flashKey}`, (tx, docketId) =>
+        takeStep(tx, deps, {...taken, docketId}),
+      )
     },
   })
   router.get(`${one}/paper`, (ctx) => showPaper(ctx as Ctx, deps))

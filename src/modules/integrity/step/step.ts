@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import type {Upload} from '#web'
 import type {Action} from '../docket/access.store.ts'
 import type {Details, StepName} from '../docket/details.ts'
-import type {Dossier, Said, Step} from '../docket/dossier.ts'
+import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import type {Answers, Asks} from './ask.ts'
 
@@ -70,7 +70,7 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   /** What prevents it. Asked with the form, and again when it is signed. */
   problems?(at: At, draft: Draft<K>): Promise<Problem[]>
   /** What stands under the step, where it is more than the answers, or other. */
-  says?(at: At, draft: Draft<K>, answers: Said): Said
+  says?(at: At, draft: Draft<K>, answers: StepSummary): StepSummary
   paper?(at: At, draft: Draft<K>, input: Answers<A> & Shared): StepPaper | Promise<StepPaper>
   /** What follows when it counts; `at` holds the step already. @returns details that are known only then */
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return

@@ -12,10 +12,10 @@ import type {PageReader} from '../reader.ts'
 import {progressIn, reportPath, scoreOfPeriod} from '../report/report.ts'
 import type {AgreementChangeTable, AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import type {NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementsPath, isInForce, partySaid, periodsOf, stateBadge} from './agreement.ts'
+import {agreementPath, agreementsPath, isInForce, partyText, periodsOf, stateBadge} from './agreement.ts'
 import {shortTitle} from './agreement-form.page.ts'
 import {scoreShown} from './agreements.page.ts'
-import {differences, editionAfter, editionBefore, editionOf, saidTargets} from './change.ts'
+import {differences, editionAfter, editionBefore, editionOf, targetsText} from './change.ts'
 
 export type AgreementRead = {
   row: NamedAgreement
@@ -184,7 +184,7 @@ function rowsShown({row, draft, indicators, results, owners}: AgreementRead, wri
       href: writes ? `${agreementPath(row.id)}/indicators/${each.id}` : indicatorPath(each.id),
       under: [each.measure, owners.get(each.ownerOfficialId ?? '')].filter(Boolean).join(' · '),
       weight: formatWeight(each.weight),
-      targets: saidTargets(each, t),
+      targets: targetsText(each, t),
       score: scoreShown(latest.get(each.id)?.score),
     }))
 }
@@ -225,8 +225,8 @@ function factsOf({row, sides}: AgreementRead, {t}: PageReader) {
   const long = (day: string | null) => (day === null ? null : t('agreement.signedOn', {day}))
   const {citation} = frameworkOf(row.framework, row.fiscalYear)
   return [
-    fact('maker', partySaid(row.makerName, row.makerPost) || null, long(row.makerSignedOn)),
-    fact('receiver', partySaid(row.receiverName, row.receiverPost) || null, long(row.receiverSignedOn)),
+    fact('maker', partyText(row.makerName, row.makerPost) || null, long(row.makerSignedOn)),
+    fact('receiver', partyText(row.receiverName, row.receiverPost) || null, long(row.receiverSignedOn)),
     ...inPlaceOf(row, sides).map(({lines, signedOn}) => fact('signature', lines.join(' '), long(signedOn))),
     fact('scale', t(`agreement.scale.${row.scale}`)),
     fact(

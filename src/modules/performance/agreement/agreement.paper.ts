@@ -1,7 +1,7 @@
 // The agreement as the paper that both sides sign. For a change, the paper shows the old terms and the new ones.
 
 import {type Reader, translator} from '#core'
-import {cell, figure, namesSaid, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
+import {cell, figure, nameFreezer, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
 import {formatDay} from '#thai'
 import {formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -9,9 +9,9 @@ import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {agreementById, type NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementSubject, agreementTitle, partySaid} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle, partyText} from './agreement.ts'
 import {openChange} from './change.store.ts'
-import {differences, type Edition, editionAfter, editionOf, saidTargets} from './change.ts'
+import {differences, type Edition, editionAfter, editionOf, targetsText} from './change.ts'
 import {signingRoutes} from './parties.ts'
 import {agreementEnded} from './signing.actions.ts'
 
@@ -29,7 +29,7 @@ export const agreementPaper: PaperKind = {
 async function drawAgreement(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
   const found = await agreementById(db, id)
   if (!found) return null
-  const {say, said} = namesSaid(frozen)
+  const {say, said} = nameFreezer(frozen)
   const row = {...found, unitName: say(found.unitId, found.unitName)}
   const change = row.state === 'signed' ? await openChange(db, id) : undefined
   const before = editionOf(row, await indicatorsOf(db, id))
@@ -43,7 +43,7 @@ async function drawAgreement(db: Reader, id: string, frozen?: Paper['names']): P
     document: {
       opening: change
         ? `ทั้งสองฝ่ายตกลงเปลี่ยนแปลงตัวชี้วัด เนื่องจาก${change.reason}`
-        : `ข้าพเจ้า ${partySaid(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${partySaid(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`,
+        : `ข้าพเจ้า ${partyText(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${partyText(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`,
       blocks: [
         factsOf({...row, scale: after.scale, makerSignedOn: (change ?? row).makerSignedOn}),
         ...(change ? changesShown(before, after) : []),
@@ -79,7 +79,7 @@ export const indicatorTable = (rows: readonly IndicatorTable[]): PaperBlock => (
       cell(row.name),
       cell(row.measure),
       figure(formatWeight(row.weight)),
-      cell(saidTargets(row, thai)),
+      cell(targetsText(row, thai)),
     ]),
 })
 

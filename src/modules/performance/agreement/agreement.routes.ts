@@ -84,7 +84,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     agreementPath(await draftAgreement(tx, deps, readForm(newAgreement, ctx.state.body))),
   )
-  return {location, said: {key: 'agreement.said.drafted'}, created: true}
+  return {location, flash: {key: 'agreement.said.drafted'}, created: true}
 }
 
 async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {

@@ -75,5 +75,5 @@ export const agreementTitle = ({fiscalYear, officialId, makerName, unitName}: Ti
   `คำรับรองการปฏิบัติราชการ ปีงบประมาณ พ.ศ. ${fiscalYear} ${officialId === null ? unitName : makerName}`
 
 /** A party's name and post. Some accounts are named after their post; it is then not repeated. */
-export const partySaid = (name: string, post: string): string =>
+export const partyText = (name: string, post: string): string =>
   post !== '' && name.startsWith(post) ? name : `${name} ${post}`.trim()

@@ -31,7 +31,7 @@ export const editionBefore = ({oldEdition, newEdition}: Pick<AgreementChangeTabl
   JSON.parse(oldEdition ?? newEdition) as Edition
 
 /** The targets as people read them, such as `70 / 75 / 80`, or the words for a yes-or-no indicator. */
-export const saidTargets = (row: Pick<IndicatorTable, 'direction' | 'targets'>, t: Translate): string => {
+export const targetsText = (row: Pick<IndicatorTable, 'direction' | 'targets'>, t: Translate): string => {
   if (row.direction === 'yes-no') return t('agreement.direction.yes-no')
   return targetsOf(row).map(formatValue).join(' / ') || t('agreement.noTargets')
 }
@@ -41,7 +41,7 @@ const told: readonly [label: string, say: (row: IndicatorTable, t: Translate) =>
   ['agreement.field.weight', ({weight}) => formatWeight(weight)],
   ['agreement.field.measure', ({measure}) => measure],
   ['agreement.field.direction', ({direction}, t) => t(`agreement.direction.${direction}`)],
-  ['agreement.field.targets', saidTargets],
+  ['agreement.field.targets', targetsText],
   ['agreement.field.dataSource', ({dataSource}) => dataSource ?? ''],
   ['agreement.field.evidence', ({evidence}) => evidence ?? ''],
 ]

@@ -31,8 +31,8 @@ export async function changeSigned(
   await scoreAnew(tx, agreed, indicators)
   await settleReports(tx, agreed)
   const oldEdition = JSON.stringify(editionOf(row, before))
-  const said = await changes.update(tx, change, {...signed, state: 'signed', oldEdition})
-  await agreements.change(tx, row, {scale, periods: agreed.periods, edition: change.edition}, 'change-signed', said)
+  const payload = await changes.update(tx, change, {...signed, state: 'signed', oldEdition})
+  await agreements.change(tx, row, {scale, periods: agreed.periods, edition: change.edition}, 'change-signed', payload)
 }
 
 async function overwriteIndicators(tx: Tx, before: readonly IndicatorTable[], agreed: readonly IndicatorTable[]) {

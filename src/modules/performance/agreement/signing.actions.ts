@@ -88,11 +88,12 @@ async function signedBy(tx: Tx, row: AgreementTable, {decisionId, on}: Ended) {
 
 async function changeEnded(tx: Tx, row: AgreementTable, change: AgreementChangeTable, ended: Ended): Promise<void> {
   const {decisionId, on} = ended
-  const said = {unitId: row.unitId, after: {day: on}}
+  const payload = {unitId: row.unitId, after: {day: on}}
   if (ended.state !== 'approved')
-    return changes.change(tx, change, {...unsigned, decisionId}, `change-${ended.state}`, said)
+    return changes.change(tx, change, {...unsigned, decisionId}, `change-${ended.state}`, payload)
   const signed = await signedBy(tx, {...row, makerSignedOn: change.makerSignedOn}, ended)
-  if (signed.state !== 'signed') return changes.change(tx, change, {...signed, decisionId}, 'change-half-signed', said)
+  if (signed.state !== 'signed')
+    return changes.change(tx, change, {...signed, decisionId}, 'change-half-signed', payload)
   const {makerSignedOn, signedOn} = signed
   return changeSigned(tx, row, change, {makerSignedOn, signedOn, decisionId})
 }

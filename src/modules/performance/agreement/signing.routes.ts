@@ -89,7 +89,7 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
     await keepScans(tx, row, ctx)
     return decisionPath(await proposeAgreement(tx, deps, row.id, input))
   })
-  return {location, said: {key: 'agreement.said.proposed'}}
+  return {location, flash: {key: 'agreement.said.proposed'}}
 }
 
 async function submitOutside(ctx: Ctx, deps: Deps): Promise<Done> {

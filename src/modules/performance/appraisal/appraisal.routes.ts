@@ -79,7 +79,7 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
       for (const {id, version} of seen) await reviewAppraisal(tx, id, {agrees: true, reason: null, version})
       return reviewsPath
     })
-    return {location, said: {key: 'appraisal.said.agreedToAll', values: {count: seen.length}}}
+    return {location, flash: {key: 'appraisal.said.agreedToAll', values: {count: seen.length}}}
   })
   router.get(one, (ctx) => showForm(ctx as Ctx, deps))
   router.get(`${one}/print`, async (ctx) => {

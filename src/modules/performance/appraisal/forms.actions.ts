@@ -41,8 +41,8 @@ export const makeForms: JobRunner = (deps, run) =>
     const {made, changed} = await followRegister(tx, round, (done) => run.progress(done))
     if (round.state === 'announced') await rounds.update(tx, round, {state: 'open', openedAt: tx.now})
     rounds.tell(tx, round, 'forms-made', {after: {made, changed}})
-    const said = {key: 'appraisalRound.said.forms', values: {made, changed}}
-    const result = {location: roundPath(round.id), said}
+    const message = {key: 'appraisalRound.said.forms', values: {made, changed}}
+    const result = {location: roundPath(round.id), flash: message}
     await run.conclude(tx, result)
     return result
   })

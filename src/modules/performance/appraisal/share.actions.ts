@@ -76,9 +76,9 @@ export async function agreeIndicators(tx: Tx, place: Place, {indicators, agreed,
     )
   await insertItems(tx.db, rows)
   const state = share.state === 'agreeing' && agreed && assesses ? 'under-way' : share.state
-  const said = (all: readonly Pick<AppraisalItemTable, 'name' | 'target' | 'weight'>[]) =>
+  const textOf = (all: readonly Pick<AppraisalItemTable, 'name' | 'target' | 'weight'>[]) =>
     all.map(({name, target, weight}) => `${name}${target ? `: ${target}` : ''} (${formatWeight(weight)}%)`).join(', ')
-  const [before, after] = [said(old), said(rows)]
+  const [before, after] = [textOf(old), textOf(rows)]
   const verb = state === share.state ? 'indicators-written' : `indicators-agreed${fromPaper ? '-on-paper' : ''}`
   await shares.change(tx, share, {state}, verb, {
     ...aboutForm(form),

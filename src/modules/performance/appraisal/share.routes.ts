@@ -103,20 +103,20 @@ async function submitLevels(
   ctx: Ctx,
   deps: Deps,
   actions: readonly Action<'AppraisalShare'>[],
-  said: string,
+  flashKey: string,
   act: typeof scoreShare,
 ): Promise<Done> {
   const read = await shareOf(ctx, deps)
   if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
   const input = readForm(levelsForm(read.items), ctx.state.body)
-  return change(ctx, deps, input.finished ? said : `${said}Draft`, (tx, place) => act(tx, place, input))
+  return change(ctx, deps, input.finished ? flashKey : `${flashKey}Draft`, (tx, place) => act(tx, place, input))
 }
 
 /** Changes the share in the address, then returns to the page on which the reader sees it. */
 async function change(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  flashKey: string,
   act: (tx: Tx, place: Place) => Promise<unknown>,
 ): Promise<Done> {
   const {share, back} = await shareOf(ctx, deps)
@@ -124,5 +124,5 @@ async function change(
     await act(tx, {appraisalId: share.appraisalId, shareId: share.id})
     return back
   })
-  return {location, said: {key: `appraisal.said.${said}`}}
+  return {location, flash: {key: `appraisal.said.${flashKey}`}}
 }

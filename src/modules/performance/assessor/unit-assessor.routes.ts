@@ -57,7 +57,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
         await assignAssessor(tx, place, readForm(assessorForm, ctx.state.body))
         return formPath(id)
       })
-      return {location, said: {key: 'unitAssessor.said.assigned'}}
+      return {location, flash: {key: 'unitAssessor.said.assigned'}}
     },
   })
 }
@@ -68,13 +68,13 @@ function keeperOf(ctx: Ctx, deps: Deps) {
   return reader
 }
 
-async function submit(ctx: Ctx, deps: Deps, said: string, act: (tx: Tx) => Promise<void>): Promise<Done> {
+async function submit(ctx: Ctx, deps: Deps, flashKey: string, act: (tx: Tx) => Promise<void>): Promise<Done> {
   keeperOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx)
     return assessorsPath
   })
-  return {location, said: {key: `unitAssessor.said.${said}`}}
+  return {location, flash: {key: `unitAssessor.said.${flashKey}`}}
 }
 
 async function showAssignment(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

@@ -83,5 +83,5 @@ async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
     await handOn(tx, indicator.id, input)
     return `${coveragePath}?year=${above.fiscalYear}`
   })
-  return {location, said: {key: 'cascade.said.handedOn', values: {count: input.agreements.length}}}
+  return {location, flash: {key: 'cascade.said.handedOn', values: {count: input.agreements.length}}}
 }

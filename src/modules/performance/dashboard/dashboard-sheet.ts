@@ -4,7 +4,7 @@ import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/exports'
 import {onePoint, oneUnit, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {standingText, targetSaid, valueSaid} from './indicator-row.ts'
+import {standingText, targetText, valueText} from './indicator-row.ts'
 import type {YearReader} from './reading.ts'
 import type {Measured, ScoredAgreement} from './standing.ts'
 
@@ -61,9 +61,9 @@ function cellsOf({agreement}: ScoredAgreement, measured: Measured, {t, lang, nam
     indicator.name,
     figure(indicator.weight, wholeWeight / 100),
     indicator.measure,
-    highest === undefined ? targetSaid(indicator, t) : figure(highest, oneUnit),
+    highest === undefined ? targetText(indicator, t) : figure(highest, oneUnit),
     last ? last.period : null,
-    last ? (isNumber && last.value !== null ? figure(last.value, oneUnit) : valueSaid(last.value, indicator, t)) : null,
+    last ? (isNumber && last.value !== null ? figure(last.value, oneUnit) : valueText(last.value, indicator, t)) : null,
     last ? figure(last.score, onePoint) : null,
     standingText(measured, 'standing', t),
   ]

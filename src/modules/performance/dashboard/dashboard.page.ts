@@ -67,7 +67,7 @@ export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
     framework: frameworkName(agreement.framework, lang),
     href: agreementPath(agreement.id),
     comparison: `${agreementPath(agreement.id)}/years`,
-    ended: endedSaid(chosen, t),
+    ended: endedText(chosen, t),
     tiles: tilesOf(chosen, scored, reader),
     endangering: endangered.map((each) => ({
       ...indicatorRow(each, agreement.scale, t),
@@ -81,7 +81,7 @@ export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
   }
 }
 
-const endedSaid = ({ended}: ScoredAgreement, t: Translate): string =>
+const endedText = ({ended}: ScoredAgreement, t: Translate): string =>
   ended === null ? t('dashboard.noPeriodYet') : t('dashboard.endedPeriod', {period: ended})
 
 const scoreOfFull = ({score, agreement}: ScoredAgreement, t: Translate): string =>
@@ -117,7 +117,7 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
       href: null,
       tone: 'neutral',
     },
-    count('awaited', chosen.awaited, isDue(chosen), endedSaid(chosen, t), '#indicators'),
+    count('awaited', chosen.awaited, isDue(chosen), endedText(chosen, t), '#indicators'),
     count(
       'behind',
       behind,

@@ -25,14 +25,14 @@ export const standingText = (measured: Measured, keyPrefix: 'standing' | 'why', 
   [t(`dashboard.${keyPrefix}.${measured.standing}`), alsoWeak(measured, t)].filter(Boolean).join(' · ')
 
 /** The measured value, or a word for a yes-or-no indicator. */
-export function valueSaid(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {
+export function valueText(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {
   if (value === null) return t('dashboard.noData')
   if (direction === 'yes-no') return t(value > 0 ? 'layout.yes' : 'layout.no')
   return formatValue(value)
 }
 
 /** The target that earns full points. */
-export function targetSaid({direction, targets}: Pick<YearIndicator, 'direction' | 'targets'>, t: Translate): string {
+export function targetText({direction, targets}: Pick<YearIndicator, 'direction' | 'targets'>, t: Translate): string {
   if (direction === 'yes-no') return t('layout.yes')
   const highest = (JSON.parse(targets) as number[]).at(-1)
   return highest === undefined ? t('dashboard.noTarget') : formatValue(highest)
@@ -48,8 +48,8 @@ export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
     name: indicator.name,
     weight: formatWeight(indicator.weight),
     measure: indicator.measure,
-    target: targetSaid(indicator, t),
-    value: last ? valueSaid(last.value, indicator, t) : null,
+    target: targetText(indicator, t),
+    value: last ? valueText(last.value, indicator, t) : null,
     period: last ? t('dashboard.period', {period: last.period}) : null,
     score: last ? formatScore(last.score) : null,
     standing,

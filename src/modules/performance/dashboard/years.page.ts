@@ -1,7 +1,7 @@
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {valueSaid} from './indicator-row.ts'
+import {valueText} from './indicator-row.ts'
 import type {YearReader} from './reading.ts'
 import type {ScoredAgreement} from './standing.ts'
 import {comparedIndicators, shareOfFull} from './years.ts'
@@ -36,7 +36,7 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
         return {
           year: years[at]?.agreement.fiscalYear ?? 0,
           weight: cell ? t('cascade.ownWeight', {weight: formatWeight(cell.indicator.weight)}) : null,
-          value: cell && last ? valueSaid(last.value, cell.indicator, t) : null,
+          value: cell && last ? valueText(last.value, cell.indicator, t) : null,
           score: last ? t('dashboard.comparison.score', {score: formatScore(last.score)}) : null,
         }
       }),

@@ -1,4 +1,4 @@
-import {saidAt, tableField} from '#services/imports'
+import {problemText, tableField} from '#services/imports'
 import {confirmButton, type FormState, formPage} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
@@ -89,7 +89,7 @@ export function previewPage(agreement: NamedAgreement, row: AgreementImportTable
         sheet: each.sheet ?? null,
         name: each.name || '–',
         badge: {tone: tones[each.outcome], label: t(`agreementImport.outcome.${each.outcome}`)},
-        problems: each.problems.map((problem) => saidAt(problem, t)),
+        problems: each.problems.map((problem) => problemText(problem, t)),
         emptied: each.emptied?.length ? t('agreementImport.emptied', {columns: each.emptied.join(', ')}) : null,
       })),
     next: null,

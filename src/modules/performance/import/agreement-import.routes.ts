@@ -47,7 +47,7 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${all}/:import/removal`, async (ctx) => {
     const {agreement} = await importAt(ctx, deps)
     await transact(deps, callerOf(ctx), (tx) => discardImport(tx, agreement.id, String(ctx.params.import)))
-    return {location: agreementPath(agreement.id), said: {key: 'agreementImport.said.discarded'}}
+    return {location: agreementPath(agreement.id), flash: {key: 'agreementImport.said.discarded'}}
   })
 }
 
@@ -88,5 +88,5 @@ async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
     count = await applyImport(tx, agreement.id, String(ctx.params.import), versionSeen(ctx.state.body))
     return agreementPath(agreement.id)
   })
-  return {location, said: {key: 'agreementImport.said.applied', values: {count}}}
+  return {location, flash: {key: 'agreementImport.said.applied', values: {count}}}
 }

@@ -53,8 +53,8 @@ export function readIndicators({rows, reading}: Table, scale: Scale, indicators:
       ...problemIf(seen.has(key), 'name', 'agreementImport.twice'),
     ])
     seen.add(key)
-    const said = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), problems}
-    if (!data || problems.length > 0) return {...said, outcome: 'refused', input: null}
+    const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), problems}
+    if (!data || problems.length > 0) return {...payload, outcome: 'refused', input: null}
     const {name, weight, measure, direction, dataSource, evidence, owner} = data
     const input = {
       ...{name, weight, measure, direction, owner},
@@ -69,7 +69,7 @@ export function readIndicators({rows, reading}: Table, scale: Scale, indicators:
       evidence: before?.evidence,
       owner: before?.ownerOfficialId,
     })
-    return {...said, outcome: before ? 'changed' : 'new', input, emptied}
+    return {...payload, outcome: before ? 'changed' : 'new', input, emptied}
   })
 }
 

@@ -38,9 +38,9 @@ export function readResults({rows, reading}: Table, {indicators, results}: Known
     const {name = '', value = '', note} = row.values
     const indicator = byName.get(bare(name))
     const before = resultOf.get(indicator?.id ?? '')
-    const said = {...rowAt(row.place, reading.sheets), name: cleanCell(row.written.name)}
+    const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(row.written.name)}
     if (indicator && row.problems.length === 0 && value === '' && !note)
-      return {...said, problems: [], outcome: 'empty', input: null}
+      return {...payload, problems: [], outcome: 'empty', input: null}
     const isAnswer = indicator?.direction === 'yes-no'
     const typed = {value: isAnswer ? answerOf(value) : value, note: note ?? before?.note, version: 0}
     const parsed = resultForm(indicator?.direction ?? 'rising').safeParse(typed)
@@ -51,11 +51,11 @@ export function readResults({rows, reading}: Table, {indicators, results}: Known
     ]
     const all = atColumns(row, resultColumns, wrong)
     if (!indicator || !parsed.success || all.length > 0)
-      return {...said, problems: all, outcome: 'refused', input: null}
+      return {...payload, problems: all, outcome: 'refused', input: null}
     seen.add(indicator.id)
     const {value: reached, note: why} = parsed.data
     const input = {indicatorId: indicator.id, value: reached, note: why, version: before?.version ?? 0}
     const outcome = !before ? 'new' : before.value === reached && before.note === why ? 'same' : 'changed'
-    return {...said, problems: [], outcome, input, emptied: emptiedBy(row, resultColumns, before ?? {})}
+    return {...payload, problems: [], outcome, input, emptied: emptiedBy(row, resultColumns, before ?? {})}
   })
 }

@@ -3,7 +3,7 @@ import {type Ability, type Reader, translator, visible, type Writer, withEvents}
 import {fullName} from '#thai'
 import {visibleAgreementIds} from '../agreement/agreement.store.ts'
 import {agreementSubject} from '../agreement/agreement.ts'
-import {saidTargets} from '../agreement/change.ts'
+import {targetsText} from '../agreement/change.ts'
 import {formatWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
 
@@ -14,7 +14,7 @@ export const indicators = withEvents('indicator', {
   event: 'performance.agreement',
   as: {name: 'indicator', direction: 'indicatorDirection', ownerOfficialId: 'officialId'},
   known: ['name'],
-  say: {weight: formatWeight, targets: (_, row) => saidTargets(row, translator('th'))},
+  say: {weight: formatWeight, targets: (_, row) => targetsText(row, translator('th'))},
   // where it stands in the list, and what the event of handing it on tells
   untold: ['number', 'parentId'],
 })

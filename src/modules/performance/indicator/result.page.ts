@@ -7,7 +7,7 @@ import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {crumbsTo, field} from '../agreement/agreement-form.page.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
-import {saidTargets} from '../agreement/change.ts'
+import {targetsText} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
@@ -51,7 +51,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
   return {
     title: indicator.name,
     crumbs: [...above(read, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: null}],
-    lead: t('agreement.targetsAre', {targets: saidTargets(indicator, t)}),
+    lead: t('agreement.targetsAre', {targets: targetsText(indicator, t)}),
     periods: reports.map((report, at) => {
       const result = results.find(({period}) => period === report.period) ?? null
       const begun = at === 0 || (reports[at - 1]?.endsOn ?? '') < reader.today
@@ -115,7 +115,7 @@ export function resultPage(
   const back = indicatorPath(indicator.id)
   const place = {
     title: t('agreement.result.in', {months: period}),
-    lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: saidTargets(indicator, t)})}`,
+    lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: targetsText(indicator, t)})}`,
     verb: t('agreement.result.submit'),
     above: [...above(of, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: back}],
     action: resultPath(indicator.id, period),
@@ -144,7 +144,7 @@ export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: Pag
       under: row.officialId === null ? row.unitName : row.makerName,
       year: row.fiscalYear,
       weight: formatWeight(row.weight),
-      targets: saidTargets(row, t),
+      targets: targetsText(row, t),
     })),
     next: null,
     total: rows.length,

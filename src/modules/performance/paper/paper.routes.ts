@@ -20,9 +20,10 @@ export function agreementPaperRoutes(router: Routes, deps: Deps): void {
     const found = await paperOf(ctx as Ctx, deps)
     const period = (JSON.parse(found.agreement.periods) as number[]).find((each) => String(each) === ctx.params.period)
     if (period === undefined) throw notFound()
-    const said = await periodOnPaper(deps.db, found.agreement.id, period)
-    if (said.report) await showIssued(ctx as Ctx, deps, reportSheet, said.report.id, {drafting: !said.report.sentOn})
-    else await showDocument(ctx as Ctx, deps, reportSheet.view, reportPaper({...found, ...said, period}))
+    const payload = await periodOnPaper(deps.db, found.agreement.id, period)
+    if (payload.report)
+      await showIssued(ctx as Ctx, deps, reportSheet, payload.report.id, {drafting: !payload.report.sentOn})
+    else await showDocument(ctx as Ctx, deps, reportSheet.view, reportPaper({...found, ...payload, period}))
   })
 }
 

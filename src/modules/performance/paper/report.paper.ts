@@ -2,7 +2,7 @@
 import {directoryOn} from '#modules/personnel'
 import {type PaperForm, unarchivedIn} from '#services/documents'
 import {agreementPath} from '../agreement/agreement.ts'
-import {valueSaid} from '../dashboard/indicator-row.ts'
+import {valueText} from '../dashboard/indicator-row.ts'
 import {periodEnd} from '../dashboard/standing.ts'
 import {formatScore, formatWeight, onePoint, timesOver, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -12,7 +12,7 @@ import type {AgreementReportTable, AgreementTable, IndicatorResultTable, Indicat
 import {long, thai} from './agreement.paper.ts'
 import {agreementOnPaper, periodOnPaper, reportById} from './paper.store.ts'
 
-type Said = {
+type ReportPayload = {
   agreement: AgreementTable
   indicators: readonly IndicatorTable[]
   period: number
@@ -49,7 +49,7 @@ export const reportSheet: PaperForm = {
   unkept: unarchivedIn('agreement-report', 'agreementReport', 'sentOn'),
 }
 
-export function reportPaper({agreement, indicators, period, results, report, unit}: Said) {
+export function reportPaper({agreement, indicators, period, results, report, unit}: ReportPayload) {
   const resultOf = new Map(results.map((result) => [result.indicatorId, result]))
   const rows = indicators.map(({id, weight}) => ({weight, score: resultOf.get(id)?.score ?? null}))
   const {score, reported} = weightedScore(rows)
@@ -72,7 +72,7 @@ export function reportPaper({agreement, indicators, period, results, report, uni
         place: indicator.number,
         name: `${indicator.name} (${indicator.measure})`,
         weight: formatWeight(indicator.weight),
-        value: result ? valueSaid(result.value, indicator, thai) : '-',
+        value: result ? valueText(result.value, indicator, thai) : '-',
         score: result ? formatScore(result.score) : '-',
         weighted: result ? formatScore(timesOver(result.score, indicator.weight, wholeWeight)) : '-',
       }

@@ -4,7 +4,7 @@ import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
 import {crumbsTo, field, shortTitle} from '../agreement/agreement-form.page.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
-import {saidTargets} from '../agreement/change.ts'
+import {targetsText} from '../agreement/change.ts'
 import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
 import {importsPath} from '../import/agreement-import.ts'
 import {valueShown} from '../indicator/result.page.ts'
@@ -63,7 +63,7 @@ export function reportPage({agreement, report, progress, formState}: Read, reade
       name: `${indicator.number}. ${indicator.name}`,
       href: indicatorPath(indicator.id),
       weight: formatWeight(indicator.weight),
-      targets: saidTargets(indicator, t),
+      targets: targetsText(indicator, t),
       record: writes ? {href: resultPath(indicator.id, report.period), label: verbOf(result, t)} : null,
       value: result ? valueShown(indicator, result.value, t) : null,
       score: scoreShown(result?.score),

@@ -14,8 +14,8 @@ import {progressIn, reportForm, reportPath, reportReopening, reportSending} from
 const one = reportPath(':id', ':period')
 
 /** Changes the report in the address and returns to its page. */
-const change = (ctx: Ctx, deps: Deps, said: string, act: (tx: Tx, id: string) => Promise<unknown>) =>
-  changing(agreementOf, (id) => reportPath(id, Number(ctx.params.period)), 'agreement.said.')(ctx, deps, said, act)
+const change = (ctx: Ctx, deps: Deps, flashKey: string, act: (tx: Tx, id: string) => Promise<unknown>) =>
+  changing(agreementOf, (id) => reportPath(id, Number(ctx.params.period)), 'agreement.said.')(ctx, deps, flashKey, act)
 
 const asShown: FormState = {values: null, problems: [], refused: null, detail: {}, status: 200}
 

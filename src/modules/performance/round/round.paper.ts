@@ -1,7 +1,7 @@
 // The announcement of a round as the paper that is sent up for decision.
 
 import type {Reader} from '#core'
-import {cell, figure, namesSaid, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
+import {cell, figure, nameFreezer, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
 import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
@@ -40,7 +40,7 @@ export function periodName(round: Pick<AppraisalRoundTable, 'staffKind' | 'start
 async function drawRound(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
   const round = await roundById(db, id)
   if (!round) return null
-  const {say, said} = namesSaid(frozen)
+  const {say, said} = nameFreezer(frozen)
   const unitName = say(round.unitId, round.unitName)
   const {about, people} = schemeOf(round)
   return {

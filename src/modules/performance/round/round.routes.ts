@@ -79,7 +79,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     const {id} = await roundOf(ctx, deps)
     const {version} = readForm(roundStep, ctx.state.body)
     await transact(deps, callerOf(ctx), (tx) => removeRound(tx, id, version))
-    return {location: appraisalsPath, said: {key: 'appraisalRound.said.removed'}}
+    return {location: appraisalsPath, flash: {key: 'appraisalRound.said.removed'}}
   })
   actionRoute(router, `${one}/forms`, (ctx) => submitForms(ctx, deps))
   actionRoute(router, `${one}/results`, (ctx) => change(ctx, deps, 'told', tellResults))
@@ -128,7 +128,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
     count = await makeRounds(tx, input)
     return `${appraisalsPath}?year=${input.fiscalYear}`
   })
-  return {location, said: {key: 'appraisalRound.said.made', values: {count}}, created: true}
+  return {location, flash: {key: 'appraisalRound.said.made', values: {count}}, created: true}
 }
 
 async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
@@ -180,7 +180,7 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     decisionPath(await proposeRound(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
-  return {location, said: {key: 'appraisalRound.said.proposed'}}
+  return {location, flash: {key: 'appraisalRound.said.proposed'}}
 }
 
 async function submitForms(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -11,7 +11,7 @@ import {breaksInFile} from '../official/tenure/index.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
 import {type CertificateRow, certificates, visibleCertificate} from './certificate.store.ts'
-import {certificateAnswer, certifiedText, newCertificate, type Said} from './certificate.ts'
+import {type CertificatePayload, certificateAnswer, certifiedText, newCertificate} from './certificate.ts'
 
 /**
  * A request by the official himself, or by HR in his name.
@@ -81,11 +81,11 @@ export async function settleCertificate(tx: Tx, deps: Asked, id: string, body: B
   const signer = (await certificateSigners(deps, tx.db, row)).find((each) => each.id === signerId)
   if (!signer) throw invalidField('signer', 'form.choiceRequired')
   if (asked.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
-  const said = await saidOf(tx, row, asked, signer)
+  const payload = await payloadOf(tx, row, asked, signer)
   const provinceId = await provinceOfUnit(tx.db, row.unitId)
   const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on: tx.today}
   const {number, year} = await takeNumber(tx, deps, {provinceId, code: certificateRegister}, {manner: 'next'}, holder)
-  const issued = {number, numberYear: year, issuedOn: tx.today, said: JSON.stringify(said)}
+  const issued = {number, numberYear: year, issuedOn: tx.today, said: JSON.stringify(payload)}
   await certificates.change(tx, held, {...answered, ...issued, state: 'issued'}, 'issued', {
     unitId: row.unitId,
     after: {number: `${number}/${year}`},
@@ -94,7 +94,7 @@ export async function settleCertificate(tx: Tx, deps: Asked, id: string, body: B
 }
 
 /** The text to store. The office at the top is the province's own, or that of the unit whose head signs. */
-async function saidOf(tx: Tx, row: OfficialRow, asked: CertificateRow, signer: Signer): Promise<Said> {
+async function payloadOf(tx: Tx, row: OfficialRow, asked: CertificateRow, signer: Signer): Promise<CertificatePayload> {
   const text = await certificateWords(tx.db, row, asked)
   const unit = await officeOfUnit(tx.db, row.unitId)
   const post = signer.lines.at(-1) ?? ''

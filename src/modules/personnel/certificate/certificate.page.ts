@@ -6,7 +6,7 @@ import {type FormState, formPage} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import type {CertificateRow} from './certificate.store.ts'
-import {certificatePrint, certificatesPath, type Said} from './certificate.ts'
+import {type CertificatePayload, certificatePrint, certificatesPath} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
 
 const tones = {waiting: 'attention', issued: 'good', refused: 'neutral'} as const
@@ -132,7 +132,7 @@ export const issueForm = ({row, text, signers, formState}: Issuing, t: Translate
 
 /** The certificate as it was issued, even if the official's file has changed since. */
 export function certificatePaper(row: CertificateRow, back: string) {
-  const said = JSON.parse(row.said ?? '{}') as Said
+  const payload = JSON.parse(row.said ?? '{}') as CertificatePayload
   const number = numberOf(row) ?? ''
-  return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...said}
+  return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}
 }

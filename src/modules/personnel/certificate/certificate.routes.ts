@@ -68,7 +68,7 @@ async function submitAsked(ctx: Ctx, deps: Deps): Promise<Done> {
     const id = await askCertificate(tx, row.id, ctx.state.body)
     return isOwn(ctx, row) ? `${officialPath(row.id)}/owner` : `${certificatesPath}/${id}/issue`
   })
-  return {location, created: true, ...(isOwn(ctx, row) ? {said: {key: 'certificate.said.asked'}} : {})}
+  return {location, created: true, ...(isOwn(ctx, row) ? {flash: {key: 'certificate.said.asked'}} : {})}
 }
 
 const states = ['waiting', 'issued', 'refused'] as const
@@ -109,10 +109,10 @@ async function showIssue(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
 
 async function submitIssue(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await certificateOf(ctx, deps)
-  let said = ''
+  let flashKey = ''
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    said = await settleCertificate(tx, deps, id, ctx.state.body)
-    return said === 'issue' ? `${certificatesPath}/${id}/print` : certificatesPath
+    flashKey = await settleCertificate(tx, deps, id, ctx.state.body)
+    return flashKey === 'issue' ? `${certificatesPath}/${id}/print` : certificatesPath
   })
-  return {location, said: {key: `certificate.said.${said}`}}
+  return {location, flash: {key: `certificate.said.${flashKey}`}}
 }

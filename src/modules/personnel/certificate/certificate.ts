@@ -29,7 +29,7 @@ export const certificateAnswer = alsoBetween(
 )
 
 /** The text of a certificate, which never changes after it is issued. */
-export type Said = {office: string; text: string[]; givenOn: string; signature: string[]}
+export type CertificatePayload = {office: string; text: string[]; givenOn: string; signature: string[]}
 
 /** The words for each kind of staff, its service and its pay. */
 const labels: Record<PersonnelType, {is: string; serves: string; pay: string}> = {

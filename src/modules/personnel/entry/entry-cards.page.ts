@@ -2,7 +2,7 @@
 import type {OfficialRow} from '../official/official-row.ts'
 import {type Entry, entriesOn, entriesPath, type Moment} from './entry.ts'
 import {type EntryKind, entryKinds} from './entry-kind.ts'
-import {entrySaid, type Locale, stateOf} from './entry-words.ts'
+import {describeEntry, type Locale, stateOf} from './entry-words.ts'
 
 type Cards = {
   row: OfficialRow
@@ -30,7 +30,7 @@ export function entryCards({row, entries, moment, past}: Cards, locale: Locale) 
         href: past ? null : entriesPath(row.id, kind),
         rows: shown.map(({entry, state}) => ({
           id: entry.entryId,
-          ...entrySaid(kind, entry, locale),
+          ...describeEntry(kind, entry, locale),
           state: stateOf(kind, state, locale),
           from: entry.validFrom,
           to: entry.validTo,

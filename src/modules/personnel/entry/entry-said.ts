@@ -6,8 +6,8 @@ import {sayField} from './entry-words.ts'
 export async function entryInWords(name: string, json: string): Promise<string[][]> {
   const [t, details] = [translator('th'), JSON.parse(json)]
   const fields = (entryKind(name)?.fields ?? []).flatMap((field) => {
-    const said = sayField(field, details[field.name] ?? null, {t, lang: 'th'})
-    return said === null ? [] : [[t(`entry.field.${name}.${field.name}`), said]]
+    const text = sayField(field, details[field.name] ?? null, {t, lang: 'th'})
+    return text === null ? [] : [[t(`entry.field.${name}.${field.name}`), text]]
   })
   return [[t('trail.field.entryKind'), t(`entry.kind.${name}.one`)], ...fields]
 }

@@ -22,21 +22,21 @@ const named = new Set(['appraisalScore', 'payGroup', 'registerKeeper', 'payer'])
 const sayAll = (kind: EntryKind, names: readonly string[], {details}: Pick<Entry, 'details'>, locale: Locale) =>
   names.flatMap((name) => {
     const field = kind.fields.find((each) => each.name === name)
-    const said = field ? sayField(field, details[name] ?? null, locale) : null
-    if (said === null) return []
+    const text = field ? sayField(field, details[name] ?? null, locale) : null
+    if (text === null) return []
     const {t} = locale
-    return named.has(name) ? `${t(`entry.field.${kind.name}.${name}`)}${t('layout.colon')}${said}` : said
+    return named.has(name) ? `${t(`entry.field.${kind.name}.${name}`)}${t('layout.colon')}${text}` : text
   })
 
-type Said = {what: string; beside: string | null; days: string | null}
+type EntrySummary = {what: string; beside: string | null; days: string | null}
 
-const cache = cacheFor<Entry['details'], Said>(langs.length)
+const cache = cacheFor<Entry['details'], EntrySummary>(langs.length)
 
 /**
  * An entry in words: what it is, its further details and its days, each in one line. A file tells each of its entries
  * in two places.
  */
-export const entrySaid = (kind: EntryKind, entry: Entry, locale: Locale): Said =>
+export const describeEntry = (kind: EntryKind, entry: Entry, locale: Locale): EntrySummary =>
   cache(entry.details, locale.lang, () => ({
     what: whatOf(kind, entry, locale),
     beside: besideOf(kind, entry, locale),

@@ -113,16 +113,16 @@ async function showVerb(ctx: Ctx, deps: Deps, verb: EntryVerb, formState: FormSt
 type Place = {officialId: string; kind: EntryKind}
 type Act = (tx: Tx, place: Place, sent: Sent, entryId: string) => Promise<unknown>
 
-async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
+async function change(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promise<Done> {
   const {row, kind} = await placeOf(ctx, deps)
   const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
   let answers = false
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const addedId = await act(tx, {officialId: row.id, kind}, sent, String(ctx.params.entry ?? ''))
     answers = await answerByCorrection(tx, row.id, answerOf(ctx))
-    if (answers && said !== 'removal')
+    if (answers && flashKey !== 'removal')
       await copyEvidence(tx, deps.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
     return entriesPath(row.id, kind)
   })
-  return {location, said: {key: answers ? 'entry.owner.saidCorrected' : `entry.said.${said}`}}
+  return {location, flash: {key: answers ? 'entry.owner.saidCorrected' : `entry.said.${flashKey}`}}
 }

@@ -92,8 +92,8 @@ function whyUnlinked({own, others}: Candidates, {positionTitle}: Named, ability:
     : null
 }
 
-function warn({row, warnings}: Row, {positionNumber}: Named, said: Message | null): void {
-  if (!said) return
-  const values = {number: positionNumber ?? '', ...said.values}
-  warnings.push({row, column: headingOf('positionNumber'), problem: {key: said.key, values}})
+function warn({row, warnings}: Row, {positionNumber}: Named, message: Message | null): void {
+  if (!message) return
+  const values = {number: positionNumber ?? '', ...message.values}
+  warnings.push({row, column: headingOf('positionNumber'), problem: {key: message.key, values}})
 }

@@ -76,7 +76,7 @@ export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller
       const row = await newImport(tx, keys, {id, fileName, fileId: id})
       await insertImport(tx.db, {...row, jobId: await planFor(tx, 'preview', id)})
       imports.tell(tx, row, 'uploaded')
-      return {location: importPath(id), said: {key: 'import.said.uploaded'}}
+      return {location: importPath(id), flash: {key: 'import.said.uploaded'}}
     },
   }
 }

@@ -49,11 +49,11 @@ export function importRoutes(router: Routes, deps: Deps): void {
   ] as const)
     actionRoute(router, `${importsPath}/:id/${noun}`, async (ctx) => ({
       location: await transact(deps, callerOf(ctx), (tx) => planImport(tx, seenIn(ctx), verb)),
-      said: {key: 'import.said.planned'},
+      flash: {key: 'import.said.planned'},
     }))
   actionRoute(router, `${importsPath}/:id/removal`, async (ctx) => ({
     location: await transact(deps, callerOf(ctx), (tx) => removeImport(tx, seenIn(ctx))),
-    said: {key: 'import.said.removed'},
+    flash: {key: 'import.said.removed'},
   }))
 }
 

@@ -30,7 +30,7 @@ export async function exportIntake(deps: Deps, {actor, ability}: Caller, about: 
     form: exportForm(units, deps.clock.today()),
     async take(tx, taken, table) {
       await compare(tx, deps.keys, head, taken, table)
-      return {location: comparisonPath(taken.id), said: {key: 'comparison.said.made'}}
+      return {location: comparisonPath(taken.id), flash: {key: 'comparison.said.made'}}
     },
   }
 }
@@ -73,8 +73,8 @@ async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken,
   }
   if (before) await comparisons.change(tx, before, counted, 'read-again')
   else {
-    const {said} = await comparisons.insert(tx, {...head, ...counted, fileName: name.slice(0, 240)}, id)
-    comparisons.tell(tx, {id, ...head}, 'made', said)
+    const {payload} = await comparisons.insert(tx, {...head, ...counted, fileName: name.slice(0, 240)}, id)
+    comparisons.tell(tx, {id, ...head}, 'made', payload)
   }
   const blank = {officialId: null, ours: null, theirs: null, personSealed: null, settledOn: null, settledByName: null}
   const usual = {...blank, comparisonId: id, unitId: head.unitId, state: 'open' as const, name: '', about: ''}

@@ -59,12 +59,12 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
       const {id} = await comparisonOf(ctx, deps)
       const [input, {about}] = [readTicks(decision, ctx.state.body), askedOf(ctx)]
       const count = await transact(deps, callerOf(ctx), (tx) => decide(tx, deps.keys, id, about, input))
-      return {location: viewPath(id, 'open', about), said: {key: `comparison.said.${input.right}`, values: {count}}}
+      return {location: viewPath(id, 'open', about), flash: {key: `comparison.said.${input.right}`, values: {count}}}
     },
   })
   actionRoute(router, `${comparisonsPath}/:id/removal`, async (ctx) => {
     await transact(deps, callerOf(ctx), (tx) => removeComparison(tx, String(ctx.params.id)))
-    return {location: comparisonsPath, said: {key: 'comparison.said.removed'}}
+    return {location: comparisonsPath, flash: {key: 'comparison.said.removed'}}
   })
 }
 

@@ -1,6 +1,6 @@
 // A difference in words.
 import {type Reader, type Translate, translator} from '#core'
-import {type AtColumn, saidAt} from '#services/imports'
+import {type AtColumn, problemText} from '#services/imports'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
 import type {TickRow} from '#web'
 import {levelName, officialPath} from '../official/official.ts'
@@ -32,7 +32,7 @@ export function differenceRow(row: Difference, locale: Locale): TickRow {
   }
   if (about === 'unread') {
     const problems: AtColumn[] = JSON.parse(theirs ?? '[]')
-    return {...who, cells: [ours ?? '', problems.map((each) => saidAt(each, t)).join(' / ')]}
+    return {...who, cells: [ours ?? '', problems.map((each) => problemText(each, t)).join(' / ')]}
   }
   return {
     ...who,

@@ -52,7 +52,7 @@ export function keyingRoutes(router: Routes, deps: Deps): void {
         const {ticks} = readTicks(nothingElse, allowed(ctx).state.body)
         const count = await transact(deps, callerOf(ctx), (tx) => act(tx, ticks, ctx))
         const location = `${path.replace(':id', String(ctx.params.id))}?view=${viewOf(ctx)}`
-        return {location, said: {key: `liaison.keying.said.${viewOf(ctx)}`, values: {count}}}
+        return {location, flash: {key: `liaison.keying.said.${viewOf(ctx)}`, values: {count}}}
       },
     })
   }

@@ -50,7 +50,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       show: (ctx, formState) => showForm(ctx, deps, step, formState),
       submit: async (ctx) => ({
         location: await transact(deps, callerOf(ctx), async (tx) => letterPath(await act(tx, ctx))),
-        said: {key: 'commissionLetter.said'},
+        flash: {key: 'commissionLetter.said'},
         ...(step === 'new' && {created: true}),
       }),
     })

@@ -128,12 +128,12 @@ async function carryOut(tx: Tx, row: OfficialRow, change: Correction, reason: st
   for (const {kind, step, values} of steps) {
     const {validFrom, pending} = step
     const dated = {id: newId(), officialId: row.id, validFrom, pending, recordedAt: tx.now, supersededAt: null}
-    const said = {
+    const payload = {
       posting: postingOf(values, positionId),
       salary: {salary: values.salary},
       status: {status: values.status},
     }[kind]
-    await insertDated(tx.db, kind, {...dated, ...said} as never, step.supersedes)
+    await insertDated(tx.db, kind, {...dated, ...payload} as never, step.supersedes)
   }
   const isPosted = steps.some(({kind, step}) => kind === 'posting' && step.pending === 0)
   const changed = {...change.row, positionId: isPosted ? positionId : row.positionId, changedAt: tx.now}

@@ -78,14 +78,14 @@ async function showOrder(ctx: Ctx, deps: Deps, {refused, status}: FormState): Pr
   const order = await orderOf(ctx, deps)
   const {caller, lang} = ctx.state
   const page = await orderShown(deps, caller, order, queryOf(ctx), lang)
-  const said = refused && {
+  const payload = refused && {
     tone: 'attention',
     text: null,
     items: [],
     ...page.notice,
     title: translatorFor(ctx)(refused.key, refused.values),
   }
-  show(ctx, deps, 'personnel/order/show', {...page, notice: said ?? page.notice}, status)
+  show(ctx, deps, 'personnel/order/show', {...page, notice: payload ?? page.notice}, status)
 }
 
 /** Only the province's own orders are printed here. For others the scan is the paper; that of discipline lies in its docket. */
@@ -132,5 +132,5 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     decisionPath(await proposeOrder(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
-  return {location, said: {key: 'order.said.proposed'}}
+  return {location, flash: {key: 'order.said.proposed'}}
 }

@@ -205,7 +205,7 @@ export const markLines = (db: Writer, orderId: string, appliedAt: string | null)
   db.updateTable('personnelOrderLine').set({appliedAt}).where('orderId', '=', orderId).execute()
 
 /** What the lines of an order do; null for an order that only cancels another. */
-export async function actionSaid(db: Reader, {kind, correctsOrderId}: OrderTable): Promise<OrderAction | null> {
+export async function actionOf(db: Reader, {kind, correctsOrderId}: OrderTable): Promise<OrderAction | null> {
   if (!undoes(kind)) return kind
   const original = kind === 'correct' ? await orderById(db, correctsOrderId ?? '') : undefined
   return original && !undoes(original.kind) ? original.kind : null

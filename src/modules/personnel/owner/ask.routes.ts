@@ -28,7 +28,7 @@ export function askRoutes(router: Routes, deps: Deps): void {
           await askCorrection(tx, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
           return `${officialPath(row.id)}/owner`
         })
-        return {location, said: {key: 'entry.owner.saidAsked'}, created: true}
+        return {location, flash: {key: 'entry.owner.saidAsked'}, created: true}
       },
     })
 }

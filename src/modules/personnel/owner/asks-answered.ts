@@ -24,6 +24,6 @@ export async function asksOf(ctx: Ctx, {db}: Pick<Deps, 'db'>, officialId: strin
 /** The answer for the official when the form is saved: the reason that HR gave, or that the correction was made. */
 export function answerOf(ctx: Ctx): {requestId: string | undefined; answer: string} {
   const {reason} = ctx.state.body
-  const said = typeof reason === 'string' ? reason.trim() : ''
-  return {requestId: queryOf(ctx).request, answer: said || translatorFor(ctx)('entry.owner.done')}
+  const text = typeof reason === 'string' ? reason.trim() : ''
+  return {requestId: queryOf(ctx).request, answer: text || translatorFor(ctx)('entry.owner.done')}
 }

@@ -18,8 +18,8 @@ export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
   const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
   tx.require('certify', 'Official', row)
-  const said = {certifiedOn: tx.today, certifiedAt: tx.now, certifiedByName: tx.actor.name}
-  await certifications.add(tx, {officialId, ...said}, 'certified', {unitId: row.unitId})
+  const payload = {certifiedOn: tx.today, certifiedAt: tx.now, certifiedByName: tx.actor.name}
+  await certifications.add(tx, {officialId, ...payload}, 'certified', {unitId: row.unitId})
 }
 
 const asking = z.object({request: requiredText(4000)})

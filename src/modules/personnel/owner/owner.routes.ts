@@ -26,7 +26,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
       await certifyFile(tx, id)
       return `${officialPath(id)}/owner`
     })
-    return {location, said: {key: 'entry.owner.saidCertified'}}
+    return {location, flash: {key: 'entry.owner.saidCertified'}}
   })
   askRoutes(router, deps)
   router.get(requestsPath, (ctx) => showInbox(ctx as Ctx, deps))
@@ -39,7 +39,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
         await answerCorrection(tx, id, ctx.state.body)
         return requestsPath
       })
-      return {location, said: {key: 'entry.owner.saidAnswered'}}
+      return {location, flash: {key: 'entry.owner.saidAnswered'}}
     },
   })
 }

@@ -5,22 +5,22 @@ import {leftService} from '../official/official-status.ts'
 /** `from` is null if the first day is not known. `to` is the first day after the posting, null if it continues. */
 export type Holding = {officialId: string; positionId: string; from: Day | null; to: Day | null}
 
-type Said = {validFrom: Day | null; id: string}
-export type PostingSaid = Said & {positionId: string | null}
-export type StatusSaid = Said & {status: string}
+type DatedRow = {validFrom: Day | null; id: string}
+export type PostingRow = DatedRow & {positionId: string | null}
+export type StatusRow = DatedRow & {status: string}
 
-const byDay = (a: Said, b: Said): number =>
+const byDay = (a: DatedRow, b: DatedRow): number =>
   (a.validFrom ?? '').localeCompare(b.validFrom ?? '') || (a.id < b.id ? -1 : 1)
 
 /** The latest row that had begun by a day. */
-const holdingOn = <S extends Said>(said: readonly S[], day: Day): S | undefined =>
+const holdingOn = <S extends DatedRow>(said: readonly S[], day: Day): S | undefined =>
   said.findLast(({validFrom}) => validFrom === null || validFrom <= day)
 
 /** The posts that one official held, in order. Takes valid rows only, including those that begin in the future. */
 export function holdingsOf(
   officialId: string,
-  postings: readonly PostingSaid[],
-  statuses: readonly StatusSaid[],
+  postings: readonly PostingRow[],
+  statuses: readonly StatusRow[],
 ): Holding[] {
   const posted = [...postings].sort(byDay)
   const stated = [...statuses].sort(byDay)

@@ -40,7 +40,7 @@ export async function positionsIntake({db, clock}: Deps, {actor, ability}: Calle
         unitName: (id) => directory.get(id)?.label ?? '',
       }
       await keepPreview(tx, taken, checkPositionRows(table, context, tx.today))
-      return {location: positionImportPath(taken.id), said: {key: 'positionImport.said.read'}}
+      return {location: positionImportPath(taken.id), flash: {key: 'positionImport.said.read'}}
     },
   }
 }
@@ -108,7 +108,7 @@ export const applyPositions: JobRunner = async (deps, run) => {
       await positionImports.change(tx, row, applied, 'applied', {after: {accepted: row.accepted}})
       const result = {
         location: positionImportPath(row.id),
-        said: {key: 'positionImport.said.applied', values: {count: row.accepted}},
+        flash: {key: 'positionImport.said.applied', values: {count: row.accepted}},
       }
       await run.conclude(tx, result)
       return result

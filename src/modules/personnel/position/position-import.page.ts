@@ -4,7 +4,7 @@ import {rowAt} from '#lib/tables'
 import type {readingPanel} from '#services/imports'
 import type {JobProgress} from '#services/jobs'
 import {confirmButton, type FormState} from '#web'
-import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../workbook/listed.page.ts'
+import {describeProblems, describeUnanswered, rowsShown, sendListPage} from '../workbook/listed.page.ts'
 import {levelsName, positionsPath} from './position.ts'
 import {
   type CheckedPosts,
@@ -78,7 +78,7 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
             follows: [
               t('positionImport.applyLinks'),
               ...(row.refused > 0 ? [t('positionImport.applyLeaves', {count: row.refused})] : []),
-              ...unansweredSaid(reading, t),
+              ...describeUnanswered(reading, t),
             ],
           },
           t,
@@ -108,7 +108,7 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
             kind: null,
             rank: '',
             unit: '',
-            problems: problemsSaid(each.problems, t),
+            problems: describeProblems(each.problems, t),
           },
     ),
     none: t(`positionImport.none.${view}`),

@@ -38,7 +38,7 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
     location: await transact(deps, callerOf(ctx), (tx) =>
       planPositions(tx, String(ctx.params.id), versionSeen(ctx.state.body)),
     ),
-    said: {key: 'positionImport.said.planned'},
+    flash: {key: 'positionImport.said.planned'},
   }))
 }
 

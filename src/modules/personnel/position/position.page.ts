@@ -72,7 +72,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Read
     }),
     states: states.map((state, at) => ({
       since: state.validFrom === null ? t('position.longSince') : formatDay(state.validFrom, lang, 'short'),
-      said: saidOf(state, states[at + 1], directory, t),
+      said: payloadOf(state, states[at + 1], directory, t),
       reason: state.reason,
       by: state.recordedByName,
     })),
@@ -112,7 +112,12 @@ const factsOf = (row: PositionTable, directory: Directory, t: Translate) =>
     }))
 
 /** What a state changed from the one before it. */
-function saidOf(state: PositionStateTable, before: PositionStateTable | undefined, directory: Directory, t: Translate) {
+function payloadOf(
+  state: PositionStateTable,
+  before: PositionStateTable | undefined,
+  directory: Directory,
+  t: Translate,
+) {
   if (!before) return [t('position.firstState')]
   const changed = shownFields
     .filter((field) => state[field] !== before[field])

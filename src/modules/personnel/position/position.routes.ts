@@ -142,7 +142,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
   const input = readForm(newPosition, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => positionPath(await createPosition(tx, input)))
-  return {location, said: {key: 'position.said.created'}, created: true}
+  return {location, flash: {key: 'position.said.created'}, created: true}
 }
 
 type Change<S extends z.ZodType> = {
@@ -168,7 +168,7 @@ function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, {verb, sch
         await act(tx, id, input)
         return positionPath(id)
       })
-      return {location, said: {key: `position.said.${verb}`}}
+      return {location, flash: {key: `position.said.${verb}`}}
     },
   })
 }

@@ -3,7 +3,7 @@ import {type Ability, entity, inBatches, insertMany, type Reader, visible, type 
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
-import {type Holding, holdingsOf, type PostingSaid, type StatusSaid} from './occupancy.ts'
+import {type Holding, holdingsOf, type PostingRow, type StatusRow} from './occupancy.ts'
 import {columnsOf, positionPath} from './position.ts'
 import {positionsNamed} from './position-link.store.ts'
 import {type Named, numberWritings} from './position-link.ts'
@@ -142,8 +142,8 @@ export async function holdingsOfPositions(db: Reader, ids: string[]): Promise<Ma
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
       .execute()
-    const posted: Map<string, PostingSaid[]> = Map.groupBy(postings, ({officialId}) => officialId)
-    const stated: Map<string, StatusSaid[]> = Map.groupBy(statuses, ({officialId}) => officialId)
+    const posted: Map<string, PostingRow[]> = Map.groupBy(postings, ({officialId}) => officialId)
+    const stated: Map<string, StatusRow[]> = Map.groupBy(statuses, ({officialId}) => officialId)
     for (const id of batch) found.push(...holdingsOf(id, posted.get(id) ?? [], stated.get(id) ?? []))
   })
   const ofWanted = found.filter(({positionId}) => wanted.has(positionId))

@@ -77,7 +77,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const input = readForm(newUnit, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => `${unitsPath}/${await openUnit(tx, input)}`)
-  return {location, said: {key: 'personnel.unit.said.opened', values: {name: input.name}}, created: true}
+  return {location, flash: {key: 'personnel.unit.said.opened', values: {name: input.name}}, created: true}
 }
 
 type UnitChange<S extends z.ZodType> = {
@@ -104,7 +104,7 @@ function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, change: Un
         await change.act(tx, id, input)
         return `${unitsPath}/${id}`
       })
-      return {location, said: {key: `personnel.unit.said.${change.resource}`}}
+      return {location, flash: {key: `personnel.unit.said.${change.resource}`}}
     },
   })
 }

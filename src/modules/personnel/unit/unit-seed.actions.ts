@@ -23,7 +23,7 @@ export async function unitsIntake(_parts: Deps, {ability}: Caller): Promise<Inta
     atOnce: true,
     take: async (tx, _, table) => ({
       location: unitsPath,
-      said: {key: 'personnel.unit.said.imported', values: await seedTable(tx, table)},
+      flash: {key: 'personnel.unit.said.imported', values: await seedTable(tx, table)},
     }),
   }
 }

@@ -63,7 +63,7 @@ export function rowsShown<V extends string, R extends {row: number}>(
   }
 }
 
-export const problemsSaid = (problems: readonly RowProblem[], t: Translate) =>
+export const describeProblems = (problems: readonly RowProblem[], t: Translate) =>
   problems.map(({column, problem, todo}) => ({
     column,
     problem: t(problem.key, problem.values),
@@ -71,5 +71,5 @@ export const problemsSaid = (problems: readonly RowProblem[], t: Translate) =>
   }))
 
 /** What a button that applies a list says of the questions that are still open. */
-export const unansweredSaid = (reading: {questions: readonly unknown[]} | null, t: Translate): string[] =>
+export const describeUnanswered = (reading: {questions: readonly unknown[]} | null, t: Translate): string[] =>
   reading?.questions.length ? [t('import.apply.unanswered', {count: reading.questions.length})] : []

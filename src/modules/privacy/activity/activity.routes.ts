@@ -53,7 +53,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
         const location = await transact(deps, callerOf(ctx), async (tx) =>
           activityPath(await keepActivity(tx, key, ctx.state.body)),
         )
-        return {location, said: {key: 'privacy.saved'}, ...(key === null && {created: true})}
+        return {location, flash: {key: 'privacy.saved'}, ...(key === null && {created: true})}
       },
     })
   router.get(activityPath(':key'), (ctx) => showOne(ctx as Ctx, deps))

@@ -58,9 +58,9 @@ export type Activity = {
 
 export const activitiesOf = (rows: readonly ActivityTable[], t: Translate): Activity[] => [
   ...ownCodes.map((code) => {
-    const said = (part: string) => t(`processing.own.${code}.${part}`)
+    const textOf = (part: string) => t(`processing.own.${code}.${part}`)
     const row = rows.find((each) => each.code === code)
-    return {key: code, isOwn: true, name: said('name'), whom: said('whom'), held: said('held'), row}
+    return {key: code, isOwn: true, name: textOf('name'), whom: textOf('whom'), held: textOf('held'), row}
   }),
   ...rows
     .filter(({code}) => code === null)

@@ -73,7 +73,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         breachPath(await recordBreach(tx, deps, ctx.state.body)),
       )
-      return {location, said: {key: 'privacy.saved'}, created: true}
+      return {location, flash: {key: 'privacy.saved'}, created: true}
     },
   })
   router.get(one, (ctx) => showBreach(ctx as Ctx, deps))

@@ -100,7 +100,7 @@ const codes: Record<string, string> = {
 const hundredths = /^(score|weight|.+Score|.+Weight)$/
 const flags = /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived)$/
 
-function saidOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
+function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
   const [value, t] = [row[column], translator('th')]
   if (value === null || value === '' || value === '[]') return null
   if (column === 'nationalIdSealed') return readableNationalId(deps.keys, {nationalIdSealed: String(value)})
@@ -112,14 +112,14 @@ function saidOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: Re
     return list
       .map((part) =>
         Object.keys(part)
-          .flatMap((name) => saidOf(deps, it, part, name, names) ?? [])
+          .flatMap((name) => textOf(deps, it, part, name, names) ?? [])
           .join(' '),
       )
       .join(', ')
   const keyPrefix = codes[`${it.table}.${column}`]
   if (keyPrefix && isMessage(`${keyPrefix}.${value}`)) return t(`${keyPrefix}.${value}`)
-  const said = sayValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(deps, it))
-  return said ?? null
+  const text = sayValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(deps, it))
+  return text ?? null
 }
 
 function listIn(value: unknown): unknown {
@@ -146,7 +146,7 @@ export async function rowInWords(deps: Deps, it: CopiedTable, row: Row, names: R
   const facts = columns
     .sort((one, other) => place(one) - place(other))
     .flatMap((column) => {
-      const value = saidOf(deps, it, row, column, names)
+      const value = textOf(deps, it, row, column, names)
       return value === null ? [] : [[columnName(deps, it, column, 'th'), value]]
     })
   return [...said, ...facts]

@@ -76,7 +76,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   }
   const received = async (ctx: Ctx, act: (tx: Tx) => Promise<string>) => ({
     location: await transact(deps, callerOf(ctx), async (tx) => requestPath(await act(tx))),
-    said: {key: 'dataRequest.received'},
+    flash: {key: 'dataRequest.received'},
     created: true as const,
   })
 

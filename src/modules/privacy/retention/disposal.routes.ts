@@ -56,7 +56,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const [{id}, input] = [await openList(ctx, deps, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
       await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, input))
-      return {location: disposalPath(id), said: {key: 'disposal.give-up.said'}}
+      return {location: disposalPath(id), flash: {key: 'disposal.give-up.said'}}
     },
   })
 }
@@ -97,8 +97,8 @@ async function standing(deps: Deps, list: DisposalTable, t: Translate) {
   const held = await act.heldAmong(deps, deps.db, list.kind, waiting)
   const fateOf = ({fate, recordId}: LineTable) =>
     held.has(recordId) ? 'held' : fate === 'listed' && !isLive(list) ? 'stays' : fate
-  const said = (line: LineTable) => t(`disposal.fate.${fateOf(line)}`)
-  return {lines, fateOf, said, going: waiting.length - held.size, held: held.size}
+  const textOf = (line: LineTable) => t(`disposal.fate.${fateOf(line)}`)
+  return {lines, fateOf, said: textOf, going: waiting.length - held.size, held: held.size}
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {

@@ -46,7 +46,7 @@ export function holdRoutes(router: Routes, deps: Deps): void {
         const location = await transact(deps, callerOf(ctx), async (tx) =>
           holdPath(await placeHold(tx, deps, scope, ctx.state.body)),
         )
-        return {location, said: {key: 'hold.said'}, created: true}
+        return {location, flash: {key: 'hold.said'}, created: true}
       },
     })
   router.get(holdPath(':id'), (ctx) => showHold(ctx as Ctx, deps))
@@ -56,7 +56,7 @@ export function holdRoutes(router: Routes, deps: Deps): void {
     async submit(ctx) {
       const [{id}, input] = [await openHold(ctx, deps, 'release'), readForm(releaseInput, ctx.state.body)]
       await transact(deps, callerOf(ctx), (tx) => releaseHold(tx, id, input))
-      return {location: holdPath(id), said: {key: 'hold.release.said'}}
+      return {location: holdPath(id), flash: {key: 'hold.release.said'}}
     },
   })
 }

@@ -37,7 +37,7 @@ export function listingRoutes(router: Routes, deps: Deps): void {
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         disposalPath(await act.listForDisposal(tx, deps, kind, input)),
       )
-      return {location, said: {key: 'disposal.new.said'}, created: true}
+      return {location, flash: {key: 'disposal.new.said'}, created: true}
     },
   })
 }

@@ -64,7 +64,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
         if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
         await periods.put(tx, own, {unitId, kind, ...input}, 'changed')
       })
-      return {location: retentionPath, said: {key: 'retention.said'}}
+      return {location: retentionPath, flash: {key: 'retention.said'}}
     },
   })
 }

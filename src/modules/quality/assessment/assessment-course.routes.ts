@@ -110,7 +110,7 @@ async function submitGivingUp(ctx: Ctx, deps: Deps): Promise<Done> {
     await giveUpAssessment(tx, id, readForm(givenUp, ctx.state.body))
     return assessmentsPath
   })
-  return {location, said: {key: 'assessment.said.givenUp'}}
+  return {location, flash: {key: 'assessment.said.givenUp'}}
 }
 
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -128,7 +128,7 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     decisionPath(await proposeAssessment(tx, deps, id, readForm(proposal, ctx.state.body))),
   )
-  return {location, said: {key: 'audit.said.proposed'}}
+  return {location, flash: {key: 'audit.said.proposed'}}
 }
 
 async function showSending(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

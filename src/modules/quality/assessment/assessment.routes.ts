@@ -93,7 +93,7 @@ async function submitNewSelf(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     assessmentPath(await beginSelfAssessment(tx, unit.id, readForm(newSelfAssessment, ctx.state.body).year)),
   )
-  return {location, said: {key: 'assessment.said.begun'}, created: true}
+  return {location, flash: {key: 'assessment.said.begun'}, created: true}
 }
 
 /** Enough for the previous cycle, whose assessment can still be entered, and for the next one. */
@@ -119,7 +119,7 @@ async function submitNewExternal(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     assessmentPath(await prepareExternalAssessment(tx, unit.id, readForm(newExternalAssessment, ctx.state.body))),
   )
-  return {location, said: {key: 'assessment.said.prepared'}, created: true}
+  return {location, flash: {key: 'assessment.said.prepared'}, created: true}
 }
 
 async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {

@@ -77,25 +77,25 @@ export function lacksOf({row, by, scores}: Read, t: Translate) {
  */
 export function remarksOf({row, by, scores}: Read, mayAnswer: boolean, t: Translate) {
   if (row.state !== 'answering' && row.state !== 'finalising') return null
-  const said = row.state === 'answering' ? 'gap' : 'answer'
+  const message = row.state === 'answering' ? 'gap' : 'answer'
   const items = practicesOf(by).flatMap(({practice: {code}}) => {
     const score = scores.find(({practice}) => practice === code)
     // drafts of earlier versions went out with low scores alone
-    const low = score && said === 'gap' && isLow(score.score, by.scale)
-    const text = score?.[said] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
+    const low = score && message === 'gap' && isLow(score.score, by.scale)
+    const text = score?.[message] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
     if (!score || !text) return []
-    const answered = said === 'gap' && score.answer !== null
+    const answered = message === 'gap' && score.answer !== null
     const href = practicePath(row.id, code)
     return [
       {
         text: t(answered ? 'assessment.remark.answered' : 'assessment.remark.one', {code, words: text}),
-        href: said === 'gap' && mayAnswer ? `${href}/answer` : href,
+        href: message === 'gap' && mayAnswer ? `${href}/answer` : href,
       },
     ]
   })
   return {
     tone: 'info',
-    title: t(`assessment.remark.${items.length > 0 ? said : `${said}None`}`, {count: items.length}),
+    title: t(`assessment.remark.${items.length > 0 ? message : `${message}None`}`, {count: items.length}),
     text: null,
     items,
   }

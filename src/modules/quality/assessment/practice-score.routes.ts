@@ -103,7 +103,7 @@ async function submitTable(ctx: Ctx, deps: Deps): Promise<Done> {
     await writeScores(tx, row.id, readLines(edition(row.edition), ctx.state.body))
     return assessmentPath(row.id)
   })
-  return {location, said: {key: 'assessment.said.scored'}}
+  return {location, flash: {key: 'assessment.said.scored'}}
 }
 
 const isOfUnit = (ctx: Ctx, {unitId}: QualityAssessmentTable): boolean =>
@@ -182,7 +182,7 @@ async function submitPractice(ctx: Ctx, deps: Deps): Promise<Done> {
     await writePractice(tx, row.id, code, readForm(practiceText(edition(row.edition).scale), ctx.state.body))
     return nextOpen(row, await scoresOfAssessments(tx.db, [row.id]), code)
   })
-  return {location, said: {key: 'assessment.said.practice', values: {code}}}
+  return {location, flash: {key: 'assessment.said.practice', values: {code}}}
 }
 
 async function submitAnswer(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -192,5 +192,5 @@ async function submitAnswer(ctx: Ctx, deps: Deps): Promise<Done> {
     await answerPractice(tx, row.id, code, readForm(answerText, ctx.state.body))
     return practicePath(row.id, code)
   })
-  return {location, said: {key: 'assessment.said.answered'}}
+  return {location, flash: {key: 'assessment.said.answered'}}
 }

@@ -111,5 +111,5 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     assessorPath(await registerAssessor(tx, readForm(assessorInput, ctx.state.body))),
   )
-  return {location, said: {key: 'assessor.said.registered'}, created: true}
+  return {location, flash: {key: 'assessor.said.registered'}, created: true}
 }

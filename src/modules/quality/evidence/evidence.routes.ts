@@ -1,7 +1,7 @@
 import {can, type Deps, transact} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {ownAuditUnit, readerOf} from '#modules/audit'
-import {saidOf, uploadsOf} from '#services/files'
+import {attachedFlash, uploadsOf} from '#services/files'
 import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {collectedEdition} from '../readiness/collectors.ts'
@@ -46,7 +46,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const input = readForm(newEvidence, ctx.state.body)
   const of = {unitId, edition: collectedEdition, standard: standard.code}
   const attached = await transact(deps, callerOf(ctx), (tx) => addEvidence(tx, of, input, uploadsOf(ctx.state.uploads)))
-  return {location: standardPath(standard.code), said: saidOf('readiness.said.added', attached), created: true}
+  return {location: standardPath(standard.code), flash: attachedFlash('readiness.said.added', attached), created: true}
 }
 
 async function evidenceIn(ctx: Ctx, deps: Deps): Promise<StandardEvidenceTable> {
@@ -67,5 +67,5 @@ async function showWithdrawal(ctx: Ctx, deps: Deps, formState: FormState): Promi
 async function submitWithdrawal(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id, standard} = await evidenceIn(ctx, deps)
   await transact(deps, callerOf(ctx), (tx) => withdrawEvidence(tx, id, readForm(withdrawal, ctx.state.body)))
-  return {location: standardPath(standard), said: {key: 'readiness.said.withdrawn'}}
+  return {location: standardPath(standard), flash: {key: 'readiness.said.withdrawn'}}
 }

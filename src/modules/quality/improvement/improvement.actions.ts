@@ -49,8 +49,8 @@ async function follow(
   changes: Partial<ImprovementActionTable>,
 ): Promise<void> {
   if (onDay > tx.today) throw invalidField('onDay', 'improvement.problem.future')
-  const {said} = await followUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words: text})
-  await improvements.change(tx, row, changes, kind, said)
+  const {payload} = await followUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words: text})
+  await improvements.change(tx, row, changes, kind, payload)
 }
 
 /** Records progress, with its evidence. */

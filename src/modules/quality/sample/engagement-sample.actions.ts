@@ -59,7 +59,7 @@ export async function drawForAssessment(tx: Tx, id: string, asked: SampleAsked):
     recordedAt: tx.now,
     recordedByName: tx.actor.name,
   }
-  const said = {
+  const payload = {
     after: {sampled: drawn.length, population: population.length},
     ...(before && reason ? {reason} : {}),
   }
@@ -68,8 +68,8 @@ export async function drawForAssessment(tx: Tx, id: string, asked: SampleAsked):
     tx,
     drawn.map((member) => ({assessmentId: id, engagementId: member.id, stratum: member.stratum, dropped: 0})),
   )
-  if (before) await samples.change(tx, before, row, 'sample-drawn', said)
-  else await samples.add(tx, row, 'sample-drawn', said)
+  if (before) await samples.change(tx, before, row, 'sample-drawn', payload)
+  else await samples.add(tx, row, 'sample-drawn', payload)
   await renewAbilities(tx)
 }
 

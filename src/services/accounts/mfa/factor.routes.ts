@@ -28,7 +28,7 @@ export function factorRoutes(router: Routes, deps: Deps): void {
       await removeFactor(tx, session, String(ctx.params.id))
       return own
     })
-    return {location, said: {key: 'factor.said.removed'}}
+    return {location, flash: {key: 'factor.said.removed'}}
   })
   resetRoutes(router, deps)
 }

@@ -65,10 +65,10 @@ export async function proveByCode(deps: Deps, caller: Caller, session: Session, 
   await count(deps, caller, key)
   return transact(deps, caller, async (tx) => {
     const factors = await heldFor(tx, session)
-    const said = isAppCode(code) ? await takeAppCode(deps, tx, factors, code) : await spend(tx, factors, code)
+    const message = isAppCode(code) ? await takeAppCode(deps, tx, factors, code) : await spend(tx, factors, code)
     await forgive(tx.db, [key], [], tx.now)
     passedWith(tx, session, isAppCode(code) ? 'app' : 'recovery')
-    return {...(await proven(tx, session)), ...(said && {said})}
+    return {...(await proven(tx, session)), ...(message && {said: message})}
   })
 }
 

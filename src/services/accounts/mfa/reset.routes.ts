@@ -73,12 +73,12 @@ async function showAsking(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 async function ask(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = idOf(ctx)
   const input = readForm(z.object({reason: requiredText(2000)}), ctx.state.body)
-  let said = 'factor.said.reset'
+  let flashKey = 'factor.said.reset'
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    if ((await resetFactor(deps, tx, id, input.reason)).waits) said = 'factor.said.resetWaits'
+    if ((await resetFactor(deps, tx, id, input.reason)).waits) flashKey = 'factor.said.resetWaits'
     return `/accounts/${id}`
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }
 
 async function showDecision(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -114,5 +114,5 @@ async function decide(ctx: Ctx, deps: Deps): Promise<Done> {
     else throw invalidField('reason', 'form.required')
     return confirmations
   })
-  return {location, said: {key: input.answer === 'confirmed' ? 'factor.said.reset' : 'factor.said.resetRefused'}}
+  return {location, flash: {key: input.answer === 'confirmed' ? 'factor.said.reset' : 'factor.said.resetRefused'}}
 }

@@ -97,7 +97,7 @@ async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!visit.atGate && visit.isFresh) return {location: visit.to}
   const {token, said} = await sayingHowLong(ctx, () => prove(ctx, deps, visit))
   if (token) giveToken(ctx, deps.config, token)
-  return {location: visit.to, ...(said && {said})}
+  return {location: visit.to, ...(said && {flash: said})}
 }
 
 async function showApp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -151,7 +151,7 @@ async function add(ctx: Ctx, deps: Deps, visit: Visit, act: (tx: Tx) => Promise<
     return paths.own
   })
   if (added.token) giveToken(ctx, deps.config, added.token)
-  return added.codes ? showCodes(ctx, deps, visit, added.codes) : {location, said: {key: 'factor.said.added'}}
+  return added.codes ? showCodes(ctx, deps, visit, added.codes) : {location, flash: {key: 'factor.said.added'}}
 }
 
 export const steps = {

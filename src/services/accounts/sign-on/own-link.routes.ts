@@ -20,7 +20,7 @@ export function ownLinkRoutes(router: Routes, deps: Deps): void {
       await endSessions(tx.db, id, sessionId)
       return '/account'
     })
-    return {location, said: {key: 'signOn.own.ended'}}
+    return {location, flash: {key: 'signOn.own.ended'}}
   })
 }
 

@@ -121,5 +121,5 @@ export async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   const signed = await sayingHowLong(ctx, () => prove(deps, ctx.state.caller, provider, match, typed, browserOf(ctx)))
   keepVisit(ctx, deps, null)
   giveSession(ctx, deps.config, signed)
-  return {location: to, said: linked(provider)}
+  return {location: to, flash: linked(provider)}
 }

@@ -100,5 +100,5 @@ async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
     else await tableAnswers.change(tx, row, {answer, recordedAt: tx.now, recordedByName: tx.actor.name})
     return answersPath
   })
-  return {location, said: {key: `table.answer.${answer === forget ? 'forgotten' : 'saved'}`}}
+  return {location, flash: {key: `table.answer.${answer === forget ? 'forgotten' : 'saved'}`}}
 }

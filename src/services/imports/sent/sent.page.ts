@@ -2,15 +2,15 @@
 
 import {can, type Translate} from '#core'
 import {type Message, newId} from '#lib'
-import {acceptedSheets, limitsSaid} from '#lib/sheets'
-import {isOfExtraColumn, openQuestions, type Question, type Reading, said} from '#lib/tables'
+import {acceptedSheets, limitsMessage} from '#lib/sheets'
+import {isOfExtraColumn, message, openQuestions, type Question, type Reading} from '#lib/tables'
 import {type Ctx, type FieldDefinition, type FormState, formModel, translatorFor} from '#web'
 import {markOf, optionsOf} from '../answer/answer.ts'
 import {type Sent, sentPath} from './sent.ts'
 
 /** The field in which a table is sent, with its limits. */
 export function tableField(label: string, mostRows?: number): FieldDefinition {
-  const {key: help, values = {}} = limitsSaid(mostRows)
+  const {key: help, values = {}} = limitsMessage(mostRows)
   const limits = {mb: Number(values.mb), binaryMb: Number(values.binaryMb)}
   return {name: 'file', kind: 'file', label, help, values, limits, accept: acceptedSheets}
 }
@@ -40,7 +40,7 @@ function remarksCallout(remarks: Reading['remarks'], t: Translate) {
     .map(({column}) => column)
     .join(', ')
   const others = remarks.filter((each) => !isOfExtraColumn(each)).map(({problem}) => [problem])
-  return callout('info', 'table.remarks', names ? [...others, [said('remark.extraColumns', {names})]] : others, t)
+  return callout('info', 'table.remarks', names ? [...others, [message('remark.extraColumns', {names})]] : others, t)
 }
 
 /** `open`: nothing was applied yet, so that it can be read again. */

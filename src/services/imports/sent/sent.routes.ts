@@ -98,7 +98,7 @@ function answeredIn({state: {body}}: Ctx, {reading, version}: Sent): Question[] 
 
 async function submitAnswers(ctx: Ctx, deps: Deps): Promise<Done> {
   const sent = await sentAt(ctx, deps)
-  return {said: {key: 'table.sent.answered'}, ...(await answerTable(deps, callerOf(ctx), sent, answeredIn(ctx, sent)))}
+  return {flash: {key: 'table.sent.answered'}, ...(await answerTable(deps, callerOf(ctx), sent, answeredIn(ctx, sent)))}
 }
 
 /** What is chosen on the page is kept at once, and takes effect when the form is sent. */

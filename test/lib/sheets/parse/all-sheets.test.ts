@@ -1,6 +1,6 @@
 import test from 'ava'
 import {translator} from '#core'
-import {limits, limitsSaid} from '#lib/sheets'
+import {limits, limitsMessage} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {type RawWorkbook, rawWorkbook} from './raw-workbook.ts'
 
@@ -52,7 +52,7 @@ test('a percentage is not rounded, and a hair below midnight is the next day', a
 test('too many sheets are refused, and so is a row that no spreadsheet has', async (t) => {
   await t.throwsAsync(parse({sheets: [{rows}, {rows}]}, {sheets: 1}), {message: /tooManySheets/})
   await t.throwsAsync(parse({sheets: [{rows: '<row r="1048577"><c><v>1</v></c></row>'}]}), {message: /corrupt/})
-  const {key, values} = limitsSaid(5000)
+  const {key, values} = limitsMessage(5000)
   t.regex(translator('en')(key, values), /64 MB.*8 MB.*5,000 rows.*200 columns.*200 sheets/)
 })
 

@@ -34,7 +34,7 @@ test('the yearly report counts what was paid in a tort case as returned', async 
   t.is((await read(auditor, report)).figures.returned, 200_000)
 })
 
-for (const [how, said] of [
+for (const [how, payload] of [
   ['withdraws', /ข้อตรวจพบของเรื่องนี้ถูกถอนแล้ว/],
   ['amends', /ข้อตรวจพบของเรื่องนี้ไม่ระบุความเสียหายแล้ว/],
 ] as const)
@@ -44,9 +44,10 @@ for (const [how, said] of [
     const id = await office.issued({damage: '5,000'})
     const finding = `/audit/findings/${id}`
     await step(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
-    t.notRegex(await textOf(governor, `${finding}/tort`), said)
+    t.notRegex(await textOf(governor, `${finding}/tort`), payload)
     await office.issues(await office[how](id))
-    for (const page of [`${finding}/tort`, '/audit/torts', finding]) t.regex(await textOf(governor, page), said, page)
+    for (const page of [`${finding}/tort`, '/audit/torts', finding])
+      t.regex(await textOf(governor, page), payload, page)
     if (how === 'amends') t.truthy((await read(governor, '/audit/findings')).items[0].tort)
     await step(t, chief, finding, 'closed', {onDay: '15/1/2570', words: 'ไม่มีความเสียหาย'})
     t.like(await read(governor, `${finding}/tort`), {outstanding: 0, groundless: {text: null}})

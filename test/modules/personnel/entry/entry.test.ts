@@ -50,12 +50,15 @@ const bodyOf = (kind: KindName, from: Day, to: Day | null, word: number): Record
 const thai = (iso: Day) => `${Number(iso.slice(8))}/${Number(iso.slice(5, 7))}/${Number(iso.slice(0, 4)) + 543}`
 
 /** What a person would note by hand: each statement with the days on which it was known. */
-type Said = {id: string; kind: KindName; from: Day; to: Day | null; word: number; known: Day; until: Day | null}
+type EntryPayload = {id: string; kind: KindName; from: Day; to: Day | null; word: number; known: Day; until: Day | null}
 
 /** Of several statements on one day, only the last one counts. */
-const plainly = (ledger: Said[], kind: KindName, asOf: Day, knownOn: Day) =>
+const plainly = (ledger: EntryPayload[], kind: KindName, asOf: Day, knownOn: Day) =>
   ledger
-    .filter((said) => said.kind === kind && said.known <= knownOn && (said.until === null || said.until > knownOn))
+    .filter(
+      (payload) =>
+        payload.kind === kind && payload.known <= knownOn && (payload.until === null || payload.until > knownOn),
+    )
     .filter(({from}) => from <= asOf)
     .map(({id, word, from}) => `${id} ${from} คำ${word}`)
     .sort()
@@ -76,7 +79,7 @@ test('any sequence of entries, corrections, ends and removals, on any pair of da
       }
       setClock()
       const {id: officialId} = await officialIn(deps, number, id(office), {enteredOn: '1/10/2555'})
-      const ledger: Said[] = []
+      const ledger: EntryPayload[] = []
       for (const each of deeds) {
         setClock()
         if (each.do === 'pass') {
@@ -102,7 +105,7 @@ type At = {
   deps: Awaited<ReturnType<typeof testDeps>>
   caller: Awaited<ReturnType<typeof consoleCaller>>
   officialId: string
-  ledger: Said[]
+  ledger: EntryPayload[]
   now: () => Day
 }
 

@@ -26,8 +26,8 @@ export async function replyToAnswer(tx: Tx, id: string, {reply, answer, version}
   if (answer !== latest.id) throw conflict('answer.problem.newer')
   if (!mayReply(latest, engagement?.reportSubmittedOn ?? null)) throw conflict('answer.problem.reported')
   if (latest.version !== version) throw conflict('refusal.changed')
-  const said = {reply, repliedOn: tx.today, repliedByName: tx.actor.name}
-  await answers.change(tx, latest, said, 'response-replied', {unitId: finding.unitId})
+  const payload = {reply, repliedOn: tx.today, repliedByName: tx.actor.name}
+  await answers.change(tx, latest, payload, 'response-replied', {unitId: finding.unitId})
 }
 
 /** Notes the answers that go up with the report, so that the governor can be told of those that come after it. */

@@ -31,20 +31,21 @@ const answersIt = (finding: FindingTable, {answer}: Answered): boolean => editio
 const silent = (final: boolean) => (final ? 'ไม่ได้ชี้แจง' : 'ยังไม่ได้ชี้แจง')
 
 /** What stands under an issued finding. Silence about an amended finding leaves the earlier answer standing. */
-export function answerBlocks(finding: FindingTable, said: Answered | undefined, time: Time): PaperBlock[] {
+export function answerBlocks(finding: FindingTable, payload: Answered | undefined, time: Time): PaperBlock[] {
   if (finding.issuedOn === null) return []
   const name = `คำชี้แจงของหน่วยรับตรวจ${finding.engagementId === null ? '' : `ต่อข้อตรวจพบที่ ${finding.number}`}`
-  if (said && answersIt(finding, said)) return [heading(`${name}: ${stanceOf(said)}`), ...saidBlocks(finding, said)]
+  if (payload && answersIt(finding, payload))
+    return [heading(`${name}: ${stanceOf(payload)}`), ...responseBlocks(finding, payload)]
   const due = finding.answerDueOn ?? time.responseDueOn
   const which = editionOf(finding) > 1 ? `ข้อตรวจพบฉบับที่ ${editionOf(finding)} ` : ''
   const silence = text(
     `หน่วยรับตรวจ${silent(time.final)}${which}${due === null ? '' : `ซึ่งกำหนดให้ชี้แจงภายในวันที่ ${longDay(due)}`}`,
   )
-  if (!said) return [heading(`${name}: ${silent(time.final)}`), silence]
+  if (!payload) return [heading(`${name}: ${silent(time.final)}`), silence]
   return [
-    heading(`${name}: ${stanceOf(said)} (ต่อฉบับที่ ${editionOf(said.answer)})`),
+    heading(`${name}: ${stanceOf(payload)} (ต่อฉบับที่ ${editionOf(payload.answer)})`),
     silence,
-    ...saidBlocks(finding, said),
+    ...responseBlocks(finding, payload),
   ]
 }
 
@@ -52,7 +53,7 @@ const stanceOf = ({answer}: Answered) => t(`auditee.stance.${answer.stance}`)
 
 const labelled = (label: string, typed: string | null) => (typed === null ? [] : lines(`${label} ${typed}`))
 
-function saidBlocks({number, engagementId}: FindingTable, {answer, files}: Answered): PaperBlock[] {
+function responseBlocks({number, engagementId}: FindingTable, {answer, files}: Answered): PaperBlock[] {
   const {owner, actionDueOn, reply} = answer
   const which = engagementId === null ? '' : `ข้อที่ ${number}`
   const plan = [
@@ -70,9 +71,9 @@ function saidBlocks({number, engagementId}: FindingTable, {answer, files}: Answe
 }
 
 /** For the head of a report: which findings the agency objects to, accepts, or has not answered. */
-export function answerFacts(findings: readonly FindingTable[], said: ReadonlyMap<string, Answered>, final: boolean) {
+export function answerFacts(findings: readonly FindingTable[], payload: ReadonlyMap<string, Answered>, final: boolean) {
   const standOf = (finding: FindingTable): string => {
-    const own = said.get(finding.id)
+    const own = payload.get(finding.id)
     // an objection to an earlier edition is not dropped by silence
     if (own && (own.answer.stance !== 'agree' || answersIt(finding, own))) return stanceOf(own)
     return silent(final)

@@ -16,15 +16,15 @@ export async function heardBlocks(db: Reader, finding: FindingTable, today: Day)
   const {id, engagementId, answerDueOn, state} = finding
   const issued = engagementId === null ? [] : await editionsIssuedIn(db, engagementId)
   const editions = issued.filter(({findingId}) => findingId === id)
-  const said = (await answeredBy(db, (await responsesOf(db, id)).filter(isConfirmed))).get(id)
+  const payload = (await answeredBy(db, (await responsesOf(db, id)).filter(isConfirmed))).get(id)
   const responseDueOn = (await engagementById(db, engagementId ?? ''))?.responseDueOn ?? null
   const due = answerDueOn ?? responseDueOn
   const time = {responseDueOn, final: due !== null && !awaitsAnswer(finding, due, today)}
   // nobody is asked to answer a withdrawal
-  const answered = state === 'withdrawn' ? said && {...finding, edition: said.answer.edition} : finding
+  const answered = state === 'withdrawn' ? payload && {...finding, edition: payload.answer.edition} : finding
   return [
     ...amendedBlocks(editions, id),
-    ...(answered ? answerBlocks(answered, said, time) : []),
+    ...(answered ? answerBlocks(answered, payload, time) : []),
     ...withdrawnBlocks(editions),
   ]
 }

@@ -143,7 +143,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     findingPath(await addFinding(tx, id, readForm(findingInput, ctx.state.body))),
   )
-  return {location, said: {key: 'finding.said.drafted'}, created: true}
+  return {location, flash: {key: 'finding.said.drafted'}, created: true}
 }
 
 const fieldsOf = {

@@ -1,5 +1,5 @@
 // The paper that asks the governor to amend or withdraw a finding on which he has decided.
-import {heading, lines, namesSaid, type PaperBlock, type PaperKind} from '#services/approvals'
+import {heading, lines, nameFreezer, type PaperBlock, type PaperKind} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {ordersGiven} from '../../auditee/notice.store.ts'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
@@ -32,7 +32,7 @@ export const editionPaper: PaperKind = {
     if (!read) return null
     const {edition, finding, act, about} = read
     const {unitId, agencyId, agencyName, engagementId} = finding
-    const {say, said} = namesSaid(names)
+    const {say, said} = nameFreezer(names)
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
     const orders = await ordersGiven(db, {id: engagementId ?? '', agencyId})
     const {conditionFound, recommendation} = contentOf(edition).was

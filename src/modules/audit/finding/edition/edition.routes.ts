@@ -157,12 +157,12 @@ type Act = (tx: Tx, id: string) => Promise<string>
 async function submitNew(ctx: Ctx, deps: Deps, add: Act): Promise<Done> {
   const {id} = await findingOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => editionPath(await add(tx, id)))
-  return {location, said: {key: 'edition.said.proposed'}, created: true}
+  return {location, flash: {key: 'edition.said.proposed'}, created: true}
 }
 
 async function change(ctx: Ctx, deps: Deps, key: string, act: Act): Promise<Done> {
   const {edition} = await editionOf(ctx, deps)
-  return {location: await transact(deps, callerOf(ctx), (tx) => act(tx, edition.id)), said: {key}}
+  return {location: await transact(deps, callerOf(ctx), (tx) => act(tx, edition.id)), flash: {key}}
 }
 
 async function showEdition(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

@@ -62,10 +62,10 @@ export async function keepFollowUp(
   changes: Partial<FindingTable>,
 ): Promise<string> {
   const {accountId, officialId} = tx.actor
-  const {id, said} = await followUps.insert(tx, {...step, findingId: finding.id, kind, accountId, officialId})
+  const {id, payload} = await followUps.insert(tx, {...step, findingId: finding.id, kind, accountId, officialId})
   // what the head of an agency returns to its contact is recorded where the auditors do not read it
   const within = kind === 'done-returned' ? {subject: agencyFinding, unitId: finding.agencyId} : {}
-  await findings.change(tx, finding, changes, kind, {...said, ...within, ...(step.words && {reason: step.words})})
+  await findings.change(tx, finding, changes, kind, {...payload, ...within, ...(step.words && {reason: step.words})})
   return id
 }
 
@@ -170,10 +170,10 @@ export async function verifyFinding(
   return attachAll(tx, uploads, {subject: auditorFiles, subjectId: row, unitId: finding.unitId})
 }
 
-type Said = {words: string; version: number}
+type FollowUpPayload = {words: string; version: number}
 
 /** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred */
-export async function closeFinding(tx: Tx, id: string, {words: text, version}: Said): Promise<void> {
+export async function closeFinding(tx: Tx, id: string, {words: text, version}: FollowUpPayload): Promise<void> {
   const finding = await findingToFollow(tx, id, 'close', version)
   assertFollowedUp(finding)
   assertHeard(finding, tx.today)
@@ -194,7 +194,7 @@ export async function closeFinding(tx: Tx, id: string, {words: text, version}: S
  * Reopens a finding that recurred or was not put right after all.
  * @throws Refusal conflict: not closed, or its engagement is closed
  */
-export async function reopenFinding(tx: Tx, id: string, {words: text, version}: Said): Promise<void> {
+export async function reopenFinding(tx: Tx, id: string, {words: text, version}: FollowUpPayload): Promise<void> {
   const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
   // locks the engagement first, in the same order as closing it does: a closed engagement has no open findings
   const engagement = seen?.engagementId ? await engagements.locked(tx, seen.engagementId, null) : undefined

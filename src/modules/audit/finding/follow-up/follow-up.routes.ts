@@ -175,5 +175,5 @@ async function submitWay(ctx: Ctx, deps: Deps, way: Way): Promise<Done> {
     await way.act(tx, id, ctx)
     return findingPath(id)
   })
-  return {location, said: {key: `followUp.form.${way.end}.said`}}
+  return {location, flash: {key: `followUp.form.${way.end}.said`}}
 }

@@ -132,7 +132,7 @@ export async function recordReply(tx: Tx, id: string, input: Reply, uploads: rea
     await requireUnbarred(tx, each)
     const reply = await replies.insert(tx, {findingId, letter, sentOn, words: text, wasDueOn: each.replyDueOn})
     await findings.change(tx, each, {replyDueOn: nextDueOn}, 'source-replied', {
-      ...reply.said,
+      ...reply.payload,
       ...(text && {reason: text}),
     })
     await attachAll(tx, uploads, {subject: replyFiles, subjectId: reply.id, unitId: each.unitId})
@@ -144,6 +144,6 @@ export async function withdrawReply(tx: Tx, id: string, {reason, version}: {reas
   const row = await toReplyTo(tx, id, version)
   const reply = lastReply(await repliesTo(tx.db, [id]))
   if (!reply) throw conflict('others.problem.noReply')
-  const said = await replies.update(tx, reply, {withdrawnReason: reason})
-  await findings.change(tx, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...said, reason})
+  const payload = await replies.update(tx, reply, {withdrawnReason: reason})
+  await findings.change(tx, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...payload, reason})
 }

@@ -90,5 +90,5 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
       await registerFinding(tx, unit.id, readForm(otherFinding, ctx.state.body), uploadsOf(ctx.state.uploads)),
     ),
   )
-  return {location, said: {key: 'followUp.said.registered'}, created: true}
+  return {location, flash: {key: 'followUp.said.registered'}, created: true}
 }

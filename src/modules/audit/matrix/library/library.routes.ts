@@ -84,5 +84,5 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     templatePath(await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))),
   )
-  return {location, said: {key: 'programme.said.templateAdded'}, created: true}
+  return {location, flash: {key: 'programme.said.templateAdded'}, created: true}
 }

@@ -45,7 +45,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
       const {unitId, year} = await askedIn(ctx, deps, 'keep', 0)
       const {version, ...input} = readForm(resultInput, ctx.state.body)
       await transact(deps, callerOf(ctx), (tx) => recordResult(tx, {...input, unitId, fiscalYear: year}, version))
-      return {location: measuresOfYear(year + 1), said: {key: 'measure.said.result'}}
+      return {location: measuresOfYear(year + 1), flash: {key: 'measure.said.result'}}
     },
   })
   formRoute(router, {
@@ -58,7 +58,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
         await measures.add(tx, 'keep', {...input, unitId, fiscalYear: year})
         return measuresOfYear(year)
       })
-      return {location, said: {key: 'measure.said.saved'}, created: true}
+      return {location, flash: {key: 'measure.said.saved'}, created: true}
     },
   })
   formRoute(router, {
@@ -75,7 +75,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
       await transact(deps, callerOf(ctx), async (tx) =>
         measures.change(tx, await measures.held(tx, id, 'keep', version), input),
       )
-      return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.saved'}}
+      return {location: measuresOfYear(fiscalYear), flash: {key: 'measure.said.saved'}}
     },
   })
   actionRoute(router, `${measuresPath}/:id/remove`, async (ctx) => {
@@ -83,7 +83,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     await transact(deps, callerOf(ctx), async (tx) =>
       measures.remove(tx, await measures.held(tx, id, 'keep', Number(ctx.state.body.version))),
     )
-    return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.removed'}}
+    return {location: measuresOfYear(fiscalYear), flash: {key: 'measure.said.removed'}}
   })
 }
 

@@ -26,7 +26,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
       await transact(deps, callerOf(ctx), (tx) =>
         publishHonours(tx, deps, id, (form) => readForm(form, ctx.state.body)),
       )
-      return {location: pathWith(honoursPath, {round: id}), said: {key: 'calibration.said.honours'}}
+      return {location: pathWith(honoursPath, {round: id}), flash: {key: 'calibration.said.honours'}}
     },
   })
 }

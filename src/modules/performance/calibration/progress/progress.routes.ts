@@ -21,7 +21,7 @@ export function progressRoutes(router: Routes, deps: Deps): void {
     const count = await transact(deps, callerOf(ctx), (tx) => remind(tx, id, step))
     return {
       location: pathWith(progressPath, {round: id}),
-      said: {key: 'calibration.remind.said', values: {count}},
+      flash: {key: 'calibration.remind.said', values: {count}},
     }
   })
 }

@@ -43,7 +43,7 @@ export function scoresPage(read: ScoresRead, {asked, reader}: Reading) {
   const next = rows.length > pageSize && last ? pathWith(scoresPath, {...fields, after: cursorOf(last)}) : null
   const title = t('calibration.scores.title')
   const office = officeNamed(directory, unit)
-  const said = new Map(opinions.flatMap((each) => (each.appraisalId === null ? [] : [[each.appraisalId, each]])))
+  const payload = new Map(opinions.flatMap((each) => (each.appraisalId === null ? [] : [[each.appraisalId, each]])))
   return {
     title,
     crumbs: [
@@ -63,7 +63,7 @@ export function scoresPage(read: ScoresRead, {asked, reader}: Reading) {
     ],
     clear: pathWith(scoresPath, {round: round.id}),
     items: shown.map((row) => {
-      const opinion = said.get(row.id)
+      const opinion = payload.get(row.id)
       return {
         id: row.id,
         href: readable.has(row.id) ? formPath(row.id) : null,

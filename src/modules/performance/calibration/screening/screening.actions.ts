@@ -99,8 +99,8 @@ export async function answerOpinion(tx: Tx, roundId: string, id: string, input: 
     throw invalidField('answeredOn', 'calibration.problem.beforeMeeting', {day: row.heldOn})
   const form = row.appraisalId === null ? null : await forms.locked(tx, row.appraisalId, null)
   if (form) tx.require('keep', 'Appraisal', form)
-  const said = form && answer.answer === 'reconsidered' ? await sendBack(tx, form) : {}
-  await opinionsAbout(form).change(tx, row, answer, 'opinion-answered', {...said, unitId: (form ?? round).unitId})
+  const payload = form && answer.answer === 'reconsidered' ? await sendBack(tx, form) : {}
+  await opinionsAbout(form).change(tx, row, answer, 'opinion-answered', {...payload, unitId: (form ?? round).unitId})
 }
 
 /** Reopens a form. @throws Refusal conflict: the result has been told */

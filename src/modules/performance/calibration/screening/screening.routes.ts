@@ -46,10 +46,10 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
 
 type Act = (tx: Tx, roundId: string) => Promise<unknown>
 
-async function changing(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
+async function changing(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promise<Done> {
   const {id} = await followedRound(ctx, deps)
   await transact(deps, callerOf(ctx), (tx) => act(tx, id))
-  return {location: pathWith(spreadPath, {round: id}), said: {key: `calibration.said.${said}`}}
+  return {location: pathWith(spreadPath, {round: id}), flash: {key: `calibration.said.${flashKey}`}}
 }
 
 async function showCommittee(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

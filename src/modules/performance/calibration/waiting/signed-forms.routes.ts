@@ -32,7 +32,7 @@ export function signedFormsRoutes(router: Routes, deps: Deps): void {
       })
       return {
         location: pathWith(waitingPath, {round: round.id, step}),
-        said: {key: 'calibration.signed.said', values: {count: seen.length}},
+        flash: {key: 'calibration.signed.said', values: {count: seen.length}},
       }
     },
   })

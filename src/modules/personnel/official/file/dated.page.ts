@@ -7,7 +7,7 @@ import type {Dated} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {officialPath, postName} from '../official.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
-import type {OfficialSaid} from './read-file.ts'
+import type {OfficialSummary} from './read-file.ts'
 
 export type DatedContext = {t: Translate; lang: Lang; may(field: string): boolean; keeps: boolean}
 
@@ -15,7 +15,7 @@ export type DatedContext = {t: Translate; lang: Lang; may(field: string): boolea
  * One table for each kind with something to tell that the reader may see. `since` is null if the first day is not
  * known.
  */
-export function datedTablesOf({row, rows, directory}: OfficialSaid, locale: DatedContext) {
+export function datedTablesOf({row, rows, directory}: OfficialSummary, locale: DatedContext) {
   const {t, may} = locale
   const kinds: DatedKind[] = ['posting', ...(may('salary') ? ['salary' as const] : []), 'status']
   return kinds

@@ -18,7 +18,7 @@ import {atWork, leftService} from '../official-status.ts'
 import {datedTablesOf} from './dated.page.ts'
 import {daysOf, type Fact, followedUp} from './days.page.ts'
 import {documentsOf} from './documents.page.ts'
-import type {OfficialFile, OfficialSaid} from './read-file.ts'
+import type {OfficialFile, OfficialSummary} from './read-file.ts'
 import {storyOf, timelineOf} from './timeline.page.ts'
 
 export type FileReader = {caller: Caller; lang: Lang; today: Day}
@@ -34,7 +34,7 @@ export function officialPage(file: OfficialFile, reader: FileReader, asked: Mome
 }
 
 /** The same page as of a past day, with only what is known of that day and no actions. */
-export function officialPageThen(file: OfficialSaid, moment: Moment, reader: FileReader, asked: MomentAsked) {
+export function officialPageThen(file: OfficialSummary, moment: Moment, reader: FileReader, asked: MomentAsked) {
   const then = officialThen(file, moment, reader.today)
   const at = {...file, row: then, rows: datedThen(file.rows, moment)}
   return {...sharedOf(file, at, moment, reader, asked), ...pastOf(then, at.rows.status, file.may, reader.lang)}
@@ -42,8 +42,8 @@ export function officialPageThen(file: OfficialSaid, moment: Moment, reader: Fil
 
 /** `at` is the file that is shown, of today or of a past moment. Permissions always follow from today's. */
 function sharedOf(
-  file: OfficialSaid,
-  at: OfficialSaid,
+  file: OfficialSummary,
+  at: OfficialSummary,
   then: Moment | null,
   {caller, lang, today}: FileReader,
   asked: MomentAsked,
@@ -162,7 +162,7 @@ const fact = (t: Translate, field: string, value: string | null, note: string | 
   note,
 })
 
-function postFacts({row, directory}: OfficialSaid, may: May, t: Translate): Fact[] {
+function postFacts({row, directory}: OfficialSummary, may: May, t: Translate): Fact[] {
   const salary = row.salary === null ? null : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`
   const level = [fact(t, 'positionType', row.positionType), fact(t, 'positionLevel', row.positionLevel)]
   return [

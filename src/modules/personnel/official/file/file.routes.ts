@@ -15,7 +15,7 @@ import {visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {attachDocument, removeDocument} from './documents.actions.ts'
 import {officialPage, officialPageThen, type Shown} from './file.page.ts'
-import {maskedIdOf, readOfficialFile, readOfficialSaid} from './read-file.ts'
+import {maskedIdOf, readOfficialFile, readOfficialSummary} from './read-file.ts'
 import {noteFileViewed} from './viewing.actions.ts'
 
 const one = `${officialsPath}/:id`
@@ -64,7 +64,7 @@ async function showFile(ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown = {
   const {moment} = asked
   const pageOf = async () =>
     moment
-      ? officialPageThen(await readOfficialSaid(deps, caller, row, moment.asOf), moment, reader, asked)
+      ? officialPageThen(await readOfficialSummary(deps, caller, row, moment.asOf), moment, reader, asked)
       : officialPage(await readOfficialFile(deps, caller, row, lang), reader, asked, shown)
   const [page] = await Promise.all([pageOf(), noteFileViewed(deps, caller, row)])
   show(ctx, deps, 'personnel/official/show', page, status)
@@ -85,7 +85,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     officialPath(await createOfficial(tx, deps.keys, ctx.state.body)),
   )
-  return {location, said: {key: 'official.said.created'}, created: true}
+  return {location, flash: {key: 'official.said.created'}, created: true}
 }
 
 async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -107,19 +107,19 @@ async function submitCorrection(ctx: Ctx, deps: Deps): Promise<Done> {
     await correctOfficial(tx, deps.keys, id, ctx.state.body)
     answers = await answerByCorrection(tx, id, answerOf(ctx))
   })
-  return answers ? {...done, said: {key: 'entry.owner.saidCorrected'}} : done
+  return answers ? {...done, flash: {key: 'entry.owner.saidCorrected'}} : done
 }
 
 type Change = (tx: Tx, id: string) => Promise<void>
 
 /** Changes the official at this address, and returns to his file. */
-async function change(ctx: Ctx, deps: Deps, said: string, act: Change): Promise<Done> {
+async function change(ctx: Ctx, deps: Deps, flashKey: string, act: Change): Promise<Done> {
   const row = await officialOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, row.id)
     return officialPath(row.id)
   })
-  return {location, said: {key: said}}
+  return {location, flash: {key: flashKey}}
 }
 
 /**

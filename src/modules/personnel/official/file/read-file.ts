@@ -22,7 +22,7 @@ import {type DatedRows, fileRowsOf} from '../official-file.store.ts'
 import {type OfficialRow, readableNationalId} from '../official-row.ts'
 
 /** What is dated in an official's file. The page of a past day shows nothing else. */
-export type OfficialSaid = {
+export type OfficialSummary = {
   row: OfficialRow
   /** Whether the reader may see a field of this official. */
   may(field: string): boolean
@@ -36,7 +36,7 @@ export type OfficialSaid = {
   directory: Directory
 }
 
-export type OfficialFile = OfficialSaid & {
+export type OfficialFile = OfficialSummary & {
   history: Awaited<ReturnType<typeof timelineFor>>
   /** Null if the reader may not read the documents. */
   documents: Awaited<ReturnType<typeof filesFor>> | null
@@ -50,12 +50,12 @@ export type OfficialFile = OfficialSaid & {
 export const documentSubject = 'OfficialDocument'
 
 /** For a past day, without what began later. */
-export async function readOfficialSaid(
+export async function readOfficialSummary(
   {db}: Deps,
   {ability}: Caller,
   row: OfficialRow,
   asOf?: Day,
-): Promise<OfficialSaid> {
+): Promise<OfficialSummary> {
   const may = canOn(ability, 'read', 'Official', row)
   const kinds = entryKinds.filter(({narrow, reads}) => !narrow && may(reads)).map(({name}) => name)
   const {rows, papers} = await fileRowsOf(db, row.id, asOf)
@@ -78,16 +78,16 @@ export async function readOfficialFile(
 ): Promise<OfficialFile> {
   const {ability} = caller
   const keeps = can(ability, 'correct', 'Official', row)
-  const said = await readOfficialSaid(deps, caller, row)
-  const {may} = said
-  const unitName = (id: string) => said.directory.get(id)?.label ?? ''
+  const payload = await readOfficialSummary(deps, caller, row)
+  const {may} = payload
+  const unitName = (id: string) => payload.directory.get(id)?.label ?? ''
   const degrees = entriesOn(
-    said.entries.filter(({kind}) => kind === 'education'),
+    payload.entries.filter(({kind}) => kind === 'education'),
     {shape: 'point'},
     {asOf: deps.clock.today(), knownOn: null},
   )
   return {
-    ...said,
+    ...payload,
     row: {...row, education: educationOf(row.education, degrees.map(({entry}) => entry).reverse())},
     history: await timelineFor(deps, caller, 'Official', row.id, lang),
     documents: may(documentsField) ? await filesFor(deps, documentSubject, row.id, translator(lang)) : null,
@@ -95,8 +95,8 @@ export async function readOfficialFile(
       ...(await ownRequests(deps, caller, row.id, lang)),
       ...(await officialPost(deps, caller, row, lang)),
       ...(await actingPanel(deps, caller, {officialId: row.id}, unitName, lang)),
-      ...ordersPanel(said.orders, translator(lang)),
-      ...certificatesPanel(said.certificates, caller, row, lang),
+      ...ordersPanel(payload.orders, translator(lang)),
+      ...certificatesPanel(payload.certificates, caller, row, lang),
       ...(await panelsOf(deps, caller, {subject: 'Official', id: row.id}, lang)),
     ],
     postShared: keeps && (await isPostShared(deps.db, row)),

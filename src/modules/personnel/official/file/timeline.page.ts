@@ -6,13 +6,13 @@ import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
 import {certificatesTold} from '../../certificate/official-certificates.ts'
 import {type Entry, isKnown, type Moment} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
-import {entrySaid} from '../../entry/entry-words.ts'
+import {describeEntry} from '../../entry/entry-words.ts'
 import {ordersBeside, ordersByRow} from '../../order/list/list.official.ts'
 import type {Dated} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {postName} from '../official.ts'
 import type {DatedRows, PostingRow} from '../official-file.store.ts'
-import type {OfficialSaid} from './read-file.ts'
+import type {OfficialSummary} from './read-file.ts'
 
 /** One event. `on` is null if the day is not known. `quiet`: the event was corrected later, and is struck through. */
 export type Told = {on: Day | null; what: string; note: string | null; quiet: string | null}
@@ -100,7 +100,7 @@ function ofEntries({entries, moment, restsOn}: Story, locale: Locale): Told[] {
     entries
       .filter((entry) => entry.kind === kind.name)
       .map((entry): Told => {
-        const {what, beside, days} = entrySaid(kind, entry, locale)
+        const {what, beside, days} = describeEntry(kind, entry, locale)
         return {
           on: entry.validFrom,
           what: t('entry.timeline.entry', {kind: t(`entry.kind.${kind.name}.one`), what}),
@@ -121,7 +121,7 @@ const goneText = ({removed, supersededAt}: Entry, t: Translate): string =>
  * past moment it includes only what was known then, without later corrections.
  */
 export function storyOf(
-  at: OfficialSaid,
+  at: OfficialSummary,
   may: (field: string) => boolean,
   {moment, today}: {moment: Moment | null; today: Day},
   t: Translate,

@@ -14,7 +14,7 @@ import {actionOfLines, lastPlace, problemsOfInput, rowsOfLines, type Sight} from
 import type {LineInput} from '../line/line.ts'
 import {type LineWarning, lineWarnings} from '../line/line.warnings.ts'
 import {draftOf} from '../order.actions.ts'
-import {actionSaid, insertLines, linesOf, officialsByIds, orders} from '../order.store.ts'
+import {actionOf, insertLines, linesOf, officialsByIds, orders} from '../order.store.ts'
 import {undoes} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {
@@ -109,7 +109,7 @@ const saysTheSame = (line: OrderLineTable, other: OrderLineTable | undefined): b
 
 /** @throws Refusal conflict when this kind of order takes no list */
 export async function columnsOf(db: Reader, order: OrderTable) {
-  const action = await actionSaid(db, order)
+  const action = await actionOf(db, order)
   const columns = action && annexColumns(action)
   if (!columns) throw conflict('annex.problem.oneByOne')
   return columns
@@ -137,7 +137,7 @@ export async function annexIntake(
     form: await formOf(db, order),
     async take(tx, {id}) {
       await draftOf(tx, orderId)
-      return {location: `${annexesPath(orderId)}/${id}`, said: {key: 'annex.said.read'}}
+      return {location: `${annexesPath(orderId)}/${id}`, flash: {key: 'annex.said.read'}}
     },
   }
 }

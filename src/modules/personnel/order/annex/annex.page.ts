@@ -5,7 +5,7 @@ import type {readingPanel} from '#services/imports'
 import {confirmButton, type FormState} from '#web'
 import {postName} from '../../official/official.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../../workbook/listed.page.ts'
+import {describeProblems, describeUnanswered, rowsShown, sendListPage} from '../../workbook/listed.page.ts'
 import type {Columns} from '../../workbook/listed.ts'
 import {warningText} from '../line/line.warnings.ts'
 import {orderPath} from '../order.ts'
@@ -88,7 +88,7 @@ export function annexPage(
                 ...(warned.length > 0 ? [t('annex.applyWarned', {count: warned.length})] : []),
                 t('annex.applyDraft'),
                 ...(wrong > 0 ? [t('annex.applyLeaves', {count: wrong})] : []),
-                ...unansweredSaid(reading, t),
+                ...describeUnanswered(reading, t),
               ],
               version,
             },
@@ -105,7 +105,7 @@ export function annexPage(
       name: each.name,
       says: 'line' in each ? saidBy(each, directory, t) : null,
       warning: 'line' in each && each.warning ? warningText(each.warning, t) : null,
-      problems: 'problems' in each ? problemsSaid(each.problems, t) : [],
+      problems: 'problems' in each ? describeProblems(each.problems, t) : [],
     })),
     none: t(`annex.none.${view}`),
   }

@@ -81,7 +81,7 @@ async function submitAnnex(ctx: Ctx, deps: Deps): Promise<Done> {
     count = await takeAnnex(tx, deps.keys, order.id, table)
     return orderPath(order.id)
   })
-  return {location, said: {key: 'annex.said.taken', values: {count}}}
+  return {location, flash: {key: 'annex.said.taken', values: {count}}}
 }
 
 async function sendExample(ctx: Ctx, deps: Deps): Promise<void> {

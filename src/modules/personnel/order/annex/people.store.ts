@@ -18,7 +18,7 @@ export async function annexPeople(
   for (const row of rows) {
     const {nationalId} = row.values
     if (nationalId) indexes.set(nationalId, nationalIdIndex(keys, nationalId))
-    else for (const name of namesSaid(nameIn(row))) names.add(keyOf(name))
+    else for (const name of namesIn(nameIn(row))) names.add(keyOf(name))
   }
   // checked here, because within the query this condition makes the database walk the units instead of the names
   const isSeen = (person: Person) => can(ability, 'read', 'Official', person)
@@ -32,7 +32,7 @@ export async function annexPeople(
       return name === '' || isCalled(person, name) ? person : wrong('name', 'annex.problem.otherName', 'otherName')
     }
     if (name === '') return wrong('name', 'annex.problem.nobody', 'nobody')
-    const found = namesSaid(name)
+    const found = namesIn(name)
       .flatMap((each) => byName.get(keyOf(each)) ?? [])
       .filter((person) => isCalled(person, name))
     const [person, ...others] = new Map(found.map((each) => [each.id, each])).values()
@@ -42,7 +42,7 @@ export async function annexPeople(
 }
 
 /** The name as written, and without its title. Both are tried, since a first name may begin like a title. */
-function namesSaid(text: string): string[] {
+function namesIn(text: string): string[] {
   const rest = splitTitle(text)?.rest
   return rest ? [text, rest] : [text]
 }
@@ -57,7 +57,7 @@ const bare = (text: string): string => cleanText(text).replace(/\s/g, '')
 
 function isCalled({title, firstName, surname}: Person, name: string): boolean {
   const called = [bare(firstName + surname), bare(title + firstName + surname)]
-  return called.includes(bare(name)) || namesSaid(name).some((each) => called.includes(bare(each)))
+  return called.includes(bare(name)) || namesIn(name).some((each) => called.includes(bare(each)))
 }
 
 const wrong = (field: 'nationalId' | 'name', key: string, todo: string): RowProblem => ({

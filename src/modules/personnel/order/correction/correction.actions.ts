@@ -37,10 +37,10 @@ export async function correctHeading(tx: Tx, deps: Deps, id: string, input: Orde
   const {version, reason, ...heading} = input
   const order = await correctable(tx, id, version)
   if (heading.orderedOn && heading.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
-  const said = {...heading, ...storedHead(order.kind, heading), correctsOrderId: order.correctsOrderId}
-  if (!differs(order, said)) throw unchanged()
+  const payload = {...heading, ...storedHead(order.kind, heading), correctsOrderId: order.correctsOrderId}
+  if (!differs(order, payload)) throw unchanged()
   const waits = heading.effectiveOn > tx.today
-  const changes = {...said, heldUp: null, ...(waits && {state: 'in-force' as const, appliedAt: null})}
+  const changes = {...payload, heldUp: null, ...(waits && {state: 'in-force' as const, appliedAt: null})}
   const next = {...order, ...changes}
   await assertMovable(tx, order, next)
   if (order.issuer !== next.issuer || writtenOrder(order) !== writtenOrder(next)) await renumber(tx, deps, order, next)
@@ -138,7 +138,7 @@ const fields: readonly [RegExp, string][] = [
 ]
 const fieldOfLine = (key: string): string => fields.find(([pattern]) => pattern.test(key))?.[1] ?? ''
 
-const mostSaid = 20
+const maxNamed = 20
 
 /** Lets the files follow. An order that was held up is tried again. */
 async function follow(tx: Tx, input: Redo, fieldOf: (key: string) => string): Promise<void> {
@@ -151,7 +151,7 @@ async function follow(tx: Tx, input: Redo, fieldOf: (key: string) => string): Pr
       message: {key: 'order.correction.atLine', values: {...values, place, problem: key}},
     })),
   )
-  if (found.length > 0) throw invalid(found.slice(0, mostSaid))
+  if (found.length > 0) throw invalid(found.slice(0, maxNamed))
   if (order.state === 'in-force' && order.effectiveOn <= tx.today)
     await planJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
 }

@@ -47,9 +47,9 @@ export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input
   const paper = {issuer, subject, cites, orderedOn, effectiveOn, number: String(taken.number), numberYear: taken.year}
   const signed = {signedByName: signer.replace(/^\(|\)$/g, ''), signedByPost: post.join(' ').slice(0, 200)}
   const more = {unitId: provinceId, correctsOrderId: cancels, appliedAt: tx.now, recordedBy: tx.actor.accountId}
-  const {said} = await orders.insert(tx, {...head, ...paper, ...signed, ...more}, id)
+  const {payload} = await orders.insert(tx, {...head, ...paper, ...signed, ...more}, id)
   const order = await orders.locked(tx, id, null)
-  orders.tell(tx, order, 'issued', said)
+  orders.tell(tx, order, 'issued', payload)
   await orderLines.add(tx, {...line, appliedAt: tx.now}, 'line-added', {unitId: provinceId}, line.id)
   if (kindsWritten(line).length > 0)
     for (const {row, next} of await carryOut(tx, order, [line], people)) tx.record(changeOf(order, row, next))

@@ -46,14 +46,14 @@ export async function planned(db: Reader, input: Discipline) {
   const action = actionOf(input, row, standing)
   const paid = (await holdingOn(db, 'officialSalary', [officialId], orderedOn)).get(officialId)
   const salary = paid ? (paid.salary as number | null) : row.salary
-  const said = {
+  const payload = {
     ...openLine(officialId),
     toSalary: salaryBy !== 0 && salary !== null ? salary + salaryBy : null,
     toPositionNumber: action === 'reinstate' ? (input.positionNumber ?? null) : null,
   }
   const ids = {id: newId(), backId: newId(), orderId: newId(), place: 1, toPositionId: null}
   const details = cut ? JSON.stringify({cut}) : null
-  const bare: OrderLineTable = {...ids, action, ...storedLine(said), details, heldBefore: null, appliedAt: null}
+  const bare: OrderLineTable = {...ids, action, ...storedLine(payload), details, heldBefore: null, appliedAt: null}
   const [line = bare] = await filledFromPosts(db, await withPosts(db, [bare], people))
   // a change of pay alone begins no earlier than the salary that it changes
   const since = line.toSalary !== null && !statusAfter[action] ? String(paid?.validFrom ?? row.enteredOn) : ''

@@ -81,7 +81,7 @@ async function submitNew(ctx: Ctx, deps: Deps, isRecorded: boolean): Promise<Don
       : await draftOrder(tx, province.id, province.name, readForm(newOrder, body))
     return beginWith(tx, id, idAsked(body.official))
   })
-  return {location, said: {key: `order.said.${isRecorded ? 'recorded' : 'drafted'}`}, created: true}
+  return {location, flash: {key: `order.said.${isRecorded ? 'recorded' : 'drafted'}`}, created: true}
 }
 
 /** The first values of the form for a new order, from its address. Ignores an official whom the reader may not add to an order. */

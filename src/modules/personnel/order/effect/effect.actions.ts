@@ -90,9 +90,9 @@ export class HeldUp extends Refusal {
 /** Stores with the order why it could not be applied, for HR to correct it. It is tried again every night. */
 export async function holdUp(tx: Tx, id: string, problems: LineProblem[]): Promise<void> {
   const order = await orders.locked(tx, id, null)
-  const said = JSON.stringify(problems)
-  if (order.state !== 'in-force' || order.heldUp === said) return
-  await orders.change(tx, order, {heldUp: said}, 'held-up')
+  const text = JSON.stringify(problems)
+  if (order.state !== 'in-force' || order.heldUp === text) return
+  await orders.change(tx, order, {heldUp: text}, 'held-up')
 }
 
 async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], held: ReadonlyMap<string, OfficialRow>) {

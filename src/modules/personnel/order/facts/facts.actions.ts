@@ -32,12 +32,12 @@ async function lineHeld(tx: Tx, lineId: string): Promise<{line: OrderLineTable; 
   return {line, order}
 }
 
-type Said = Record<string, string | number | boolean | null | undefined>
+type FactsPayload = Record<string, string | number | boolean | null | undefined>
 
 /** The answers as they are stored. Questions that were not asked are left out. */
-const stored = (said: Said): Record<string, string | number | null> =>
+const stored = (payload: FactsPayload): Record<string, string | number | null> =>
   Object.fromEntries(
-    Object.entries(said).flatMap(([field, value]) =>
+    Object.entries(payload).flatMap(([field, value]) =>
       value === undefined ? [] : [[field, typeof value === 'boolean' ? Number(value) : value]],
     ),
   )

@@ -7,7 +7,7 @@ import type {OfficialRow} from '../../official/official-row.ts'
 import {visibleUnits} from '../../unit/unit.store.ts'
 import {type ActingLine, lineOfActing} from '../acting/acting.ts'
 import {draftOf} from '../order.actions.ts'
-import {actionSaid, linesOf, officialsByIds, orderLines} from '../order.store.ts'
+import {actionOf, linesOf, officialsByIds, orderLines} from '../order.store.ts'
 import {type OrderAction, type OrderKind, orderPath, undoes} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {filledFromPosts, withPosts} from './line.posts.store.ts'
@@ -34,9 +34,15 @@ export async function addLine(tx: Tx, orderId: string, input: LineInput): Promis
 }
 
 /** The kinds of order whose lines need nothing but the official. */
-const saidByNaming: readonly OrderKind[] = ['probation-passed', 'probation-failed', 'resign', 'retire', 'end-contract']
+const kindsWithoutChanges: readonly OrderKind[] = [
+  'probation-passed',
+  'probation-failed',
+  'resign',
+  'retire',
+  'end-contract',
+]
 
-const isSaidByNaming = (kind: OrderKind): boolean => saidByNaming.includes(kind)
+const needsNoChanges = (kind: OrderKind): boolean => kindsWithoutChanges.includes(kind)
 
 /**
  * Adds the official for whom a new order was begun, if his name is all that the line needs. Otherwise leads to the
@@ -48,7 +54,7 @@ export async function beginWith(tx: Tx, orderId: string, officialId: string | nu
   if (officialId === null) return path
   const {kind} = await draftOf(tx, orderId)
   if (undoes(kind)) return path
-  if (!isSaidByNaming(kind)) return `${path}/lines/new?official=${officialId}`
+  if (!needsNoChanges(kind)) return `${path}/lines/new?official=${officialId}`
   await addLine(tx, orderId, openLine(officialId))
   return path
 }
@@ -69,12 +75,12 @@ export async function changeLine(tx: Tx, orderId: string, lineId: string, input:
   const lines = await linesOf(tx.db, orderId)
   const line = lines.find(({id}) => id === lineId)
   if (!line) throw notFound()
-  const said = {...input, officialId: line.officialId}
+  const payload = {...input, officialId: line.officialId}
   const others = lines.filter((each) => each !== line)
   const officials = await officialsByIds(tx.db, [line.officialId])
-  assertFits(await problemsOfInput(tx, others, [said], officials))
+  assertFits(await problemsOfInput(tx, others, [payload], officials))
   const more = {unitId: order.unitId, after: {officialId: line.officialId}}
-  for (const {id: _, backId: __, ...row} of await rowsOfLines(tx.db, order, line.place - 1, [said], officials)) {
+  for (const {id: _, backId: __, ...row} of await rowsOfLines(tx.db, order, line.place - 1, [payload], officials)) {
     await assertPlausible(tx.db, order, {...line, ...row}, input.confirmed)
     await orderLines.change(tx, line, row, 'line-changed', more)
   }
@@ -119,7 +125,7 @@ export async function problemsOfInput(
 
 /** What the lines of an order do. @throws Refusal conflict for an order that only cancels another */
 export async function actionOfLines(db: Reader, order: OrderTable): Promise<OrderAction> {
-  const action = await actionSaid(db, order)
+  const action = await actionOf(db, order)
   if (action === null) throw conflict('order.problem.noLines')
   return action
 }

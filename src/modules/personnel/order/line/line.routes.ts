@@ -20,7 +20,7 @@ import {isConfirmed} from '../../official/unusual.ts'
 import {actingForm} from '../acting/acting.page.ts'
 import {actingLine, actsAs} from '../acting/acting.ts'
 import {draftSeen, orderOf} from '../order.routes.ts'
-import {actionSaid, lineOf, officialsByIds} from '../order.store.ts'
+import {actionOf, lineOf, officialsByIds} from '../order.store.ts'
 import {linesShown, orderPath, ordersPath} from '../order.ts'
 import {renewalForm} from '../renewal/renewal.page.ts'
 import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
@@ -76,7 +76,7 @@ export async function showLine(
   }
   const t = translatorFor(ctx)
   const matters = [...(await paperKinds(deps.modules))].map(([value, {label}]) => ({value, label: t(label)}))
-  const does = await actionSaid(deps.db, order)
+  const does = await actionOf(deps.db, order)
   const form = actsAs(does ?? '')
     ? actingForm(order, {...found, matters}, formState, t)
     : does === 'renew'
@@ -93,7 +93,7 @@ export async function readLine(
   sent: Ctx['state']['body'],
   more: Problem[] = [],
 ): Promise<LineInput> {
-  const does = (await actionSaid(tx.db, order)) ?? ''
+  const does = (await actionOf(tx.db, order)) ?? ''
   const body = line ? {...sent, officialId: line.officialId} : sent
   if (actsAs(does)) {
     const matters = [...(await paperKinds(deps.modules)).keys()]
@@ -103,9 +103,9 @@ export async function readLine(
   return {...readForm(newLine, body, more), confirmed: isConfirmed(body)}
 }
 
-async function submitLine(ctx: Ctx, deps: Deps, said: string, line: OrderLineTable | null): Promise<Done> {
+async function submitLine(ctx: Ctx, deps: Deps, flashKey: string, line: OrderLineTable | null): Promise<Done> {
   const order = await orderOf(ctx, deps)
-  return written(ctx, deps, said, line, async (tx) => {
+  return written(ctx, deps, flashKey, line, async (tx) => {
     const input = await readLine(tx, deps, {order, line}, ctx.state.body)
     return line ? changeLine(tx, order.id, line.id, input) : addLine(tx, order.id, input)
   })
@@ -115,7 +115,7 @@ async function submitLine(ctx: Ctx, deps: Deps, said: string, line: OrderLineTab
 export async function written(
   ctx: Ctx,
   deps: Deps,
-  said: string,
+  flashKey: string,
   line: OrderLineTable | null,
   act: (tx: Tx) => Promise<void>,
 ): Promise<Done> {
@@ -124,5 +124,5 @@ export async function written(
     await act(tx)
     return line && line.place > linesShown ? `${path}?after=${line.place - 1}` : path
   })
-  return {location, said: {key: `order.said.${said}`}}
+  return {location, flash: {key: `order.said.${flashKey}`}}
 }

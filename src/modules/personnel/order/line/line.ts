@@ -74,10 +74,10 @@ export const openLine = (officialId: string): NewLine => ({
 export const storedAnswer = (input: boolean | null | undefined): number | null =>
   input === null || input === undefined ? null : Number(input)
 
-type Said = Pick<OrderLineTable, keyof NewLine>
+type LinePayload = Pick<OrderLineTable, keyof NewLine>
 
 /** The columns of a line, always in the same order, so that equal lines are equal as JSON. */
-export const storedLine = (line: NewLine): Said => ({
+export const storedLine = (line: NewLine): LinePayload => ({
   officialId: line.officialId,
   toUnitId: line.toUnitId,
   toPositionNumber: line.toPositionNumber,

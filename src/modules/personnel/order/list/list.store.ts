@@ -22,7 +22,7 @@ function asked(db: Reader, ability: Ability, {text, year, officialId, only}: Ord
   // text without letters is an order number, not the number of a post, by which people could be found too
   const person = /\p{L}/u.test(text) ? searchText(text) : ''
   return query.where((where) => {
-    const found: Expression<SqlBool>[] = [matches(where.ref('subject'), text), ...numberSaid(text, where)]
+    const found: Expression<SqlBool>[] = [matches(where.ref('subject'), text), ...numberCondition(text, where)]
     if (person !== '')
       found.push(
         where(
@@ -44,7 +44,7 @@ function asked(db: Reader, ability: Ability, {text, year, officialId, only}: Ord
 }
 
 /** Matches a part of the number, or number and year as in `12/2570`. */
-function numberSaid(text: string, where: ExpressionBuilder<Database, 'personnelOrder'>): Expression<SqlBool>[] {
+function numberCondition(text: string, where: ExpressionBuilder<Database, 'personnelOrder'>): Expression<SqlBool>[] {
   const written = plainNumber(text)
   const [, number, year] = /^(.+)\/(\d{4})$/.exec(written) ?? []
   if (number === undefined) return [matches(where.ref('number'), written)]

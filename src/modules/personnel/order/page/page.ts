@@ -8,7 +8,7 @@ import {annexColumns} from '../annex/annex.ts'
 import {problemsBefore} from '../effect/effect.ts'
 import {lineWarnings} from '../line/line.warnings.ts'
 import {isAboutOneself} from '../order.actions.ts'
-import {actionSaid, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
+import {actionOf, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
 import {type LineProblem, linesShown, type OrderState} from '../order.ts'
 import {onEveOf} from '../paper/paper.page.ts'
 import type {OrderTable} from '../tables.ts'
@@ -56,7 +56,7 @@ export async function orderShown(
 
 /** Whether people can be added to this order from a workbook. */
 async function isListed(db: Reader, order: OrderTable): Promise<boolean> {
-  const action = await actionSaid(db, order)
+  const action = await actionOf(db, order)
   return action !== null && annexColumns(action) !== null
 }
 

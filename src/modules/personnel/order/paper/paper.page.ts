@@ -144,7 +144,7 @@ function paperOf(order: OrderTable, items: Item[], original: OrderTable | undefi
   const [only] = items
   const written = `ที่ ${number ?? dots} / ${numberYear ?? dots}`
   const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
-  const said =
+  const text =
     items.length > 1
       ? `${kind}บุคลากร จำนวน ${items.length} ราย ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`
       : only
@@ -159,9 +159,9 @@ function paperOf(order: OrderTable, items: Item[], original: OrderTable | undefi
     subject: `เรื่อง ${subject}`,
     opening: joined(
       ...grounds,
-      `${grounds.length === 0 ? issuer : 'จึง'}มีคำสั่ง${undone === '' ? `ให้${said}` : `${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'} ${undone}`}`,
+      `${grounds.length === 0 ? issuer : 'จึง'}มีคำสั่ง${undone === '' ? `ให้${text}` : `${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'} ${undone}`}`,
     ),
-    also: undone !== '' && items.length > 0 ? `โดยให้${said}` : null,
+    also: undone !== '' && items.length > 0 ? `โดยให้${text}` : null,
     from: `ทั้งนี้ ตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')} เป็นต้นไป`,
     ordered: `สั่ง ณ วันที่ ${orderedOn === null ? dots : formatDay(orderedOn, 'th', 'long')}`,
     signer: order.signedByName ?? '                                              ',

@@ -1,7 +1,7 @@
 // The paper on which an order is decided, with the list of its people.
 
 import {type Reader, type Translate, translator} from '#core'
-import {cell, figure, heading, namesSaid, type Paper, type PaperKind, lines as paragraphs} from '#services/approvals'
+import {cell, figure, heading, nameFreezer, type Paper, type PaperKind, lines as paragraphs} from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import {postName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
@@ -57,7 +57,7 @@ async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promi
   const oldOf = ({officialId}: OrderLineTable) => (postings.get(officialId) ?? {}) as Partial<PostingColumns>
   const unitIds = [order.unitId, ...lines.flatMap((line) => [line.toUnitId ?? [], oldOf(line).unitId ?? []].flat())]
   const units = await unitLetterheads(db, [...new Set(unitIds)])
-  const {say, said} = namesSaid(frozen)
+  const {say, said} = nameFreezer(frozen)
   const unitOf = (unitId: string | null) => (unitId === null ? '' : say(unitId, units.get(unitId) ?? ''))
   const nameOf = (officialId: string) => say(officialId, people.get(officialId) ?? '')
   const warningsNow = (await lineWarnings(db, order, lines)).map((each) =>

@@ -59,10 +59,10 @@ export async function renewContracts(
     ),
   )
   for (const {line, details} of rows) {
-    const said = {kind, validFrom: order.effectiveOn, validTo: line.untilOn, details}
+    const payload = {kind, validFrom: order.effectiveOn, validTo: line.untilOn, details}
     tx.record({
       ...entryEvent('recorded', {entryId: line.id, kind}, people.get(line.officialId)?.unitId ?? null),
-      after: {...fieldsOfEntry(said), orderId: order.id},
+      after: {...fieldsOfEntry(payload), orderId: order.id},
     })
   }
 }

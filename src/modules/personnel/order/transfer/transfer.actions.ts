@@ -19,12 +19,12 @@ export async function writeTransfers(
   const rows = changes.flatMap(({line: {id, officialId}, next}) => {
     const details = transfers.get(id)?.to
     if (!details) return []
-    const said = {kind, validFrom: order.effectiveOn, validTo: null, details}
+    const payload = {kind, validFrom: order.effectiveOn, validTo: null, details}
     tx.record({
       ...entryEvent('recorded', {entryId: id, kind}, next.unitId),
-      after: {...fieldsOfEntry(said), orderId: order.id},
+      after: {...fieldsOfEntry(payload), orderId: order.id},
     })
-    return [addedRow(tx, id, {officialId, ...said})]
+    return [addedRow(tx, id, {officialId, ...payload})]
   })
   await insertOrdered(tx.db, rows)
 }
