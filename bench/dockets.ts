@@ -4,7 +4,7 @@
 import {askPlainly, insertMany} from '#core'
 import {newId} from '#lib'
 import {listed, listQuery, valuesOf} from '#modules/integrity/docket/list/list.store.ts'
-import {type ListName, readAsked} from '#modules/integrity/docket/list/list.ts'
+import {type ListName, parseQuery} from '#modules/integrity/docket/list/list.ts'
 import {followChanges} from '#modules/integrity/docket/watch/watch.ts'
 import {actorOfAccount} from '#services/accounts'
 import {addDays} from '#thai'
@@ -72,7 +72,7 @@ const queries = countQueries(deps)
 for (const [name, who] of Object.entries({head, officer, governor, investigator})) {
   const ability = await deps.abilityOf((await actorOfAccount(db, who.accountId, today)) as never)
   for (const [list, query] of asked) {
-    const wanted = readAsked(list, query)
+    const wanted = parseQuery(list, query)
     const path = `/integrity/${list}?${new URLSearchParams(query)}`
     const {sql, parameters} = listQuery(db, ability, wanted, valuesOf(wanted)).compile()
     const acts = [() => listed(db, ability, wanted), () => askPlainly(db, sql, parameters), () => who.get(path)]

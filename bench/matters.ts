@@ -4,7 +4,7 @@ import {askPlainly, insertMany} from '#core'
 import {newId} from '#lib'
 import {awaiting, countsQuery, firstQuery, waiting} from '#modules/damrongtham/desk/desk.store.ts'
 import {listed, listQuery, valuesOf} from '#modules/damrongtham/list/list.store.ts'
-import {type Asked, listPath} from '#modules/damrongtham/list/list.ts'
+import {type ListQuery, listPath} from '#modules/damrongtham/list/list.ts'
 import {listsOn} from '#modules/damrongtham/lists.ts'
 import {searchTextOf} from '#modules/damrongtham/matter/matter.actions.ts'
 import {openStates} from '#modules/damrongtham/matter/matter.ts'
@@ -84,7 +84,7 @@ async function compare(path: string, read: () => Promise<unknown>, statements: C
 
 const ofDesk = [countsQuery(db, ability), ...awaiting.map((state) => firstQuery(db, ability, state))]
 await compare('/damrongtham', () => waiting(db, ability), ofDesk)
-const searches: Asked[] = [
+const searches: ListQuery[] = [
   {},
   {q: 'ฟาร์ม'},
   {q: 'นอกระบบ 4321'},
@@ -95,7 +95,7 @@ const searches: Asked[] = [
 for (const asked of searches)
   await compare(listPath(asked), () => listed(db, ability, asked), [listQuery(db, ability, valuesOf(asked))])
 
-for (const period of [{}, {month: '2024-03'}, {year: '2569'}].map((asked) => periodOf(asked, today))) {
+for (const period of [{}, {month: '2024-03'}, {year: '2569'}].map((params) => periodOf(params, today))) {
   const table = async () => tableOf(await countMatters(db, ability, period), topics)
   await compare(reportPath(period), table, [tableQuery(db, ability, period)])
 }

@@ -11,8 +11,8 @@ export type Panel = {view: string; model: object}
 export type PanelsFor = (deps: Deps, caller: Caller, of: {subject: string; id: string}, lang: Lang) => Promise<Panel[]>
 
 /** The panels of all slices, in their order. */
-export const panelsOf: PanelsFor = async (deps, ...asked) => {
-  const panels = deps.modules.map((module) => module.panels?.(deps, ...asked) ?? [])
+export const panelsOf: PanelsFor = async (deps, ...args) => {
+  const panels = deps.modules.map((module) => module.panels?.(deps, ...args) ?? [])
   return (await Promise.all(panels)).flat()
 }
 

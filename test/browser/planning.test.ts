@@ -26,9 +26,9 @@ async function choose(page: Page, label: string, option: string): Promise<void> 
 
 /** What asks once more before it is done. */
 async function confirm(page: Page, name: string): Promise<void> {
-  const asked = page.locator('details.confirm', {has: page.locator('summary', {hasText: name})})
-  await asked.locator('summary').click()
-  await asked.getByRole('button').click()
+  const params = page.locator('details.confirm', {has: page.locator('summary', {hasText: name})})
+  await params.locator('summary').click()
+  await params.getByRole('button').click()
 }
 
 /** Scores a thing of the universe alike in every factor. */

@@ -80,8 +80,8 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
   await chief.goto(`${assessment}/assessors`)
   await follow(chief, '/assessors/new')
   await chief.getByRole('radio', {name: /พิมพ์ใจ/}).check()
-  const asked = {role: 'lead', reason: 'ประเมินมาแล้วสามจังหวัด', accountName: await accountNameOf(guest)}
-  await fillIn(chief, {...asked, fromDay: today, toDay: '30/6/2570'})
+  const params = {role: 'lead', reason: 'ประเมินมาแล้วสามจังหวัด', accountName: await accountNameOf(guest)}
+  await fillIn(chief, {...params, fromDay: today, toDay: '30/6/2570'})
   await chief.goto(`${assessment}/sample`)
   await follow(chief, '/sample/new')
   await fillIn(chief, {fromDay: '1/10/2566', toDay: today, size: '3', seed: 'มุกดาหาร 2570'})

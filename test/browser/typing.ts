@@ -43,9 +43,9 @@ async function put(page: Page, fields: Locator, value: string): Promise<void> {
 
 /** Presses what asks back, and says yes. */
 export async function press(page: Page, ending: string): Promise<void> {
-  const asked = main(page)
+  const params = main(page)
     .locator('details.confirm', {has: page.locator(`form[action*="${ending}"]`)})
     .first()
-  await asked.locator('summary').click()
-  await Promise.all([page.waitForNavigation(), asked.locator('button[type=submit]').click()])
+  await params.locator('summary').click()
+  await Promise.all([page.waitForNavigation(), params.locator('button[type=submit]').click()])
 }

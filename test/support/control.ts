@@ -94,8 +94,8 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
   }
   const live = (name: string, fiscalYear: number) => {
     const page = deps.modules.find((module) => module.name === 'control')?.livePages?.[name]
-    const asked = {deps, db: deps.db, provinceId: id('จังหวัดมุกดาหาร'), fiscalYear, on: deps.clock.today()}
-    return page?.({...asked, t: translator('th')}).then((blocks) => blocks && JSON.stringify(blocks))
+    const context = {deps, db: deps.db, provinceId: id('จังหวัดมุกดาหาร'), fiscalYear, on: deps.clock.today()}
+    return page?.({...context, t: translator('th')}).then((blocks) => blocks && JSON.stringify(blocks))
   }
   return {...office, secretary, send, decide, call, live}
 }

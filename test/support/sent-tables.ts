@@ -8,8 +8,8 @@ import {person} from './people.ts'
 import {province} from './province.ts'
 import {type CleanTable, cleanTable, type Layout, laidOut, layouts, workbookOf} from './table-forms.ts'
 
-type Asked = {column: string; value: string | null; field: {name: string}}
-type Seen = {reading: {action: string; form: {version: number}; questions: Asked[]}}
+type SentTablesQuery = {column: string; value: string | null; field: {name: string}}
+type Seen = {reading: {action: string; form: {version: number}; questions: SentTablesQuery[]}}
 
 export const askedOn = ({reading}: Seen): string[] => reading.questions.map(({column, value}) => value ?? column)
 

@@ -16,12 +16,12 @@ export const token: Command = {
     const [known, areas] = [areasOf(modules), (values.areas ?? '').split(',').map((area) => area.trim())]
     if (areas.some((area) => !known.includes(area)))
       throw new WrongUse('oneOf', {option: '--areas', choices: known.join(', ')})
-    const asked = {name: values.name, areas, access: values.write ? 'write' : 'read'}
+    const params = {name: values.name, areas, access: values.write ? 'write' : 'read'}
     const until = readDay('until', values.until)
     return withDeps<Exit>(async (deps, caller) => {
       const [accountId, today] = [await accountIdOf(deps.db, account), deps.clock.today()]
       if (!accountId) throw new WrongUse('noAccount', {name: account})
-      const input = readForm(tokenInput(known, today), {...asked, lastDay: until ?? usualLastDay(today)})
+      const input = readForm(tokenInput(known, today), {...params, lastDay: until ?? usualLastDay(today)})
       const {id, secret} = await transact(deps, caller, (tx) => makeToken(tx, deps, accountId, input))
       tell(t('token.ownerIsTold', {account}))
       answer(values.json, {token: secret, id, account, ...input}, () => [secret])

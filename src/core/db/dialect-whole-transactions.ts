@@ -22,16 +22,16 @@ function guarded(driver: Driver, isMinor: (error: unknown) => boolean): Driver {
       inner,
       isOpen: false,
       lost: null,
-      async executeQuery(...asked) {
+      async executeQuery(...args) {
         if (held.lost) throw held.lost
         try {
-          return await inner.executeQuery(...asked)
+          return await inner.executeQuery(...args)
         } catch (error) {
           if (held.isOpen && !isMinor(error)) held.lost ??= error
           throw error
         }
       },
-      streamQuery: (...asked) => inner.streamQuery(...asked),
+      streamQuery: (...args) => inner.streamQuery(...args),
     }
     return held
   }

@@ -30,7 +30,7 @@ export function inTheField(told: Telling): void {
       version: 0,
     }),
   )
-  for (const asked of story.requests ?? usualRequests) request(told, asked)
+  for (const params of story.requests ?? usualRequests) request(told, params)
   const done = told.reaches('draft-report')
   for (const [at, procedure] of kit.procedures.entries())
     paper(told, {at, procedure, until: done ? 'reviewed' : underWay[at]})

@@ -4,7 +4,7 @@ import type {Tx} from '#core'
 import {newId} from '#lib'
 import {mediaTypes, writeWorkbook} from '#lib/sheets'
 import {keepResult} from '#modules/audit/analysis/analysis.actions.ts'
-import type {Asked} from '#modules/audit/analysis/analysis.ts'
+import type {AnalysisQuery} from '#modules/audit/analysis/analysis.ts'
 import {putInPaper} from '#modules/audit/analysis/in-paper.actions.ts'
 import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
 import {confirmLedger} from '#modules/audit/ledger/ledger.actions.ts'
@@ -96,7 +96,7 @@ async function ledgerOf(tx: Tx, told: Telling): Promise<LedgerTable> {
 }
 
 const limit = 500_000_00
-const asked: Asked[] = [
+const asked: AnalysisQuery[] = [
   {kind: 'splitting', parameters: {limit, least: 150_000_00, days: 7}},
   {kind: 'underLimit', parameters: {limit, percent: 5}},
   {kind: 'doubles', parameters: {}},
@@ -111,7 +111,7 @@ export function testedOrders(told: Telling): void {
     const ledger = await ledgerOf(tx, told)
     const ids: string[] = []
     for (const [at, outcome] of (await outcomesOf(tx.db, ledger, asked)).entries())
-      ids.push(await keepResult(tx, ledger, asked[at] as Asked, outcome))
+      ids.push(await keepResult(tx, ledger, asked[at] as AnalysisQuery, outcome))
     await putInPaper(tx, ledger, ids.slice(0, 1), told.ids.papers[0] ?? null)
   })
 }

@@ -2,7 +2,7 @@
 import type {Message} from '#lib'
 import type {Answers, Choice, Question, Remark} from './reading.ts'
 
-export type Asked = Omit<Question, 'choices' | 'rows' | 'answer'> & {choices(): readonly Choice[]}
+export type OpenQuestion = Omit<Question, 'choices' | 'rows' | 'answer'> & {choices(): readonly Choice[]}
 
 export type Asking = ReturnType<typeof asking>
 
@@ -37,7 +37,7 @@ export function asking(answers: Answers) {
     times: () => times,
 
     /** The answer, or else what the table itself `settled`; null while the question is open. */
-    ask(asked: Asked, rows = 1, settled: string | null = null): string | null {
+    ask(asked: OpenQuestion, rows = 1, settled: string | null = null): string | null {
       times += 1
       let question = questions.get(asked.id)
       if (!question) {

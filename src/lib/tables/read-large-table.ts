@@ -26,18 +26,18 @@ export function readLargeTable<F extends string>(
   take: (row: TableRow<F>) => void,
 ): Reading {
   const form = declared as TableForm
-  const asked = asking(answers)
+  const params = asking(answers)
   const reader = headingReader(form, answers)
   const outlines = workbook.map((sheet) => outlineOf(sheet, reader))
-  const {parts, sheets, problems} = partsOf(outlines, form, asked)
+  const {parts, sheets, problems} = partsOf(outlines, form, params)
   const rowsOf = (part: Part) => rowsBetween(workbook[outlines.indexOf(part.sheet)]!, ...boundsOf(part))
-  const days = daysOf(parts, today, asked, (part, places) => cellsIn(rowsOf(part), places))
+  const days = daysOf(parts, today, params, (part, places) => cellsIn(rowsOf(part), places))
   const marks = rowMarks()
   const {mostRows = end} = form
   let count = 0
   for (const [at, part] of parts.entries()) {
-    const read = rowReader(part, form.columns, days[at]!, asked)
-    const records = eachRecord(part, rowsOf(part), form, asked, (left) => marks.add(left.kind, part, left.row))
+    const read = rowReader(part, form.columns, days[at]!, params)
+    const records = eachRecord(part, rowsOf(part), form, params, (left) => marks.add(left.kind, part, left.row))
     for (const record of records) {
       if (++count > mostRows) throw tooManyRows(mostRows)
       marks.addRecord(part, record)
@@ -46,8 +46,8 @@ export function readLargeTable<F extends string>(
       else marks.answered(placeOf(part.sheetAt, record.row.row))
     }
   }
-  marks.tell(sheets, asked)
-  return {sheets, problems, ...asked.finish()}
+  marks.tell(sheets, params)
+  return {sheets, problems, ...params.finish()}
 }
 
 /** Enough to match the columns of a further table; printed pages repeat the same headings thousands of times. */

@@ -33,17 +33,17 @@ export function readTable<F extends string>(
   {answers = {}, today}: {answers?: Answers; today: Day},
 ): Table<F> {
   const form = declared as TableForm
-  const asked = asking(answers)
-  const {parts, sheets, problems} = partsOf(workbook, form, asked)
+  const params = asking(answers)
+  const {parts, sheets, problems} = partsOf(workbook, form, params)
   const {mostRows = Number.POSITIVE_INFINITY} = form
   if (parts.reduce((sum, {records}) => sum + records.length, 0) > mostRows) throw tooManyRows(mostRows)
-  const days = daysOf(parts, today, asked, ({records}, columns) =>
+  const days = daysOf(parts, today, params, ({records}, columns) =>
     columns.map((places) => records.map(({cells}) => cellAt(cells, places))),
   )
   const marks = rowMarks()
   let rows: TableRow[] = []
   for (const [at, part] of parts.entries()) {
-    const read = rowReader(part, form.columns, days[at]!, asked)
+    const read = rowReader(part, form.columns, days[at]!, params)
     for (const {kind, row} of part.leftOut) marks.add(kind, part, row)
     for (const record of part.records) {
       marks.addRecord(part, record)
@@ -53,13 +53,13 @@ export function readTable<F extends string>(
     }
   }
   for (const column of form.columns.filter(({unique}) => unique)) {
-    const others = new Set(repeatedRows(rows, column, sheets, asked))
+    const others = new Set(repeatedRows(rows, column, sheets, params))
     for (const {place} of others) marks.answered(place)
     rows = rows.filter((row) => !others.has(row))
   }
-  marks.tell(sheets, asked)
+  marks.tell(sheets, params)
   return {
-    reading: {sheets, problems, ...asked.finish()},
+    reading: {sheets, problems, ...params.finish()},
     rows,
     plain: (places) => ({sheets, ...plainTable(parts, form, rows, new Set(places))}),
   }
@@ -69,7 +69,7 @@ export function readTable<F extends string>(
 export function daysOf(
   parts: readonly Part[],
   today: Day,
-  asked: Asking,
+  params: Asking,
   cellsOf: (part: Part, columns: readonly (readonly number[])[]) => Cell[][],
 ) {
   const all = parts.map((part) => {
@@ -87,7 +87,7 @@ export function daysOf(
   return parts.map(({sheet, head}, at) => {
     const isFirst = parts[at - 1]?.sheet !== sheet
     const name = parts.length > 1 ? ` (${[sheet.name, isFirst ? '' : head[0]?.row].join(' ').trim() || 1})` : ''
-    return settleDays(all[at]!, {name, from1904: sheet.from1904, today, monthFirstElsewhere}, asked)
+    return settleDays(all[at]!, {name, from1904: sheet.from1904, today, monthFirstElsewhere}, params)
   })
 }
 
@@ -102,11 +102,11 @@ export function rowMarks() {
       if (row.struck) struck.push(placeOf(sheetAt, row.row))
     },
     answered: (place: number) => answered.push(place),
-    tell(sheets: readonly string[], asked: Asking): void {
-      if (sheets.length > 1) asked.remark(message('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
+    tell(sheets: readonly string[], params: Asking): void {
+      if (sheets.length > 1) params.remark(message('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
       for (const [kind, places] of [...byKind, ...Object.entries({hidden, struck, answered})])
         if (places.length > 0)
-          asked.remark(message(`rows.${kind}`, {count: places.length, rows: rowsNamed(places, sheets)}), {
+          params.remark(message(`rows.${kind}`, {count: places.length, rows: rowsNamed(places, sheets)}), {
             row: places[0]!,
           })
     },

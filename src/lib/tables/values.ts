@@ -1,7 +1,7 @@
 // Reads the cells of a column by its kind: the same value gives the same text, however it is written.
 import {type BadCell, type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
 import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
-import {type Asked, type Asking, message, ways} from './asking.ts'
+import {type Asking, message, type OpenQuestion, ways} from './asking.ts'
 import {type DayForm, dayIn} from './days.ts'
 import type {Column, Kind, Unknown, Vocabulary, Wrong} from './form.ts'
 import {isDitto} from './records.ts'
@@ -61,7 +61,7 @@ export function valueReader(column: Column, days: DayForm | undefined, asking: A
 /** Thai has no spaces between words, so a line that was broken to fit its column is joined without one. */
 export const unbroken = (text: string): string => text.replace(/(?<=[ก-๎])[\r\n]+(?=[ก-๎])/g, '')
 
-type Read = (text: string, cell: Cell, within: string | null) => ReturnType<ValueReader>
+type ReadCell = (text: string, cell: Cell, within: string | null) => ReturnType<ValueReader>
 
 const unlessDate = (text: string): string | Wrong =>
   /^\d+(?:[^\d.]+\d|[ -]\p{L})/u.test(text) &&
@@ -71,7 +71,7 @@ const unlessDate = (text: string): string | Wrong =>
 
 const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
 
-const plainKinds: Partial<Record<Kind, Read>> = {
+const plainKinds: Partial<Record<Kind, ReadCell>> = {
   term: unlessDate,
   code: (text) => unlessDate(plainNumber(text)),
   lines: (_, cell) =>
@@ -86,7 +86,7 @@ const plainKinds: Partial<Record<Kind, Read>> = {
     rounded.test(text) ? wrong('id.rounded', 'id.saveAsWorkbook') : readPhone(text.replace(/^66(?=\d{9}$)/, '')),
 }
 
-function kindReader(kind: Kind, column: Column, days: DayForm | undefined, asking: Asking): Read {
+function kindReader(kind: Kind, column: Column, days: DayForm | undefined, asking: Asking): ReadCell {
   if (days) return (text, cell) => dayIn(typeof cell === 'number' ? cell : text, days)
   if (kind === 'nationalId') return (text) => nationalId(text, column, asking)
   return plainKinds[kind] ?? ((text) => text)
@@ -117,15 +117,15 @@ function nationalId(text: string, {field, heading: column}: Column, asking: Aski
 const leaveOut = 'leaveOut'
 const asEmpty = 'asEmpty'
 
-function wordReader(labels: Vocabulary, {heading: column, needed}: Column, asking: Asking): Read {
-  type Met = string | (Unknown & {asked?: Asked})
+function wordReader(labels: Vocabulary, {heading: column, needed}: Column, asking: Asking): ReadCell {
+  type Met = string | (Unknown & {asked?: OpenQuestion})
   const met = new Map<string | null, Map<string, Met>>()
   function meet(text: string, within: string | null): Met {
     const read = labels.read(text, within)
     if (typeof read === 'string' || !read.choices) return read
     const {choices, scope} = read
     const value = shown(text)
-    const asked: Asked = {
+    const asked: OpenQuestion = {
       id: [labels.name, scope, wordKey(value) || value].filter(Boolean).join(':'),
       asks: message(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
       column,

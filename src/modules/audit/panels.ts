@@ -6,10 +6,10 @@ import {lateAnswerPanels} from './report/report-since.page.ts'
 import {tortPanels} from './tort/tort-standing.page.ts'
 
 /** What the slice shows beside a record. */
-export const panels: NonNullable<Module['panels']> = async (...asked) => [
-  ...(await letterPanels(...asked)),
-  ...(await followUpPanels(...asked)),
-  ...(await matrixPanels(...asked)),
-  ...(await tortPanels(...asked)),
-  ...(await lateAnswerPanels(...asked)),
+export const panels: NonNullable<Module['panels']> = async (...args) => [
+  ...(await letterPanels(...args)),
+  ...(await followUpPanels(...args)),
+  ...(await matrixPanels(...args)),
+  ...(await tortPanels(...args)),
+  ...(await lateAnswerPanels(...args)),
 ]

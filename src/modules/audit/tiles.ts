@@ -11,5 +11,5 @@ import {scheduleTiles} from './schedule/schedule.tiles.ts'
 export const tiles = tilesOf(findingTiles, followUpTiles, reviewTiles, scheduleTiles)
 
 // loaded together with the tiles, so that their queries go out as one
-export const tasks: NonNullable<Module['tasks']> = async (...asked) =>
-  (await Promise.all([auditorTasks(...asked), agencyTasks(...asked)])).flat()
+export const tasks: NonNullable<Module['tasks']> = async (...args) =>
+  (await Promise.all([auditorTasks(...args), agencyTasks(...args)])).flat()

@@ -6,10 +6,10 @@ import {resolutionLetterPanels} from './resolution/resolution-letter.panel.ts'
 import {statisticsPanels} from './statistics/statistics.panel.ts'
 
 /** What committees add to the pages of other records. */
-export const panels: PanelsFor = async (...asked) => [
-  ...(await offerPanels(...asked)),
-  ...(await minutesPanels(...asked)),
-  ...(await resolutionLetterPanels(...asked)),
-  ...(await oversightPanels(...asked)),
-  ...(await statisticsPanels(...asked)),
+export const panels: PanelsFor = async (...args) => [
+  ...(await offerPanels(...args)),
+  ...(await minutesPanels(...args)),
+  ...(await resolutionLetterPanels(...args)),
+  ...(await oversightPanels(...args)),
+  ...(await statisticsPanels(...args)),
 ]

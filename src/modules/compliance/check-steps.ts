@@ -67,7 +67,7 @@ export const resultsInOne = 500
 export const stopped = ({options}: Check): boolean => options.signal?.aborted ?? false
 
 /** The rules of a subject that this check is about. */
-export const rulesAsked = ({catalogue, options}: Check, judged: JudgedSubject): Rule[] =>
+export const requestedRules = ({catalogue, options}: Check, judged: JudgedSubject): Rule[] =>
   rulesOf(catalogue, judged).filter(({id}) => !options.rule || id === options.rule)
 
 /** What is done about secret records is counted apart, and so is in no report and no progress. */

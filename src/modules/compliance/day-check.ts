@@ -2,7 +2,16 @@ import {setImmediate} from 'node:timers/promises'
 import {transact} from '#core'
 import type {Day} from '#thai'
 import {takeTurn} from './check.store.ts'
-import {type Check, type CheckReport, type Keep, recordRun, reportOf, rulesAsked, stopped, walk} from './check-steps.ts'
+import {
+  type Check,
+  type CheckReport,
+  type Keep,
+  recordRun,
+  reportOf,
+  requestedRules,
+  stopped,
+  walk,
+} from './check-steps.ts'
 import {countsOfDay, forgetOthers, keepCheckedDay, storedOfDay, writeDay} from './day-result.store.ts'
 import {judgedOf, secretSubjects} from './judged.ts'
 import {differenceOf} from './result.ts'
@@ -14,7 +23,7 @@ import {differenceOf} from './result.ts'
 export async function checkDay(check: Check, day: Day): Promise<CheckReport> {
   const {deps, options} = check
   for (const judged of judgedOf(deps.modules)) {
-    const rules = rulesAsked(check, judged)
+    const rules = requestedRules(check, judged)
     if (rules.length > 0) await walk(check, judged, rules, keepOf(day))
   }
   if (!stopped(check)) await conclude(check, day)

@@ -19,8 +19,8 @@ export const checkAll = later(async () => (await import('./check.ts')).checkAll)
 export const checkSecrets = later(async () => (await import('./check.ts')).checkSecrets)
 export const forgetResults = later(async () => (await import('./forget.store.ts')).forgetResults)
 export const numberInForce = later(async () => (await import('./number-in-force.ts')).numberInForce)
-export const namedNumbers: typeof import('./number-in-force.ts').namedNumbers = async (...asked) =>
-  (await import('./number-in-force.ts')).namedNumbers(...asked)
+export const namedNumbers: typeof import('./number-in-force.ts').namedNumbers = async (...args) =>
+  (await import('./number-in-force.ts')).namedNumbers(...args)
 export const numbersInForce = later(async () => (await import('./number-in-force.ts')).numbersInForce)
 export const numberSources = later(async () => (await import('./number-in-force.ts')).numberSources)
 

@@ -32,8 +32,8 @@ export async function judge(
   records: readonly JudgedRecord[],
 ): Promise<Found[]> {
   const {catalogue, asOf, calendar, numbers: officeParameters} = check
-  const asked = {asOf, calendar, officeParameters, rules: rules.map(({id}) => id)}
-  const {evaluations, refused} = await evaluateMany(catalogue, (rules[0]?.subject ?? subject).name, records, asked)
+  const params = {asOf, calendar, officeParameters, rules: rules.map(({id}) => id)}
+  const {evaluations, refused} = await evaluateMany(catalogue, (rules[0]?.subject ?? subject).name, records, params)
   for (const {id, problems} of refused) {
     const facts = problems.map(({field}) => field)
     check.deps.log.error({subject: subject.name, id, facts}, 'facts that cannot be')

@@ -15,7 +15,7 @@ export const secretCheckJob = 'compliance.check-secret'
 const mostNamed = 500
 
 /** An import can concern more records than a statement takes values; then the whole subject is checked. */
-const mostAsked = 5000
+const maxIds = 5000
 
 /** Events about these change the rules for everybody. */
 const lawful = ['Holiday', 'OfficeParameter']
@@ -46,7 +46,7 @@ async function marksOf({db}: Tx, {subject: {name}, record, touchedBy}: JudgedSub
   const all = [{subject: name, subjectId: null}]
   const own = events.filter(({subject}) => subject === record).map(({subjectId}) => subjectId)
   const heard = touchedBy ? heardBy(touchedBy, events) : []
-  if (heard.length > mostAsked) return all
+  if (heard.length > maxIds) return all
   const ids = [...new Set([...own, ...(touchedBy && heard.length > 0 ? await touchedBy.ids(db, heard) : [])])]
   if (ids.length > mostNamed || ids.some((id) => !idPattern.test(id))) return all
   return ids.map((id) => ({subject: name, subjectId: id}))

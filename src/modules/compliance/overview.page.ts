@@ -14,7 +14,7 @@ export const daysAhead = 30
 /** The number of lines in each short list. */
 export const shortList = 5
 
-type Read = {
+type OverviewPageData = {
   state: CheckState
   counts: readonly ResultCount[]
   units: ReadonlyMap<string, string>
@@ -34,7 +34,7 @@ const tones: Record<Outcome | 'missed', string> = {
 }
 
 /** How well the office complies with the rules, as far as this reader may know. */
-export function overviewPage(reading: Reading, {state, counts, units, breaches, coming, year}: Read) {
+export function overviewPage(reading: Reading, {state, counts, units, breaches, coming, year}: OverviewPageData) {
   const {t} = reading
   const title = t('compliance.title')
   const totals = outcomeCounts(counts, reading, [])

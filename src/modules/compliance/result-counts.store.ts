@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import type {Ability, Module, Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import {byUrgency} from './result.ts'
-import type {Asked} from './result-list.store.ts'
+import type {ResultListQuery} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 /** The number of results of one rule in one unit with one outcome, among those a reader may know of. */
@@ -77,7 +77,7 @@ export const knownCounts = (
 /** How many of these a filter lets through; counts do not cover a search. */
 export const countOf = (
   counts: readonly ResultCount[],
-  {outcome, missed, rules: among, unit, subject}: Omit<Asked, 'text'>,
+  {outcome, missed, rules: among, unit, subject}: Omit<ResultListQuery, 'text'>,
 ): number =>
   counts
     .filter((each) => outcome === undefined || each.outcome === outcome)

@@ -15,7 +15,7 @@ import {
   pathOf,
 } from './result-list.ts'
 
-type Read = {
+type ResultListPageData = {
   /** One row more than a page shows, when there are more. */
   rows: ResultRow[]
   filter: Filter
@@ -25,7 +25,7 @@ type Read = {
   unitName: string | null
 }
 
-export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, unitName}: Read) {
+export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, unitName}: ResultListPageData) {
   const {t} = reading
   const title = t('compliance.result.list.title')
   const shown = rows.slice(0, pageSize)

@@ -8,7 +8,7 @@ import {byUrgency} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 
 /** Which results are wanted. Empty: all the reader may know of. With an empty list of rules: none. */
-export type Asked = {
+export type ResultListQuery = {
   outcome?: Outcome
   /** `yes`: only results that are missed without breaking a law. `no`: all others. */
   missed?: 'yes' | 'no'
@@ -55,13 +55,13 @@ async function walk(
 export const listResults = (
   db: Reader,
   visible: Expression<SqlBool>,
-  wanted: Asked,
+  wanted: ResultListQuery,
   {from, limit}: {from: Place | null; limit: number},
 ): Promise<ResultRow[]> =>
   walk(
     db,
     wanted.text ? 'rule_result_counted' : 'rule_result_by_urgency',
-    [...asked(wanted, wanted.text ? 'outcome' : 'urgency'), ...(from ? [after(from)] : []), visible],
+    [...filtered(wanted, wanted.text ? 'outcome' : 'urgency'), ...(from ? [after(from)] : []), visible],
     sql`${sql.ref('ruleResult.urgency')}, ${sql.ref('ruleResult.since')} desc, ${sql.ref('ruleResult.id')}`,
     limit,
   )
@@ -95,8 +95,8 @@ const after = ({urgency, since, id}: Place) => sql<SqlBool>`(${sql.ref('ruleResu
   or (${sql.ref('ruleResult.since')} = ${since} and ${sql.ref('ruleResult.id')} > ${id}))))`
 
 /** One index holds the outcome itself, the other its urgency. */
-const asked = (
-  {outcome, missed, rules, unit, subject, text}: Asked,
+const filtered = (
+  {outcome, missed, rules, unit, subject, text}: ResultListQuery,
   by: 'outcome' | 'urgency',
 ): Expression<SqlBool>[] => [
   ...(by === 'outcome'
@@ -118,10 +118,10 @@ const amongRules = (rules: readonly string[]) =>
   rules.length === 0 ? sql<SqlBool>`1 = 0` : sql<SqlBool>`${sql.ref('ruleResult.ruleId')} in (${sql.join([...rules])})`
 
 /** The number of results, counted up to `most`. */
-export async function countResults(db: Reader, visible: Expression<SqlBool>, wanted: Asked, most: number) {
+export async function countResults(db: Reader, visible: Expression<SqlBool>, wanted: ResultListQuery, most: number) {
   const query = sql<{count: number | string}>`select count(*) as count
     from (select 1 from rule_result${sql.raw(byIndex(db, 'rule_result_counted'))}
-      where ${sql.join([...asked(wanted, 'outcome'), visible], sql` and `)} limit ${sql.lit(most)}) as found`
+      where ${sql.join([...filtered(wanted, 'outcome'), visible], sql` and `)} limit ${sql.lit(most)}) as found`
   const [row] = (await query.execute(db as Kysely<Database>)).rows
   return Number(row?.count ?? 0)
 }

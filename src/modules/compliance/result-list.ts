@@ -1,7 +1,7 @@
 import {authorities, type Outcome, outcomes, type Rule, type Severity, severities} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {idPattern} from '#lib'
-import type {Asked, Place} from './result-list.store.ts'
+import type {Place, ResultListQuery} from './result-list.store.ts'
 
 export const pageSize = 50
 
@@ -9,7 +9,7 @@ export const pageSize = 50
 export const mostCounted = 1000
 
 /** The filters of the list. Authority and severity belong to the rules, and stand for all rules that have them. */
-export type Filter = Omit<Asked, 'rules'> & {rule?: string; authority?: string; severity?: Severity}
+export type Filter = Omit<ResultListQuery, 'rules'> & {rule?: string; authority?: string; severity?: Severity}
 
 export const missedAnswers = ['yes', 'no'] as const
 
@@ -44,13 +44,13 @@ export function readFilter(query: Query, {rules, subjects}: Catalogue): Filter {
 export const authorityOf = ({id}: Pick<Rule, 'id'>): string => id.split('/')[0] ?? ''
 
 /** Turns the filter into a query: authority and severity are known from the catalogue, not from the rows. */
-export function askedBy({rule, authority, severity, ...asked}: Filter, {rules}: Catalogue): Asked {
-  if (rule === undefined && authority === undefined && severity === undefined) return asked
+export function askedBy({rule, authority, severity, ...params}: Filter, {rules}: Catalogue): ResultListQuery {
+  if (rule === undefined && authority === undefined && severity === undefined) return params
   const among = [...rules.values()]
     .filter(({id}) => rule === undefined || id === rule)
     .filter((each) => authority === undefined || authorityOf(each) === authority)
     .filter((each) => severity === undefined || each.severity === severity)
-  return {...asked, rules: among.map(({id}) => id)}
+  return {...params, rules: among.map(({id}) => id)}
 }
 
 const namesInPath: Record<keyof Filter, string> = {

@@ -9,14 +9,14 @@ import {visibleResults} from './visible-results.store.ts'
 
 export const resultsSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
   const filter = readFilter(query, catalogueOf(deps))
-  const asked = askedBy(filter, catalogueOf(deps))
+  const params = askedBy(filter, catalogueOf(deps))
   const visible = visibleResults(deps.db, deps, ability)
   const reading = readingOf(deps, ability, lang)
   return {
     ...workbookForm(reading),
     name: reading.t('compliance.result.list.file', {day: deps.clock.today()}),
-    rows: workbookRows(reading, (from, limit) => listResults(deps.db, visible, asked, {from, limit})),
-    count: await countResults(deps.db, visible, asked, Number.MAX_SAFE_INTEGER),
+    rows: workbookRows(reading, (from, limit) => listResults(deps.db, visible, params, {from, limit})),
+    count: await countResults(deps.db, visible, params, Number.MAX_SAFE_INTEGER),
     told: (count) => ({
       type: 'compliance.results.exported',
       subject: 'Check',

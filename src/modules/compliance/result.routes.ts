@@ -30,14 +30,14 @@ async function listAll(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const visible = visibleResults(deps.db, deps, ability)
   const filter = readFilter(ctx.query, catalogueOf(deps))
-  const asked = askedBy(filter, catalogueOf(deps))
+  const params = askedBy(filter, catalogueOf(deps))
   const from = readPlace(ctx.query)
-  const rows = await listResults(deps.db, visible, asked, {from, limit: pageSize + 1})
+  const rows = await listResults(deps.db, visible, params, {from, limit: pageSize + 1})
   const counted = filter.text
     ? rows.length > pageSize || from
-      ? await countResults(deps.db, visible, asked, mostCounted + 1)
+      ? await countResults(deps.db, visible, params, mostCounted + 1)
       : rows.length
-    : countOf(await knownCounts(deps.db, deps, ability), asked)
+    : countOf(await knownCounts(deps.db, deps, ability), params)
   const named = filter.unit ? await unitNames(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
   const reading = readingOf(deps, ability, ctx.state.lang)

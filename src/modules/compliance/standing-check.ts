@@ -10,8 +10,8 @@ import {
   type Keep,
   recordRun,
   reportOf,
+  requestedRules,
   resultsInOne,
-  rulesAsked,
   step,
   stopped,
   walk,
@@ -41,7 +41,7 @@ export async function checkStanding(check: Check): Promise<CheckReport> {
 export async function checkSubject(check: Check, judged: JudgedSubject): Promise<void> {
   const {deps, asOf, before, law, options} = check
   const subject = judged.subject.name
-  const rules = rulesAsked(check, judged)
+  const rules = requestedRules(check, judged)
   if (rules.length === 0) return
   const pending = await pendingOf(deps.db, subject)
   const all =

@@ -92,8 +92,8 @@ export const damrongtham: Module = {
   discreet: true,
   tiles: link.linkTiles,
   monday: link.linkMonday,
-  tasks: async (...asked) =>
-    (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),
+  tasks: async (...args) =>
+    (await Promise.all([counter.tasks(...args), link.linkTasks(...args), tellingTasks(...args)])).flat(),
   disposables: {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
     'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,

@@ -17,7 +17,7 @@ export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
   startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
 
 /** The province with the year of the address, or the present one. @throws Refusal not-found */
-export async function yearAsked(ctx: Ctx, {db, clock}: Deps, action: Action<'DevelopmentYear'> = 'read') {
+export async function requestedYear(ctx: Ctx, {db, clock}: Deps, action: Action<'DevelopmentYear'> = 'read') {
   const unitId = await provinceUnit(db)
   const {year = String(fiscalYearOf(clock.today()))} = queryOf(ctx)
   if (!unitId || !/^2[56]\d\d$/.test(year) || !can(ctx.state.caller.ability, action, yearSubject, {unitId}))

@@ -44,4 +44,4 @@ const ofAppraisal: PanelsFor = async ({db, clock}, {ability}, {id}, lang) => {
   return [{view: 'development/plan/_panel', model}]
 }
 
-export const panels: PanelsFor = (...asked) => (asked[2].subject === dutySubject ? ofDuty : ofAppraisal)(...asked)
+export const panels: PanelsFor = (...args) => (args[2].subject === dutySubject ? ofDuty : ofAppraisal)(...args)

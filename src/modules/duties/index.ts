@@ -58,8 +58,8 @@ export const duties: Module = {
   },
   tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
   monday: later(async () => (await import('./my-work.ts')).mondayNews),
-  tasks: async (...asked) =>
-    (await Promise.all([itemTasks(...asked), adviceTasks(...asked), openness.tasks(...asked)])).flat(),
+  tasks: async (...args) =>
+    (await Promise.all([itemTasks(...args), adviceTasks(...args), openness.tasks(...args)])).flat(),
   firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),
   panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? breachPanel(deps, caller, of, lang) : []),
   livePages: {

@@ -7,7 +7,7 @@ import {duties, dutyName, provinceFor} from './duty.store.ts'
 import {dutiesPath, dutyKinds, dutyPath, dutySubject, itemPath} from './duty.ts'
 import {lagging, standingOfYear} from './item/standing.store.ts'
 import {isLate, itemRows, tally} from './item/standing.ts'
-import {askedYear, dutyTabs, latePath, yearsBeside} from './tabs.ts'
+import {dutyTabs, latePath, requestedYear, yearsBeside} from './tabs.ts'
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
   router.get(dutiesPath, (ctx) => showOverview(ctx as Ctx, deps))
@@ -18,7 +18,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const [{ability}, t, {db}, today] = [ctx.state.caller, translatorFor(ctx), deps, deps.clock.today()]
   const unitId = await provinceFor(db, ability)
   if (!unitId) throw notFound()
-  const year = askedYear(ctx, today)
+  const year = requestedYear(ctx, today)
   const all = await duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear').execute()
   const kinds = dutyKinds.map(async (kind) => {
     const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)

@@ -14,7 +14,7 @@ export const dutyTabs = (ability: Ability, current: string, t: Translate) =>
     ? Object.entries(places).map(([href, label]) => ({label: t(label), href, current: href === current}))
     : null
 
-export function askedYear(ctx: Ctx, today: Day): number {
+export function requestedYear(ctx: Ctx, today: Day): number {
   const {year = ''} = queryOf(ctx)
   return /^2[56]\d\d$/.test(year) ? Number(year) : fiscalYearOf(today)
 }

@@ -44,7 +44,7 @@ const giftTasks = later(async () => (await import('./gift/my-work.ts')).giftTask
 export const integrity: Module = {
   name: 'integrity',
   abilities,
-  ties: async (...asked) => Object.assign({}, ...(await Promise.all([integrityTies(...asked), matterTies(...asked)]))),
+  ties: async (...args) => Object.assign({}, ...(await Promise.all([integrityTies(...args), matterTies(...args)]))),
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
   records: {
     ...docketRecords,
@@ -86,7 +86,7 @@ export const integrity: Module = {
     giftTiles,
     later(async () => (await import('./clock/my-work.ts')).clockTiles),
   ),
-  tasks: async (...asked) => (await Promise.all([clockTasks(...asked), giftTasks(...asked)])).flat(),
+  tasks: async (...args) => (await Promise.all([clockTasks(...args), giftTasks(...args)])).flat(),
   listeners: (deps) => [
     {
       hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],

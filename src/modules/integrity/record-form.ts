@@ -67,7 +67,7 @@ export const waysOf = <R extends Row, S extends Subject>(
     .map(([name]) => ({name, label: t(`${of.words}.form.${name}.title`), href: `${of.address(row.id)}/${name}`}))
 
 /** @throws Refusal not-found */
-export async function rowAsked<R, S extends Subject>(
+export async function requestedRow<R, S extends Subject>(
   {rows}: Pick<RecordForms<R, S>, 'rows'>,
   ctx: Ctx,
   {db}: Deps,
@@ -90,7 +90,7 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
     formRoute(router, {
       path: `${of.address(':id')}/${name}`,
       async show(ctx, formState) {
-        const [row, t] = [await rowAsked(of, ctx, deps), translatorFor(ctx)]
+        const [row, t] = [await requestedRow(of, ctx, deps), translatorFor(ctx)]
         if (!can(ctx.state.caller.ability, form.action, of.subject, row)) throw forbidden()
         if (formState.values === null && !form.isOpen(row)) throw conflict('gift.problem.movedOn')
         const place = {

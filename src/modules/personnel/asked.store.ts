@@ -9,20 +9,25 @@ const asked = {
   correctionRequest: {subject: 'CorrectionRequest', answers: 'answer'},
 } as const
 
-type Asked = keyof typeof asked
+type RequestTable = keyof typeof asked
 
 /** The ids of those on which the reader may act so. */
-const idsFor = (db: Reader, ability: Ability, table: Asked, action: Action<'Certificate' | 'CorrectionRequest'>) =>
+const idsFor = (
+  db: Reader,
+  ability: Ability,
+  table: RequestTable,
+  action: Action<'Certificate' | 'CorrectionRequest'>,
+) =>
   db
     .selectFrom(table)
     .innerJoin('official', 'official.id', `${table}.officialId`)
     .select(`${table}.id`)
     .where(visible(ability, action, asked[table].subject, 'official'))
 
-export const visibleAskedIds = (db: Reader, ability: Ability, table: Asked) => idsFor(db, ability, table, 'read')
+export const visibleAskedIds = (db: Reader, ability: Ability, table: RequestTable) => idsFor(db, ability, table, 'read')
 
 /** The number waiting for somebody who may answer them. */
-export async function countWaiting(db: Reader, ability: Ability, table: Asked): Promise<number> {
+export async function countWaiting(db: Reader, ability: Ability, table: RequestTable): Promise<number> {
   const {count} = await idsFor(db, ability, table, asked[table].answers)
     .clearSelect()
     .select(({fn}) => fn.countAll<number>().as('count'))
@@ -49,7 +54,7 @@ export async function countUnread(db: Reader, officialId: string, now: string): 
   return corrections + certificates
 }
 
-async function countAnswered(db: Reader, table: Asked, officialId: string, since: string): Promise<number> {
+async function countAnswered(db: Reader, table: RequestTable, officialId: string, since: string): Promise<number> {
   const {count} = await db
     .selectFrom(table)
     .select(({fn}) => fn.countAll<number>().as('count'))

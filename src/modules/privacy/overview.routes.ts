@@ -9,8 +9,8 @@ import {retentionCard} from './retention/card.ts'
 const cards: CardFor[] = [breachCard, requestCard, activityCard, retentionCard]
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get(privacyPath, async (asked) => {
-    const ctx = asked as Ctx
+  router.get(privacyPath, async (params) => {
+    const ctx = params as Ctx
     const title = translatorFor(ctx)('privacy.title')
     const found = await Promise.all(cards.map((card) => card(deps, ctx.state.caller, ctx.state.lang)))
     const crumbs = [{label: title, href: null}]

@@ -43,10 +43,10 @@ export async function openSession(
   return token
 }
 
-type Asked = {today: Day; [hash: `hash${number}`]: string}
+type SessionQuery = {today: Day; [hash: `hash${number}`]: string}
 
 /** Reads the office's limits with the sessions: whichever program changes them, they apply from the next request. */
-const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: Asked) =>
+const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: SessionQuery) =>
   db
     .selectFrom('session')
     .innerJoin('account', 'account.id', 'session.accountId')
@@ -69,11 +69,11 @@ const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: Asked) =>
 )
 
 /** Asks for 1, 2, 4, 8 ... hashes, the last one repeated, so that there are only a few different queries. */
-function askedFor(hashes: readonly string[], today: Day): Asked {
-  const asked: Asked = {today}
+function askedFor(hashes: readonly string[], today: Day): SessionQuery {
+  const query: SessionQuery = {today}
   const count = 2 ** Math.ceil(Math.log2(hashes.length))
-  for (let at = 0; at < count; at++) asked[`hash${at}`] = hashes[at] ?? hashes.at(-1) ?? ''
-  return asked
+  for (let at = 0; at < count; at++) query[`hash${at}`] = hashes[at] ?? hashes.at(-1) ?? ''
+  return query
 }
 
 /**

@@ -141,7 +141,7 @@ export function signatureFields(
   ]
 }
 
-type Read = {
+type DecisionPageData = {
   decision: Known
   steps: DecisionStepTable[]
   able: Entitled[]
@@ -160,7 +160,7 @@ type Read = {
   formState: FormState
 }
 
-export function decisionPage(read: Read, today: Day, t: Translate) {
+export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const {decision, steps, able, mine, may, formState} = read
   const step = currentStep(steps)
   const path = decisionPath(decision.id)
@@ -207,7 +207,12 @@ export function decisionPage(read: Read, today: Day, t: Translate) {
 
 const typedIn = (values: FormState['values']) => [values?.words, values?.reason].flat().find(Boolean)
 
-function signForm(mine: Entitled, step: DecisionStepTable, {decision, steps, formState}: Read, t: Translate) {
+function signForm(
+  mine: Entitled,
+  step: DecisionStepTable,
+  {decision, steps, formState}: DecisionPageData,
+  t: Translate,
+) {
   const labels = {outcome: `decision.form.${step.kind}`, words: 'decision.form.words'}
   const fields = signatureFields(step, steps, labels, t)
   const definition = {fields, submission: newId(), version: decision.version}

@@ -4,7 +4,7 @@ import {z} from 'zod'
 import type {Module} from '#core'
 import type {Problem} from '#lib'
 import {choice, optionalChoice, optionalText, requiredText, thaiDate} from '#web/fields'
-import type {Asked, Paper, PaperDocument, PaperKind} from './paper.ts'
+import type {Paper, PaperDocument, PaperKind, RequestedAct} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
@@ -16,10 +16,10 @@ const outcomes = {
   decision: ['approve', 'reject', 'return'],
   information: ['note', 'return'],
   orders: ['order', 'note', 'return'],
-} as const satisfies Record<Asked, readonly Outcome[]>
+} as const satisfies Record<RequestedAct, readonly Outcome[]>
 
 /** The possible answers at a step; the first lets the paper go on. */
-export const outcomesOf = (kind: Asked) => outcomes[kind]
+export const outcomesOf = (kind: RequestedAct) => outcomes[kind]
 
 /** These answers need a reason. */
 const withReasons: readonly Outcome[] = ['disagree', 'decline', 'reject', 'return']

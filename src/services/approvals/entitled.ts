@@ -6,14 +6,14 @@ import type {Capacity, DecisionStepTable} from './tables.ts'
 
 export type Entitled = {accountId: string; name: string; capacity: Capacity; mandate: Mandate | null}
 
-type Asked = Pick<Deps, 'abilityOf'>
+type EntitledDeps = Pick<Deps, 'abilityOf'>
 
 /** The part of a step that decides who may sign it. */
 export type Signed = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount' | 'proposedBy'>
 
 /** In what capacity the actor may sign this step; null when he may not. Being the holder comes before any mandate. */
 export async function entitlement(
-  {abilityOf}: Asked,
+  {abilityOf}: EntitledDeps,
   db: Reader,
   actor: Actor,
   step: Signed,
@@ -28,12 +28,12 @@ export async function entitlement(
 }
 
 /** Everybody who may sign this step on a day. */
-export async function entitled(asked: Asked, db: Reader, step: Signed, day: string): Promise<Entitled[]> {
+export async function entitled(params: EntitledDeps, db: Reader, step: Signed, day: string): Promise<Entitled[]> {
   const accounts = [...(await holdersOf(db, step.office, day)), ...(await standIns(db, step.office, day))]
   const found: Entitled[] = []
   for (const id of new Set(accounts)) {
     const actor = await actorOfAccount(db, id, day)
-    const as = actor && (await entitlement(asked, db, actor, step))
+    const as = actor && (await entitlement(params, db, actor, step))
     if (as) found.push(as)
   }
   return found
@@ -44,7 +44,7 @@ export async function entitled(asked: Asked, db: Reader, step: Signed, day: stri
  * mandate began.
  */
 export async function entitledSince(
-  asked: Asked,
+  params: EntitledDeps,
   db: Reader,
   step: DecisionStepTable,
   today: string,
@@ -53,6 +53,6 @@ export async function entitledSince(
   const begun = [await holdingsBegun(db, step.office, from, today), await mandatesBegun(db, step.office, from, today)]
   const found = new Map<string, Entitled>()
   for (const day of new Set([from, ...begun.flat()]))
-    for (const who of await entitled(asked, db, step, day)) found.set(who.accountId, who)
+    for (const who of await entitled(params, db, step, day)) found.set(who.accountId, who)
   return [...found.values()]
 }

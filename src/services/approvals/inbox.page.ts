@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {outcomeTones, stateBadge} from './decision.page.ts'
 import {decisionPath, decisionsPath, type paperKinds} from './decision.ts'
 import {perPage} from './inbox.store.ts'
-import type {Asked} from './paper.ts'
+import type {RequestedAct} from './paper.ts'
 import type {DecisionTable, Outcome} from './tables.ts'
 
 export const lists = ['waiting', 'paper', 'proposed', 'signed'] as const
@@ -14,14 +14,14 @@ export const listPath = (name: ListName): string => (name === 'waiting' ? decisi
 
 export type ListedRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' | 'proposedByName' | 'proposedOn'> & {
   office: string | null
-  kind: Asked | null
+  kind: RequestedAct | null
   sinceOn: string | null
   stepId?: string
   outcome?: Outcome | null
   signedOn?: string | null
 }
 
-type Read = {
+type InboxPageData = {
   name: ListName
   rows: ListedRow[]
   read: ReadonlySet<string>
@@ -32,7 +32,11 @@ type Read = {
   counted: number | null
 }
 
-export function inboxPage({name, rows, read, kinds, after, counted}: Read, {ability, actor}: Caller, t: Translate) {
+export function inboxPage(
+  {name, rows, read, kinds, after, counted}: InboxPageData,
+  {ability, actor}: Caller,
+  t: Translate,
+) {
   const title = t('decision.nav')
   const page = rows.slice(0, perPage)
   const last = page.at(-1)
@@ -66,7 +70,13 @@ function tabsFor(current: ListName, ability: Caller['ability'], actor: Caller['a
     .map((name) => ({label: t(`decision.list.${name}`), href: listPath(name), current: name === current}))
 }
 
-function itemOf(row: ListedRow, list: ListName, read: ReadonlySet<string>, kinds: Read['kinds'], t: Translate) {
+function itemOf(
+  row: ListedRow,
+  list: ListName,
+  read: ReadonlySet<string>,
+  kinds: InboxPageData['kinds'],
+  t: Translate,
+) {
   const kind = kinds.get(row.matter)
   return {
     id: row.id,

@@ -67,7 +67,7 @@ export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
  * What an office is asked. The last one decides, unless the paper is a report, of which it takes note (`information`) or
  * whose proposed orders it gives (`orders`).
  */
-export type Asked = RouteStep['kind'] | NonNullable<Paper['asks']>
+export type RequestedAct = RouteStep['kind'] | NonNullable<Paper['asks']>
 
 export type Ending = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
 

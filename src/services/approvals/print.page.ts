@@ -27,7 +27,7 @@ const choices = {
   orders: ['ทราบ และสั่งการตามที่เสนอ', 'ทราบ', 'ให้นำกลับไปแก้ไข'],
 }
 
-type Read = {
+type PrintPageData = {
   decision: DecisionTable
   steps: readonly DecisionStepTable[]
   names: Names
@@ -35,7 +35,7 @@ type Read = {
   origin: string
 }
 
-export function printPage({decision, steps, names, from, origin}: Read) {
+export function printPage({decision, steps, names, from, origin}: PrintPageData) {
   const route = currentRound(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
   const last = route.at(-1)
   return {

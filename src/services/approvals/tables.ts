@@ -1,5 +1,5 @@
 import type {MandateKind, Office} from '#core'
-import type {Asked, Ending} from './paper.ts'
+import type {Ending, RequestedAct} from './paper.ts'
 
 declare module '#core' {
   interface Database {
@@ -47,7 +47,7 @@ export type DecisionStepTable = {
   place: number
   round: number
   office: Office
-  kind: Asked
+  kind: RequestedAct
   state: StepState
   matter: string
   unitId: string

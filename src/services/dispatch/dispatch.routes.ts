@@ -29,7 +29,7 @@ const dispatchInput = z.object({
   stand: optionalText(400),
 })
 
-const asked = ({params}: Ctx) =>
+const readRequest = ({params}: Ctx) =>
   [{subject: String(params.subject), id: String(params.id)}, String(params.paper)] as const
 
 export function dispatchRoutes(router: Routes, deps: Deps): void {
@@ -38,7 +38,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
       const location = await transact(deps, callerOf(ctx), async (tx) => {
-        const {back} = await sendByMail(tx, deps, ...asked(ctx), readForm(dispatchInput, ctx.state.body))
+        const {back} = await sendByMail(tx, deps, ...readRequest(ctx), readForm(dispatchInput, ctx.state.body))
         return back
       })
       return {location, flash: {key: 'dispatch.said'}}
@@ -47,7 +47,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [[of, name], t] = [asked(ctx), translatorFor(ctx)]
+  const [[of, name], t] = [readRequest(ctx), translatorFor(ctx)]
   const paper = await paperToSend(deps, ctx.state.caller, of, name)
   const [recipients, ways] = await Promise.all([paper.recipients(), waysOf(deps.db, of)])
   const accountIds = recipients.flatMap(({accountId}) => accountId ?? [])

@@ -59,7 +59,7 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: PaperForm, subject
   })
 }
 
-type Asked = {
+type IssuedQuery = {
   /** What is withheld from readers who may not read it. */
   may?: (what: string) => boolean
   fill?: Fill
@@ -80,7 +80,7 @@ export async function showIssued(
   deps: Deps,
   form: PaperForm,
   subjectId: string,
-  {may = () => true, fill = {}, drafting = false, since = [], back}: Asked = {},
+  {may = () => true, fill = {}, drafting = false, since = [], back}: IssuedQuery = {},
 ): Promise<void> {
   const editions = await editionsOf(deps.db, form.name, subjectId)
   const shown = (model: PaperPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)

@@ -6,9 +6,9 @@ import type {Message} from '#lib'
 import {growFile, keepFile} from '#services/files'
 import type {JobRunner} from '#services/jobs'
 import {readSetting} from '#services/settings'
-import {mediaTypes, piecesOf, type Sheet, type SheetAsked, type SheetForm, type SheetOf} from './sheet.ts'
+import {mediaTypes, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from './sheet.ts'
 
-export type ExportPayload = SheetAsked & {form: SheetForm}
+export type ExportPayload = SheetQuery & {form: SheetForm}
 
 const rowsATime = 500
 
@@ -16,8 +16,8 @@ const rowsATime = 500
 export const exportJob =
   (sheetOf: SheetOf): JobRunner =>
   async (deps, {id, payload, caller, progress, conclude, signal}) => {
-    const {form, ...asked} = payload as ExportPayload
-    const sheet = await sheetOf(deps, caller, asked)
+    const {form, ...params} = payload as ExportPayload
+    const sheet = await sheetOf(deps, caller, params)
     let count = 0
     async function* rows() {
       for await (const row of sheet.rows) {

@@ -25,10 +25,10 @@ export type Sheet = {
 }
 
 /** `query`: the query of the list as it was shown. */
-export type SheetAsked = {query: Record<string, string>; lang: Lang}
+export type SheetQuery = {query: Record<string, string>; lang: Lang}
 
 /** The rows this caller may export now. @throws Refusal forbidden */
-export type SheetOf = (deps: Deps, caller: Caller, asked: SheetAsked) => Promise<Sheet>
+export type SheetOf = (deps: Deps, caller: Caller, asked: SheetQuery) => Promise<Sheet>
 
 export const mediaTypes: Record<SheetForm, string> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',

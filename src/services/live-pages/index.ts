@@ -8,28 +8,28 @@ import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 export type Block = {heading?: string; text?: string; table?: {head: string[]; rows: string[][]}}
 
 /** `on` is today; a page about a year that is over tells how things stood at its end, where that is known. */
-export type LiveAsked = {deps: Deps; db: Reader; provinceId: string; fiscalYear: number; on: Day; t: Translate}
+export type LivePageRequest = {deps: Deps; db: Reader; provinceId: string; fiscalYear: number; on: Day; t: Translate}
 
 /**
  * It is drawn without a reader, for all who work in the province and perhaps for the public: it holds counts and what
  * was issued to all, never a person's data or a secret. Null where there is nothing to tell of that year yet. Its title
  * is the message `live.<name>`.
  */
-export type LivePage = ((asked: LiveAsked) => Promise<Block[] | null>) & {counts?: RecordSource}
+export type LivePage = ((context: LivePageRequest) => Promise<Block[] | null>) & {counts?: RecordSource}
 
 /** A page that counts these records: of a year before they begin, it says so in place of its figures. */
 export const counting = (counts: RecordSource, page: LivePage): LivePage =>
   Object.assign(
-    async (asked: LiveAsked) => {
-      const blocks = await page(asked)
-      return blocks && asFarAsRecorded(asked, counts, blocks)
+    async (context: LivePageRequest) => {
+      const blocks = await page(context)
+      return blocks && asFarAsRecorded(context, counts, blocks)
     },
     {counts},
   )
 
 /** The blocks of a year with what has to be said of the time before its records. */
 export async function asFarAsRecorded(
-  {db, fiscalYear, on, t}: Pick<LiveAsked, 'db' | 'fiscalYear' | 'on' | 't'>,
+  {db, fiscalYear, on, t}: Pick<LivePageRequest, 'db' | 'fiscalYear' | 'on' | 't'>,
   counts: RecordSource,
   blocks: Block[],
 ): Promise<Block[]> {

@@ -26,8 +26,8 @@ const filesOf = ({attachments = [], calendar}: Content) => [
 ]
 
 export function demoRoutes(router: Routes, deps: Deps): void {
-  router.get(path, async (asked) => {
-    const ctx = asked as Ctx
+  router.get(path, async (params) => {
+    const ctx = params as Ctx
     const t = translatorFor(ctx)
     const site = mailLink(deps, '/')
     const word = (text: string) => ({text, href: text.startsWith(site) ? `/${text.slice(site.length)}` : null})

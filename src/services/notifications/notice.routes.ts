@@ -82,7 +82,7 @@ async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 /** The page says only what its address says, and reads no record: whoever gets the lines must still sign in. */
-function lineAsked(query: Record<string, string>): Line {
+function requestedLine(query: Record<string, string>): Line {
   const {to: href = '', on: day = null} = query
   const occasion = occasions.find((it) => it === query.for)
   if (!occasion || !/^\/(?!\/)[\w/-]{0,120}$/.test(href) || (day !== null && !isDay(day))) throw notFound()
@@ -94,7 +94,7 @@ const mostLines = 30
 async function showLines(ctx: Ctx, deps: Deps): Promise<void> {
   const [t, query, {caller, lang}] = [translatorFor(ctx), queryOf(ctx), ctx.state]
   const own = query.for === undefined
-  const lines = linesOf(own ? await waitingFor(deps, caller) : [lineAsked(query)], lang)
+  const lines = linesOf(own ? await waitingFor(deps, caller) : [requestedLine(query)], lang)
   const site = deps.config.publicUrl ?? `${deps.config.tls ? 'https' : 'http'}://${ctx.host}`
   const title = t(own ? 'notice.line.own' : 'notice.line.other')
   show(ctx, deps, 'notifications/lines', {

@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type FieldDefinition, formModel} from '#web'
-import {type Asked, excerptOf, longestQuestion, searchPath} from './search.ts'
+import {excerptOf, longestQuestion, type SearchQuery, searchPath} from './search.ts'
 import type {Hit, Kind} from './source.ts'
 
-export type Found = {asked: Asked; words: string[]; groups: {kind: Kind; hits: Hit[]; more: boolean}[]}
+export type Found = {asked: SearchQuery; words: string[]; groups: {kind: Kind; hits: Hit[]; more: boolean}[]}
 
 type Typed = Record<string, string>
 

@@ -3,7 +3,7 @@ import {invalid, statusOf} from '#lib'
 import {type Ctx, queryOf, type Routes, show, translatorFor, wantsJson} from '#web'
 import {zodProblems} from '#web/fields'
 import {type Found, searchPage, suggestions} from './search.page.ts'
-import {type Asked, isEnough, searchForm, searchPath, wordsOf} from './search.ts'
+import {isEnough, type SearchQuery, searchForm, searchPath, wordsOf} from './search.ts'
 import {type Kind, kinds, undated} from './source.ts'
 import {hitsOf, sourcesOf} from './sources.ts'
 
@@ -41,11 +41,11 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** Null when too little was typed. */
-async function find(ctx: Ctx, deps: Deps, offered: Kind[], asked: Asked, most: number): Promise<Found | null> {
-  const {q, kind: only, from, to} = asked
+async function find(ctx: Ctx, deps: Deps, offered: Kind[], params: SearchQuery, most: number): Promise<Found | null> {
+  const {q, kind: only, from, to} = params
   const words = wordsOf(q ?? '')
   if (!isEnough(words)) return null
-  const question = {words, from, to, after: only && asked.after, limit: most + 1, lang: ctx.state.lang}
+  const question = {words, from, to, after: only && params.after, limit: most + 1, lang: ctx.state.lang}
   const wanted = offered.filter((kind) => (only ?? kind) === kind && !((from ?? to) && undated.includes(kind)))
   const groups = await Promise.all(
     wanted.map(async (kind) => {
@@ -53,5 +53,5 @@ async function find(ctx: Ctx, deps: Deps, offered: Kind[], asked: Asked, most: n
       return {kind, hits: hits.slice(0, most), more: hits.length > most}
     }),
   )
-  return {asked, words, groups: groups.filter(({hits}) => hits.length > 0)}
+  return {asked: params, words, groups: groups.filter(({hits}) => hits.length > 0)}
 }

@@ -47,7 +47,7 @@ export const searchForm = alsoBetween(
     ...(from && to && to < from ? [problemAt('to', 'search.problem.beforeFrom')] : []),
   ],
 )
-export type Asked = z.output<typeof searchForm>
+export type SearchQuery = z.output<typeof searchForm>
 
 /** For records with the latest first: all that are wanted come before this day and id. */
 export function startOf({after, to}: Pick<Question, 'after' | 'to'>): {day: Day; id: string} {

@@ -57,13 +57,13 @@ function requireChange(ctx: Ctx): void {
 }
 
 /** The Buddhist year that the address asks for; by default this year. */
-function yearAsked(ctx: Ctx, deps: Deps): number {
-  const asked = buddhistYear().safeParse(ctx.query.year)
-  return asked.success ? asked.data : yearOf(deps.clock.today()) + buddhistOffset
+function requestedYear(ctx: Ctx, deps: Deps): number {
+  const params = buddhistYear().safeParse(ctx.query.year)
+  return params.success ? params.data : yearOf(deps.clock.today()) + buddhistOffset
 }
 
 async function listHolidays(ctx: Ctx, deps: Deps): Promise<void> {
-  const year = yearAsked(ctx, deps)
+  const year = requestedYear(ctx, deps)
   const lines = await holidaysOf(deps.db, year - buddhistOffset)
   const years = (await holidayYears(deps.db)).map((each) => each + buddhistOffset)
   const {lang} = ctx.state
@@ -86,7 +86,7 @@ async function submitDay(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showYearForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const year = yearAsked(ctx, deps)
+  const year = requestedYear(ctx, deps)
   const lines = await holidaysOf(deps.db, year - buddhistOffset)
   const model = {...newYearPage(formState, year, lines, translatorFor(ctx)), action: `${list}/years`}
   show(ctx, deps, 'settings/holiday/form', model, formState.status)
@@ -103,7 +103,7 @@ async function submitYear(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, flash: {key: 'setting.holiday.yearAdded', values: {year: input.year, count}}, created: true}
 }
 
-async function lineAsked(ctx: Ctx, deps: Deps) {
+async function requestedLine(ctx: Ctx, deps: Deps) {
   const day = String(ctx.params.day)
   const lines = isDay(day) ? await holidaysOf(deps.db, yearOf(day)) : []
   const line = lines.find((each) => each.day === day)
@@ -112,7 +112,7 @@ async function lineAsked(ctx: Ctx, deps: Deps) {
 }
 
 async function showHoliday(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const line = await lineAsked(ctx, deps)
+  const line = await requestedLine(ctx, deps)
   const changes = await changesOfDay(deps.db, line.day)
   const {lang} = ctx.state
   const model = holidayPage({line, changes, may: mayChange(ctx), formState, t: translatorFor(ctx), lang})
@@ -122,7 +122,7 @@ async function showHoliday(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 type Act = (tx: Tx, day: Day, change: {reason: string; version: number}) => Promise<void>
 
 async function submitChange(ctx: Ctx, deps: Deps, act: Act, flash: Message): Promise<Done> {
-  const {day} = await lineAsked(ctx, deps)
+  const {day} = await requestedLine(ctx, deps)
   const change = readForm(holidayChange, ctx.state.body)
   const location = `${list}/${day}`
   await transact(deps, callerOf(ctx), async (tx) => {

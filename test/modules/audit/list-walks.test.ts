@@ -17,12 +17,12 @@ test('long lists of audit work walk an index in their order, and sort no more th
     .executeTakeFirstOrThrow()
   const {db, plans} = watch(deps.db)
   const before = newId()
-  const asked = {today: '2027-01-15', from: null, limit: 51, severities: ['สูง']}
+  const params = {today: '2027-01-15', from: null, limit: 51, severities: ['สูง']}
   await listEngagements(db, ability, [unitId], {year: 2570}, {before, limit: 51, planning: unitId})
   await engagementYears(db, ability, [unitId])
   await listPapers(db, ability, {engagementId: idIn(engagement), unitId, after: 'A-0001.000'})
-  await listBoard(db, [unitId], {order: 'due'}, asked)
-  await listBoard(db, [unitId], {order: 'age', what: 'overdue'}, asked)
+  await listBoard(db, [unitId], {order: 'due'}, params)
+  await listBoard(db, [unitId], {order: 'age', what: 'overdue'}, params)
   const [list = '', years = '', papers = '', due = '', age = ''] = (await plans()).map((plan) => plan.join('\n'))
   for (const walk of [list, years]) {
     t.regex(walk, /engagement_in_year/)

@@ -70,7 +70,7 @@ test('whoever had a hand in a programme approves it by no way but a second look,
           submitter,
           ...rows.flatMap(({draftedBy, redraftedBy}) => [draftedBy, ...JSON.parse(redraftedBy ?? '[]')]),
         ])
-        const asked = {
+        const params = {
           auditors: auditors.map((accountId) => ({accountId, officialId: null})),
           preparerIds: preparersOf(signed),
           peers: peers.map((accountId) => ({accountId})),
@@ -80,7 +80,7 @@ test('whoever had a hand in a programme approves it by no way but a second look,
         }
         let way = null
         try {
-          way = openWay(signed, asked, who)
+          way = openWay(signed, params, who)
         } catch (error) {
           if (!(error instanceof Refusal)) throw error
         }

@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type ReviewAsked, reviewWays, wayOf} from '#modules/audit/programme/review-way.ts'
+import {type ReviewParams, reviewWays, wayOf} from '#modules/audit/programme/review-way.ts'
 
 const somchai = {accountId: 'somchai', officialId: 'o-somchai'}
 const malee = {accountId: 'malee', officialId: 'o-malee'}
 
-const asked = (more: Partial<ReviewAsked> = {}): ReviewAsked => ({
+const asked = (more: Partial<ReviewParams> = {}): ReviewParams => ({
   auditors: [somchai, malee],
   preparerIds: ['somchai'],
   peers: [],
@@ -14,7 +14,7 @@ const asked = (more: Partial<ReviewAsked> = {}): ReviewAsked => ({
   secondLookDays: 3,
   ...more,
 })
-const openWays = (of: ReviewAsked) =>
+const openWays = (of: ReviewParams) =>
   reviewWays(of)
     .filter(({open}) => open)
     .map(({way}) => way)

@@ -99,8 +99,8 @@ test('a matter that went to HR leaves no topic in the past', async (t) => {
 })
 
 test('a period that cannot be read or has not begun is the present month', (t) => {
-  for (const asked of [{month: '2027-02'}, {month: '2026-13'}, {month: '0000-01'}, {year: '2571'}, {year: 'x'}])
-    t.deepEqual(periodOf(asked, '2027-01-15'), {year: 2570, month: '2027-01', from: '2027-01-01', until: '2027-01-15'})
+  for (const params of [{month: '2027-02'}, {month: '2026-13'}, {month: '0000-01'}, {year: '2571'}, {year: 'x'}])
+    t.deepEqual(periodOf(params, '2027-01-15'), {year: 2570, month: '2027-01', from: '2027-01-01', until: '2027-01-15'})
 })
 
 test('no total of the chart gives a small number away', (t) => {

@@ -115,10 +115,10 @@ test('a year stays while it is held, opened again, or evidence in an open year',
 
 test('what a year published leaves the public page, and its ethics are judged as before', async (t) => {
   const {deps, hr, nobody, list, year, close, on, offered, destroyed} = await withLists(t, await dutyOffice(t))
-  const asked = {title: word, demands: [word], due: '04-30'}
+  const params = {title: word, demands: [word], due: '04-30'}
   list('openness', 2570, [
-    {...asked, code: 'O1', page: 'gift-report'},
-    {...asked, code: 'O2'},
+    {...params, code: 'O1', page: 'gift-report'},
+    {...params, code: 'O2'},
   ])
   const [open, ethics] = [await year('openness'), await year('ethics')]
   await publishReady(hr, open.address)

@@ -47,8 +47,8 @@ test('an official asks for another value of an entry; HR finds it filled in, and
   t.is(refused.status, 422)
   for (const field of ['degree', 'validFrom', 'request']) t.true(refused.text.includes(`href="#f-${field}"`), field)
 
-  const asked = await owner.post(path, {...shown, major: 'กฎหมายมหาชน', request: 'สาขาตามปริญญาบัตร'})
-  t.is(asked.location, `${base}/owner`)
+  const params = await owner.post(path, {...shown, major: 'กฎหมายมหาชน', request: 'สาขาตามปริญญาบัตร'})
+  t.is(params.location, `${base}/owner`)
   t.true((await hr.get('/')).text.includes(inbox))
   const [request] = await requestsOf(hr)
   t.deepEqual(request.asked, [{label: 'สาขาวิชา', was: null, wanted: 'กฎหมายมหาชน'}])

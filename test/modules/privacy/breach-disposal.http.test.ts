@@ -71,8 +71,8 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   const list = await listed(dpo, 'data-breach')
   await list.approve()
   await checkAll(deps, {full: true})
-  const asked = {deps, db: deps.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
-  const [before, figures] = [await rowsWith(deps), await privacyReport(asked)]
+  const context = {deps, db: deps.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
+  const [before, figures] = [await rowsWith(deps), await privacyReport(context)]
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'issued_paper', 'event_payload'])
     t.true(tablesAmong(before, [word]).includes(table), table)
 
@@ -84,7 +84,7 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   t.is(after.filter((line) => /^file(_chunk)? /.test(line)).length, 2)
   const changed = before.filter((line) => !after.includes(line))
   t.deepEqual(tablesAmong(changed, [idOf(other), 'ช้างน้ำ']), [])
-  t.deepEqual(await privacyReport(asked), figures)
+  t.deepEqual(await privacyReport(context), figures)
   t.deepEqual((await verifyTrail(deps.db)).problems, [])
 
   for (const who of [dpo, hr]) {

@@ -250,9 +250,9 @@ test('after a fault each record is whole or gone, and the list is carried on', a
 test('a request about personal data is held by its code, and goes with its letter and file', async (t) => {
   const {deps, dpo, on, offered, listed, hold} = await office(t)
   const word = 'ควายเผือก'
-  const asked = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
+  const params = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
   const scan = {field: 'files', name: `${word}.png`, bytes: samples.png}
-  const path = (await dpo.upload(`${at}/requests/new`, {...asked, receivedOn: '15/1/2570'}, scan)).location ?? ''
+  const path = (await dpo.upload(`${at}/requests/new`, {...params, receivedOn: '15/1/2570'}, scan)).location ?? ''
   t.is((await dpo.post(`${path}/answer`, {state: 'granted', answer: word, answeredOn: '15/1/2570'})).status, 303)
   on(runOut)
   t.regex((await dpo.get(path)).text, new RegExp(`>${path.slice(-8)}<`))

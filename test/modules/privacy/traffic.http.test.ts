@@ -89,13 +89,13 @@ test('the administrator takes out a period, with his reason on the trail', async
   await lineAt(ago(2), '=1+1')
   await lineAt(ago(1), 'after')
   const day = addDays(today, -2)
-  const asked = {fromDay: day, toDay: day, reason: 'พนักงานเจ้าหน้าที่ขอ'}
-  t.is((await governor.post('/traffic', asked)).status, 404)
+  const params = {fromDay: day, toDay: day, reason: 'พนักงานเจ้าหน้าที่ขอ'}
+  t.is((await governor.post('/traffic', params)).status, 404)
   const wrong = await admin.postJson('/traffic', {fromDay: today, toDay: day})
   t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['reason', 'toDay'])
-  t.is((await admin.post('/traffic', {...asked, fromDay: '2020-01-01', toDay: '2020-01-02'})).status, 422)
+  t.is((await admin.post('/traffic', {...params, fromDay: '2020-01-01', toDay: '2020-01-02'})).status, 422)
   const headers = {cookie: admin.cookie ?? '', origin: admin.url}
-  const answer = await fetch(`${admin.url}/traffic`, {method: 'POST', headers, body: new URLSearchParams(asked)})
+  const answer = await fetch(`${admin.url}/traffic`, {method: 'POST', headers, body: new URLSearchParams(params)})
   const [sheet = {}] = Object.values(read(await answer.bytes()).Sheets)
   t.regex(utils.sheet_to_csv(sheet), /^[^\n]+\n[\d/]+,00:00:00,=1\+1,,10\.0\.0\.1,GET,\/,200$/)
   const [, event = ''] = /href="(\/trail\/\w{26})"/.exec((await governor.get('/trail?subject=TrafficLog')).text) ?? []

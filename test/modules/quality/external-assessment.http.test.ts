@@ -32,8 +32,8 @@ test('an assessment from outside is drafted, answered and concluded, and goes to
   t.is((await assessor.client.post(`${assessment}/scores`, {})).status, 409)
   const answer = `${assessment}/practices/${first}/answer`
   t.is((await assessor.client.get(answer)).status, 403)
-  const asked = {text: `${first} ไม่ได้เผยแพร่`, href: answer}
-  t.deepEqual((await read(auditor, assessment)).remarks.items, [asked], 'what it will want to answer')
+  const params = {text: `${first} ไม่ได้เผยแพร่`, href: answer}
+  t.deepEqual((await read(auditor, assessment)).remarks.items, [params], 'what it will want to answer')
   const {form} = await read(auditor, answer)
   await send(t, auditor, answer, {answer: 'เผยแพร่แล้วเมื่อเดือนตุลาคม', version: String(form.version)})
   t.regex((await read(auditor, assessment)).remarks.items[0].text, /ชี้แจงแล้ว/)

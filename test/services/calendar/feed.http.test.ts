@@ -170,9 +170,9 @@ test('an audit has no agency until it is announced, and the agency gets the days
     askedOn: '15/1/2570',
     dueOn: '1/2/2570',
   })
-  const asked = await fetched(t, contact.client, theirs)
-  t.like(asked.entries, [{summary: 'ครบกำหนด: ส่งเอกสารให้ผู้ตรวจสอบภายใน', start: '2027-02-01'}])
-  t.false(asked.text.includes('สมปอง'))
+  const params = await fetched(t, contact.client, theirs)
+  t.like(params.entries, [{summary: 'ครบกำหนด: ส่งเอกสารให้ผู้ตรวจสอบภายใน', start: '2027-02-01'}])
+  t.false(params.text.includes('สมปอง'))
 
   await fill(t, chief, `${office.engagement}/cancellation`, {reason: 'ยุบหน่วยงาน', onDay: '15/1/2570'})
   t.like((await fetched(t, auditor.client, his)).entries, [{uid: after?.uid, status: 'CANCELLED'}])

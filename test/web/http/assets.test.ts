@@ -26,9 +26,9 @@ test.after.always(() => {
 
 async function get(path: string, headers: Record<string, string> = {}, method = 'GET') {
   const {port} = server.address() as AddressInfo
-  const asked = request({port, path, headers, method, agent: false})
-  asked.end()
-  const [answer] = await once(asked, 'response')
+  const params = request({port, path, headers, method, agent: false})
+  params.end()
+  const [answer] = await once(params, 'response')
   const chunks: Buffer[] = []
   for await (const chunk of answer) chunks.push(chunk)
   return {status: answer.statusCode, headers: answer.headers, body: Buffer.concat(chunks)}

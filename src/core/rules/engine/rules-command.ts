@@ -60,10 +60,10 @@ export async function testRules(catalogue: Catalogue): Promise<Answer<CasesResul
 /** Judges one subject by one rule, with the shipped holidays and numbers. */
 export async function evalRule(
   catalogue: Catalogue,
-  asked: {rule: string; asOf: unknown; facts: unknown},
+  params: {rule: string; asOf: unknown; facts: unknown},
   say: Say,
 ): Promise<Answer<MadeEvaluation | RefusedEvaluation>> {
-  const output = await answered(catalogue, asked, say)
+  const output = await answered(catalogue, params, say)
   return {output, status: statusOf([output])}
 }
 

@@ -7,7 +7,15 @@ import type {LedgerTable} from '../ledger/tables.ts'
 import {writtenEngagement} from '../paper/working-paper.actions.ts'
 import {requireTeam} from '../team/team.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
-import {type Asked, isSample, resultPath, type SampleKind, type TestKind, testLedgerJob, testsPath} from './analysis.ts'
+import {
+  type AnalysisQuery,
+  isSample,
+  resultPath,
+  type SampleKind,
+  type TestKind,
+  testLedgerJob,
+  testsPath,
+} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
 import {type Outcome, outcomesOf} from './outcome.ts'
@@ -30,7 +38,7 @@ export async function testedEngagement(tx: Tx, ledger: LedgerTable): Promise<Eng
   return engagement
 }
 
-const rowOf = ({id, unitId}: LedgerTable, {kind, parameters}: Asked) => ({
+const rowOf = ({id, unitId}: LedgerTable, {kind, parameters}: AnalysisQuery) => ({
   ledgerId: id,
   unitId,
   kind,
@@ -38,7 +46,11 @@ const rowOf = ({id, unitId}: LedgerTable, {kind, parameters}: Asked) => ({
 })
 
 /** Records the tests with their parameters, and has a job run them. @returns the ids of their results */
-export async function askTests(tx: Tx, ledger: LedgerTable, asked: readonly Asked<TestKind>[]): Promise<string[]> {
+export async function askTests(
+  tx: Tx,
+  ledger: LedgerTable,
+  asked: readonly AnalysisQuery<TestKind>[],
+): Promise<string[]> {
   await testedEngagement(tx, ledger)
   const runs = asked.map((each) => ({...each, id: newId()}))
   const ids = runs.map(({id}) => id)
@@ -99,16 +111,21 @@ export async function sampleLedger(
   deps: Deps,
   caller: Caller,
   ledger: LedgerTable,
-  asked: Asked<SampleKind>,
+  params: AnalysisQuery<SampleKind>,
 ): Promise<string> {
-  const [outcome] = (await outcomesOf(deps.db, ledger, [asked])) as [Outcome]
-  return transact(deps, caller, async (tx) => resultPath(ledger, await keepResult(tx, ledger, asked, outcome)))
+  const [outcome] = (await outcomesOf(deps.db, ledger, [params])) as [Outcome]
+  return transact(deps, caller, async (tx) => resultPath(ledger, await keepResult(tx, ledger, params, outcome)))
 }
 
 /** Keeps a result that took no job. @returns its id @throws Refusal as `testedEngagement` */
-export async function keepResult(tx: Tx, ledger: LedgerTable, asked: Asked, outcome: Outcome): Promise<string> {
+export async function keepResult(
+  tx: Tx,
+  ledger: LedgerTable,
+  params: AnalysisQuery,
+  outcome: Outcome,
+): Promise<string> {
   await testedEngagement(tx, ledger)
-  const row = {...rowOf(ledger, asked), ...storedOutcome(outcome)}
-  const after = {analysis: sentenceOf(ledger, asked, th), analysisFound: outcomeText(ledger, row, th)}
-  return results.add(tx, row, isSample(asked.kind) ? 'sampled' : 'ended', {after})
+  const row = {...rowOf(ledger, params), ...storedOutcome(outcome)}
+  const after = {analysis: sentenceOf(ledger, params, th), analysisFound: outcomeText(ledger, row, th)}
+  return results.add(tx, row, isSample(params.kind) ? 'sampled' : 'ended', {after})
 }

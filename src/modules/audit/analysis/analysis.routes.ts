@@ -82,8 +82,8 @@ async function showTestForm(ctx: Ctx, deps: Deps, formState: FormState): Promise
   const read = await testedLedger(ctx, deps, formState)
   const {kind, usual, defaults} = await testOf(ctx, deps, read)
   const like = await likeOf(ctx, deps, read)
-  const asked = like?.kind === kind ? like : {kind, parameters: defaults}
-  show(ctx, deps, 'form', testForm(read, asked, usual, formState, translatorFor(ctx)), formState.status)
+  const params = like?.kind === kind ? like : {kind, parameters: defaults}
+  show(ctx, deps, 'form', testForm(read, params, usual, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitTest(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -117,7 +117,7 @@ async function showSampleForm(ctx: Ctx, deps: Deps, formState: FormState): Promi
 
 async function submitSample(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ledger} = await testedLedger(ctx, deps)
-  const asked = readForm(sampleInput(ledger.rowCount ?? 0), ctx.state.body)
-  const location = await sampleLedger(deps, callerOf(ctx), ledger, asked)
+  const params = readForm(sampleInput(ledger.rowCount ?? 0), ctx.state.body)
+  const location = await sampleLedger(deps, callerOf(ctx), ledger, params)
   return {location, flash: {key: 'paper.said.sampled'}, created: true}
 }

@@ -43,7 +43,7 @@ export type Terms = {
   bounds: number[]
 }
 
-export type Asked<Kind = ResultKind> = {kind: Kind; parameters: Partial<Terms>}
+export type AnalysisQuery<Kind = ResultKind> = {kind: Kind; parameters: Partial<Terms>}
 
 /** One row, or rows that belong together, by their lines. `note` fills the message `analysis.kind.<kind>.note`. */
 export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullable<Message['values']>}

@@ -1,11 +1,11 @@
 // Counts the rows that a test could judge or a sample could draw, and why not the others.
-import {type Asked, type Coverage, isSample, type Reason, type Terms} from './analysis.ts'
+import {type AnalysisQuery, type Coverage, isSample, type Reason, type Terms} from './analysis.ts'
 import {type Book, type Column, fieldsFor, type Shape, type Skip} from './book.ts'
 import {ledgerTests} from './ledger-tests.ts'
 
 /** A row counts under the first reason that applies to it. */
-export function coverageIn(book: Book, shape: Shape, asked: Asked): Coverage {
-  const skips = skipsOf(book, shape, asked)
+export function coverageIn(book: Book, shape: Shape, params: AnalysisQuery): Coverage {
+  const skips = skipsOf(book, shape, params)
   const counts = new Map(skips.map(({reason}) => [reason, 0]))
   let tested = 0
   for (let line = 1; line <= book.count; line++) {
@@ -16,7 +16,7 @@ export function coverageIn(book: Book, shape: Shape, asked: Asked): Coverage {
   return {tested, untested: [...counts].flatMap(([reason, rows]) => (rows > 0 ? {reason, rows} : []))}
 }
 
-function skipsOf(book: Book, shape: Shape, {kind, parameters}: Asked): Skip[] {
+function skipsOf(book: Book, shape: Shape, {kind, parameters}: AnalysisQuery): Skip[] {
   const lacking = (column: Column): Skip => ({
     reason: reasonFor(column, shape),
     applies: (line) => Number.isNaN(book[column][line]),

@@ -91,8 +91,8 @@ async function* hitLines(db: Reader, read: ResultRead) {
 async function allHits(db: Reader, {ledger, result}: ResultRead): Promise<Iterable<Hit & {number: number}>> {
   const kept = numberedHits(result)
   if (isWhole(result, kept)) return kept
-  const asked = askedOf(result)
-  const {hits} = await findIn(await bookFor(db, ledger, [asked]), asked)
+  const params = askedOf(result)
+  const {hits} = await findIn(await bookFor(db, ledger, [params]), params)
   const numbers = new Map(kept.map(({lines, number}) => [lines[0], number]))
   let last = kept.length
   return Iterator.from(hits).map((hit) => ({...hit, number: numbers.get(hit.lines[0]) ?? ++last}))

@@ -2,7 +2,7 @@
 import {letOthersIn, type Reader} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
-  type Asked,
+  type AnalysisQuery,
   type Coverage,
   type Found,
   isSample,
@@ -31,14 +31,19 @@ export type Outcome = {
 }
 
 /** One pass over the ledger serves them all. */
-export function bookFor(db: Reader, ledger: LedgerTable, asked: readonly Asked[], step?: (share: number) => void) {
+export function bookFor(
+  db: Reader,
+  ledger: LedgerTable,
+  asked: readonly AnalysisQuery[],
+  step?: (share: number) => void,
+) {
   const shape = shapeOf(ledger)
   const amount: Column[] = shape.fields.includes(amountField(shape)) ? ['amount'] : []
   const reads = asked.flatMap(({kind}) => (isSample(kind) ? [] : ledgerTests[kind].reads))
   return readBook(db, ledger, [...new Set([...amount, ...reads])], step)
 }
 
-export const findIn = async (book: Book, {kind, parameters}: Asked): Promise<Found> =>
+export const findIn = async (book: Book, {kind, parameters}: AnalysisQuery): Promise<Found> =>
   isSample(kind) ? drawFrom(book, kind, parameters as Terms) : ledgerTests[kind].find(book, parameters as Terms)
 
 /** Reading takes about this share of the time. */
@@ -48,7 +53,7 @@ const reading = 0.7
 export async function outcomesOf(
   db: Reader,
   ledger: LedgerTable,
-  asked: readonly Asked[],
+  asked: readonly AnalysisQuery[],
   step: (share: number) => void = () => {},
 ): Promise<Outcome[]> {
   const book = await bookFor(db, ledger, asked, (share) => step(share * reading))

@@ -38,7 +38,7 @@ const hitsOnPage = 50
 const rowsOfHit = 10
 
 /** The hits after the one numbered `after`, or the one numbered `hit` with all its rows. */
-export function hitsAsked(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
+export function requestedHits(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
   const one = hits.filter(({number}) => String(number) === query.hit)
   const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < hits.length ? Number(query.after) : 0
   return one.length > 0 ? one : firstHits(hits.slice(after, after + hitsOnPage), hitsOnPage * rowsOfHit, rowsOfHit)

@@ -28,7 +28,7 @@ import {findingFromHit, putInPaper, takeFromPaper} from './in-paper.actions.ts'
 import {toPaperForm} from './in-paper.page.ts'
 import {maxStoredRows} from './outcome.ts'
 import {ledgerRoute, readLedger, resultOf, testedLedger} from './read-ledger.ts'
-import {hitsAsked, resultPage} from './result.page.ts'
+import {requestedHits, resultPage} from './result.page.ts'
 import {findingsFrom, paperChoices, papersWith, progressOf, resultsOf} from './result.store.ts'
 import {hitsOf, isWhole} from './result.ts'
 
@@ -61,7 +61,7 @@ async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
   const all = isSample(result.kind) ? [] : await resultsOf(db, ledger.id)
   const more = {
     result,
-    table: await hitTable(db, {ledger, result}, hitsAsked(numberedHits(result), queryOf(ctx)), reader),
+    table: await hitTable(db, {ledger, result}, requestedHits(numberedHits(result), queryOf(ctx)), reader),
     progress: await progressOf(db, result),
     others: all.filter(({id, kind, hitCount}) => kind === result.kind && id !== result.id && hitCount !== null),
     papers: await papersWith(db, ledger.engagementId, result.id),

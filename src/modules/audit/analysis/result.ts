@@ -6,7 +6,7 @@ import {ledgerFields} from '../ledger/ledger.ts'
 import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
-  type Asked,
+  type AnalysisQuery,
   type Coverage,
   isSample,
   type Reason,
@@ -21,7 +21,7 @@ import {ledgerTests} from './ledger-tests.ts'
 import type {Outcome} from './outcome.ts'
 import type {LedgerResultTable} from './tables.ts'
 
-export const askedOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): Asked => ({
+export const askedOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
   kind,
   parameters: JSON.parse(parameters),
 })
@@ -62,7 +62,7 @@ export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: LedgerRe
 export const nameOf = (kind: ResultKind, t: Translate): string => t(`analysis.kind.${kind}.name`)
 
 /** What a test looks for or how a sample is drawn, with all its parameters, in the words of this kind of ledger. */
-export function sentenceOf(ledger: LedgerTable, {kind, parameters}: Asked, t: Translate): string {
+export function sentenceOf(ledger: LedgerTable, {kind, parameters}: AnalysisQuery, t: Translate): string {
   const {holidays: _, years: __, bounds = [], ...plain} = parameters
   const shape = shapeOf(ledger)
   return t(`analysis.kind.${kind}.does`, {

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {type FormState, formPage} from '#web'
-import {type Asked, isSample, resultPath, sampleKinds, samplesPath} from './analysis.ts'
+import {type AnalysisQuery, isSample, resultPath, sampleKinds, samplesPath} from './analysis.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
 import {askedOf, coverageOf, nameOf} from './result.ts'
@@ -33,7 +33,7 @@ export function samplesPage(read: LedgerRead, results: readonly ListedResult[], 
 const usualBounds = [10_000_00, 100_000_00, 500_000_00]
 
 /** With `like`, the form begins with all that is needed to draw that sample again. */
-export function sampleForm(read: LedgerRead, like: Asked | null, formState: FormState, t: Translate) {
+export function sampleForm(read: LedgerRead, like: AnalysisQuery | null, formState: FormState, t: Translate) {
   const back = samplesPath(read.ledger)
   const {size = '', seed = '', bounds = usualBounds} = like?.parameters ?? {}
   return formPage(

@@ -4,7 +4,7 @@ import {formatBaht, formatDay, readBaht} from '#thai'
 import type {FieldKind} from '#web'
 import {alsoBetween, baht, choice, optionalText, problemAt, thaiDate, wholeNumber} from '#web/fields'
 import {madeSeed, mostInSample} from '../paper/sample.ts'
-import {type Asked, type SampleKind, sampleKinds, type Terms} from './analysis.ts'
+import {type AnalysisQuery, type SampleKind, sampleKinds, type Terms} from './analysis.ts'
 
 const whole = (min: number, max: number) => ({kind: 'number', read: wholeNumber(min, max)}) as const
 const money = {kind: 'money', read: baht()} as const
@@ -71,7 +71,7 @@ export const sampleInput = (count: number) =>
         : []),
     ],
   ).transform(
-    ({kind, size, bounds, seed}): Asked<SampleKind> => ({
+    ({kind, size, bounds, seed}): AnalysisQuery<SampleKind> => ({
       kind,
       parameters: {size, seed: seed ?? madeSeed(), ...(kind === 'strata' && {bounds: boundsIn(bounds) ?? []})},
     }),

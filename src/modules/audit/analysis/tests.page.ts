@@ -7,7 +7,7 @@ import {type FormState, formPage} from '#web'
 import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
-  type Asked,
+  type AnalysisQuery,
   isSample,
   resultPath,
   samplesPath,
@@ -63,11 +63,11 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
   const ended = results.filter(({kind, hitCount}) => hitCount !== null && !isSample(kind))
   const line = (kind: TestKind) => {
     const last = ended.find((result) => result.kind === kind)
-    const asked = last ? askedOf(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
+    const params = last ? askedOf(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
     return {
       kind,
       name: nameOf(kind, t),
-      does: sentenceOf(ledger, asked, t),
+      does: sentenceOf(ledger, params, t),
       href: last ? resultPath(ledger, last.id) : writes ? `${path}/${kind}` : null,
       hits: last?.hitCount ?? null,
       rows: last?.rowCount ?? null,
@@ -111,22 +111,22 @@ export function stateOf(ledger: LedgerTable, result: ListedResult | undefined, t
 }
 
 /** `asked` has the parameters with which the form begins. */
-export function testForm(read: LedgerRead, asked: Asked, usual: Usual, formState: FormState, t: Translate) {
+export function testForm(read: LedgerRead, params: AnalysisQuery, usual: Usual, formState: FormState, t: Translate) {
   const back = testsPath(read.ledger)
-  const terms = typedTerms(asked.parameters)
+  const terms = typedTerms(params.parameters)
   return formPage(
     {
-      title: nameOf(asked.kind, t),
+      title: nameOf(params.kind, t),
       above: [...crumbsToLedger(read, t), {label: t('analysis.tests.title'), href: back}],
-      lead: `${sentenceOf(read.ledger, asked, t)} ${t(`analysis.kind.${asked.kind}.means`)}`,
+      lead: `${sentenceOf(read.ledger, params, t)} ${t(`analysis.kind.${params.kind}.means`)}`,
       verb: t('analysis.tests.run'),
-      action: `${back}/${asked.kind}`,
+      action: `${back}/${params.kind}`,
       back,
     },
     terms.map(({name, kind}) => ({
       name,
       kind,
-      label: `analysis.kind.${asked.kind}.term.${name}`,
+      label: `analysis.kind.${params.kind}.term.${name}`,
       ...(name === 'limit' && {help: 'analysis.tests.limitHelp', values: {limit: usual.limit}}),
     })),
     formState,

@@ -4,11 +4,11 @@ import type {Tx} from '#core'
 import {conflict} from '#lib'
 import {keepFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import {findingAsked} from './response.actions.ts'
+import {requestedFinding} from './response.actions.ts'
 
 /** @throws Refusal not-found, forbidden; conflict: nothing waits for the head, or it changed since it was read */
 async function findingDone(tx: Tx, id: string, version: number): Promise<FindingTable> {
-  const {finding} = await findingAsked(tx, id, 'confirm')
+  const {finding} = await requestedFinding(tx, id, 'confirm')
   if (finding.doneAwaitsHeadOn === null) throw conflict('auditee.problem.noCompletion')
   if (finding.version !== version) throw conflict('refusal.changed')
   return finding

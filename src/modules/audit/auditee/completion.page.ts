@@ -7,12 +7,12 @@ import type {FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 import type {PageReader} from '../reader.ts'
 import {agencyFindingPath} from './notice.ts'
 
-type Read = {finding: FindingRow; followUps: readonly FollowUpTable[]; headed: boolean}
+type CompletionPageData = {finding: FindingRow; followUps: readonly FollowUpTable[]; headed: boolean}
 
 /** Any of these steps settles what was returned before. */
 const settling = new Set<FollowUpKind>(['progress', 'done-returned', 'verified', 'not-verified', 'reopened'])
 
-export function completionOf({finding, followUps, headed}: Read, {ability, t}: PageReader) {
+export function completionOf({finding, followUps, headed}: CompletionPageData, {ability, t}: PageReader) {
   const waits = isFollowedUp(finding) && finding.doneAwaitsHeadOn !== null
   const confirms = waits && can(ability, 'confirm', 'Finding', finding)
   const path = `${agencyFindingPath(finding.id)}/completion`

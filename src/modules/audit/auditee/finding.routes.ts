@@ -28,7 +28,7 @@ import {askExtension, reportProgress} from './progress.actions.ts'
 import {confirmResponse, giveResponse, removeFromResponse, returnResponse} from './response.actions.ts'
 import {
   currentOf,
-  extensionAsked,
+  extensionInput,
   progressTold,
   responseConfirmed,
   responseInput,
@@ -95,7 +95,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     },
     submit: (ctx) =>
       change(ctx, deps, {key: 'auditee.said.extensionAsked'}, (tx, id) =>
-        askExtension(tx, id, readForm(extensionAsked, ctx.state.body)),
+        askExtension(tx, id, readForm(extensionInput, ctx.state.body)),
       ),
   })
 }

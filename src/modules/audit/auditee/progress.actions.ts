@@ -7,11 +7,11 @@ import {keepFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import {followUpsOf} from '../finding/follow-up/follow-up.store.ts'
 import {agencyFiles, isUnderWay} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import {findingAsked} from './response.actions.ts'
+import {requestedFinding} from './response.actions.ts'
 
 /** A finding whose answer has been confirmed, so that the agency can work on it. @throws Refusal conflict */
 async function findingUnderWay(tx: Tx, id: string) {
-  const {finding} = await findingAsked(tx, id, 'answer')
+  const {finding} = await requestedFinding(tx, id, 'answer')
   if (!isUnderWay(finding)) throw conflict('auditee.problem.answerFirst')
   return finding
 }

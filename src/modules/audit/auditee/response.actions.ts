@@ -9,10 +9,10 @@ import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
 import {currentOf, type ResponseInput} from './response.ts'
 
-export type Asked = {seen: FindingRow; finding: FindingTable}
+export type FindingToAnswer = {seen: FindingRow; finding: FindingTable}
 
 /** An issued finding of the actor's own agency, locked. @throws Refusal not-found, forbidden; conflict: it is closed */
-export async function findingAsked(tx: Tx, id: string, action: 'answer' | 'confirm'): Promise<Asked> {
+export async function requestedFinding(tx: Tx, id: string, action: 'answer' | 'confirm'): Promise<FindingToAnswer> {
   const seen = await findingFor(tx.db, tx.ability, 'answer', id)
   if (!seen) throw notFound()
   tx.require(action, 'Finding', seen)
@@ -41,7 +41,7 @@ export async function giveResponse(
   {confirm, version, edition, ...input}: ResponseInput,
   uploads: readonly Upload[] = [],
 ): Promise<Attached> {
-  const {seen, finding} = await findingAsked(tx, id, 'answer')
+  const {seen, finding} = await requestedFinding(tx, id, 'answer')
   if (confirm) tx.require('confirm', 'Finding', seen)
   if (input.actionDueOn !== null && input.actionDueOn < tx.today)
     throw invalidField('actionDueOn', 'auditee.problem.dayPast')
@@ -69,7 +69,7 @@ export async function giveResponse(
 
 /** Takes a file out of an answer that is not confirmed. Whoever read the answer before reads it again to confirm it. */
 export async function removeFromResponse(tx: Tx, id: string, fileId: string): Promise<void> {
-  const {finding} = await findingAsked(tx, id, 'answer')
+  const {finding} = await requestedFinding(tx, id, 'answer')
   const {waiting} = currentOf(await responsesOf(tx.db, id))
   if (!waiting) throw conflict('answer.problem.confirmed')
   if (!(await filesOfRecord(tx.db, answerFiles, waiting.id)).some((file) => file.id === fileId)) throw notFound()
@@ -98,7 +98,7 @@ async function waitingResponse(tx: Tx, id: string, version: number): Promise<Fin
 
 /** Confirms the response in the name of the agency; only its head may. @throws Refusal forbidden, conflict */
 export async function confirmResponse(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
-  const {seen, finding} = await findingAsked(tx, id, 'confirm')
+  const {seen, finding} = await requestedFinding(tx, id, 'confirm')
   const waiting = await waitingResponse(tx, id, version)
   if (!mayAnswerAnew(seen, finding.respondedOn !== null)) throw conflict('auditee.problem.reportOut')
   await makeOfficial(tx, finding, waiting)
@@ -113,7 +113,7 @@ export async function returnResponse(
   id: string,
   {words: text, version}: {words: string; version: number},
 ): Promise<void> {
-  const {finding} = await findingAsked(tx, id, 'confirm')
+  const {finding} = await requestedFinding(tx, id, 'confirm')
   const waiting = await waitingResponse(tx, id, version)
   const returned = {returnedByName: tx.actor.name, returnedOn: tx.today, returnedWords: text}
   await answers.change(tx, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: text})

@@ -47,7 +47,7 @@ export const responseConfirmed = z.object({version})
 export const responseReturned = z.object({words: requiredText(2000), version})
 
 export const progressTold = z.object({words: requiredText(8000), percent: wholeNumber(0, 100)})
-export const extensionAsked = z.object({newDueOn: thaiDate(), words: requiredText(4000)})
+export const extensionInput = z.object({newDueOn: thaiDate(), words: requiredText(4000)})
 
 /** The response that waits to be confirmed, and the latest confirmed one. */
 export function currentOf(rows: readonly FindingResponseTable[]) {

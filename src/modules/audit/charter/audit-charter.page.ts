@@ -49,7 +49,7 @@ export function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: Page
   )
 }
 
-type Read = {
+type AuditCharterPageData = {
   row: AuditCharterTable
   reviews: AuditCharterReviewTable[]
   papers: PaperRef[]
@@ -57,7 +57,10 @@ type Read = {
   history: {events: TimelineEvent[]; all: string | null}
 }
 
-export function charterPage({row, reviews, papers, panels, history}: Read, {ability, lang, t}: PageReader) {
+export function charterPage(
+  {row, reviews, papers, panels, history}: AuditCharterPageData,
+  {ability, lang, t}: PageReader,
+) {
   const path = charterPath(row.id)
   const may = (action: Action<'AuditCharter'>) => can(ability, action, 'AuditCharter', row)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))

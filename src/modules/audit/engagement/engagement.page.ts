@@ -53,7 +53,7 @@ const byTheTeam = new Set<EngagementState>(['programme-approved', 'final-report'
 
 const followedUp = new Set<EngagementState>(['follow-up', 'closed'])
 
-type Read = {
+type EngagementPageData = {
   engagement: EngagementRow
   /** For an engagement from the plan: whether the plan in force still contains its item. */
   inPlan: boolean | null
@@ -63,7 +63,7 @@ type Read = {
   history: {events: TimelineEvent[]; all: string | null}
 }
 
-export function engagementPage(read: Read, reader: PageReader) {
+export function engagementPage(read: EngagementPageData, reader: PageReader) {
   const {engagement, file, panels, papers, history} = read
   const {ability, lang, today, t} = reader
   const path = engagementPath(engagement.id)
@@ -109,7 +109,7 @@ export function engagementPage(read: Read, reader: PageReader) {
   }
 }
 
-function noticesOf({engagement, inPlan}: Read, t: Translate) {
+function noticesOf({engagement, inPlan}: EngagementPageData, t: Translate) {
   const notice = (tone: string, key: string, values: Record<string, string>, text: string | null) => ({
     tone,
     title: t(`engagement.notice.${key}`, values),

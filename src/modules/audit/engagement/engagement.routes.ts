@@ -144,7 +144,7 @@ export async function engagementOf(ctx: Ctx, deps: Deps) {
 }
 
 /** The filter of the list. A peer from outside sees every engagement he was asked to review, whatever its year. */
-async function engagementsAsked(ctx: Ctx, deps: Deps) {
+async function requestedEngagements(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Engagement')) throw notFound()
@@ -159,7 +159,7 @@ async function engagementsAsked(ctx: Ctx, deps: Deps) {
 async function showEngagements(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const {unit, unitIds, filter, before} = await engagementsAsked(ctx, deps)
+  const {unit, unitIds, filter, before} = await requestedEngagements(ctx, deps)
   const planning = unit?.id ?? null
   const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: pageSize + 1, planning})
   const [first] = rows
@@ -180,7 +180,7 @@ async function showEngagements(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, actor} = ctx.state.caller
-  const {unit, filter} = await engagementsAsked(ctx, deps)
+  const {unit, filter} = await requestedEngagements(ctx, deps)
   const auditors = unit ? await visibleAuditors(deps.db, ability) : []
   const read = {filter, auditors, ownId: actor.officialId, fetched: isFetched(ctx)}
   show(ctx, deps, 'filters', engagementFiltersPage(read, translatorFor(ctx)))

@@ -49,7 +49,7 @@ const fieldsOf = ({year, state, officialId}: EngagementFilter, without = ''): [s
 /** `auditors`: includes the one that the list is filtered by. */
 type Named = {filter: EngagementFilter; auditors: readonly AuditorRow[]; ownId: string | null}
 
-type Read = Named & {
+type EngagementsPageData = Named & {
   before: string | null
   rows: ListedEngagement[]
   agencies: ReadonlyMap<string, Agency>
@@ -68,7 +68,7 @@ const cachedFrame = cacheFor<Ability, Frame>(100)
 
 type Frame = ReturnType<typeof makeFrame>
 
-function frameOf(read: Read, reader: PageReader): Frame {
+function frameOf(read: EngagementsPageData, reader: PageReader): Frame {
   const {filter, years, outside, leads, unopened} = read
   // not cached, because an auditor's name can change
   if (filter.officialId !== undefined) return makeFrame(read, reader)
@@ -76,7 +76,7 @@ function frameOf(read: Read, reader: PageReader): Frame {
   return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
 }
 
-function makeFrame(read: Read, {ability, today, t}: PageReader) {
+function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
   const {filter, unopened, leads} = read
   const fields = fieldsOf(filter)
   const narrowed = fields.length > 1
@@ -102,7 +102,7 @@ function makeFrame(read: Read, {ability, today, t}: PageReader) {
 }
 
 /** The engagements of a year, and the items of its plan that have not begun. */
-export function engagementsPage(read: Read, reader: PageReader) {
+export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
   const {before, rows, unopened, leads} = read
   const {address, ...frame} = frameOf(read, reader)
   const shown = rows.length > pageSize ? rows.slice(0, pageSize) : rows
@@ -117,7 +117,7 @@ export function engagementsPage(read: Read, reader: PageReader) {
   }
 }
 
-function itemsOf(rows: ListedEngagement[], {agencies, filter}: Read, {lang, t}: PageReader) {
+function itemsOf(rows: ListedEngagement[], {agencies, filter}: EngagementsPageData, {lang, t}: PageReader) {
   const {badges, kinds, steps} = rowWords(t)
   return rows.map((row) => ({
     id: row.id,

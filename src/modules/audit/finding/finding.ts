@@ -76,10 +76,10 @@ export const findingInput = alsoBetween(
 )
 
 type Part = (typeof longParts)[number] | (typeof moneyParts)[number]
-type Read = z.output<typeof findingInput>
+type FindingValues = z.output<typeof findingInput>
 
 /** A part without a value can be left out. */
-export type FindingInput = Omit<Read, Part> & Partial<Pick<Read, Part>>
+export type FindingInput = Omit<FindingValues, Part> & Partial<Pick<FindingValues, Part>>
 
 /** Nobody can have repaid more than was to be repaid. */
 export const moneyProblems = ({

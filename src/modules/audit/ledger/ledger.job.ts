@@ -8,7 +8,7 @@ import {keepReading, storedTable} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {deleteSomeRows, insertRows, ledgers} from './ledger.store.ts'
 import {ledgerPath} from './ledger.ts'
-import type {RowRead, RowsAsked, RowsRead} from './read-rows.ts'
+import type {RowRead, RowsParams, RowsRead} from './read-rows.ts'
 import type {LedgerTable} from './tables.ts'
 import {tally} from './tally.ts'
 
@@ -50,7 +50,7 @@ async function readFile(deps: Deps, {id, kind}: LedgerTable) {
   const task = {bytes, kind, answers, today: deps.clock.today()}
   return {
     fileHash,
-    ...(await inWorker<RowsAsked, never, RowsRead>(worker, task, undefined, {
+    ...(await inWorker<RowsParams, never, RowsRead>(worker, task, undefined, {
       handed: [bytes.buffer],
       mostMb: workerMb,
     })),

@@ -18,7 +18,7 @@ export const rowsShown = 50
 /** These stay on one line. */
 const whole = ['number', 'day', 'dueOn']
 
-type Read = {
+type LedgerPageData = {
   engagement: {id: string; title: string}
   ledger: LedgerTable
   job: JobProgress | null
@@ -31,7 +31,7 @@ type Read = {
   history: {events: TimelineEvent[]; all: string | null}
 }
 
-export function ledgerPage(read: Read, reader: PageReader) {
+export function ledgerPage(read: LedgerPageData, reader: PageReader) {
   const {engagement, ledger, job, isOpen, reading, files, history} = read
   const {t} = reader
   const href = ledgerPath(ledger)
@@ -68,23 +68,23 @@ export function ledgerPage(read: Read, reader: PageReader) {
   }
 }
 
-function unreadOf({ledger, asked}: Read, {t}: PageReader) {
+function unreadOf({ledger, asked: params}: LedgerPageData, {t}: PageReader) {
   if (!ledger.unreadCount) return null
   const href = ledgerPath(ledger)
-  const other = asked.unread
+  const other = params.unread
     ? {text: t('ledger.allRows'), href: `${href}#rows`}
     : {text: t('ledger.unreadRows'), href: `${href}?unread=yes#rows`}
   const title = t('ledger.unreadTitle', {count: ledger.unreadCount})
   return {tone: 'attention', title, text: t('ledger.unreadText'), items: [other]}
 }
 
-function rowsOf({ledger, rows, asked}: Read, {lang, t}: PageReader) {
+function rowsOf({ledger, rows, asked: params}: LedgerPageData, {lang, t}: PageReader) {
   const columns = rowColumns(ledger, lang, t)
-  const from = (after: number) => `${ledgerPath(ledger)}?${asked.unread ? 'unread=yes&' : ''}after=${after}#rows`
+  const from = (after: number) => `${ledgerPath(ledger)}?${params.unread ? 'unread=yes&' : ''}after=${after}#rows`
   const next = rows.length > rowsShown ? from(rows[rowsShown - 1]!.line) : null
-  const first = asked.after > 0 ? from(0) : null
+  const first = params.after > 0 ? from(0) : null
   return {
-    title: t(asked.unread ? 'ledger.unreadRows' : 'ledger.rows'),
+    title: t(params.unread ? 'ledger.unreadRows' : 'ledger.rows'),
     columns: columns.map(({label, isNumber}) => ({label, isNumber})),
     items: rows.slice(0, rowsShown).map((row) => ({
       line: row.line,

@@ -101,15 +101,15 @@ async function showLedger(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const job = ledger.state === 'reading' ? await jobProgress(db, ledger.jobId ?? '') : null
   const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
-  const asked = {after, unread: ctx.query.unread === 'yes'}
+  const params = {after, unread: ctx.query.unread === 'yes'}
   const isOpen = writes && ledger.state !== 'confirmed' && !isUnderWay(job)
   const read = {
     engagement,
     ledger,
     job,
     isOpen,
-    asked,
-    rows: ledger.state === 'reading' ? [] : await rowsAfter(db, ledger.id, asked, rowsShown + 1),
+    asked: params,
+    rows: ledger.state === 'reading' ? [] : await rowsAfter(db, ledger.id, params, rowsShown + 1),
     reading: isUnderWay(job) ? null : readingPanel(ctx, await sentOf(deps, ledger.id), isOpen),
     files: await filesFor(deps, 'Ledger', ledger.id, reader.t),
     history: await timelineFor(deps, ctx.state.caller, 'Ledger', ledger.id, reader.lang),

@@ -31,9 +31,9 @@ export const rowsAt = async (db: Reader, ledgerId: string, lines: readonly numbe
         .orderBy('line')
         .execute()
 
-export function rowsAfter(db: Reader, ledgerId: string, asked: {after: number; unread: boolean}, most: number) {
-  const rows = db.selectFrom('ledgerRow').selectAll().where('ledgerId', '=', ledgerId).where('line', '>', asked.after)
-  return (asked.unread ? rows.where('unread', 'is not', null) : rows).orderBy('line').limit(sql.lit(most)).execute()
+export function rowsAfter(db: Reader, ledgerId: string, query: {after: number; unread: boolean}, most: number) {
+  const rows = db.selectFrom('ledgerRow').selectAll().where('ledgerId', '=', ledgerId).where('line', '>', query.after)
+  return (query.unread ? rows.where('unread', 'is not', null) : rows).orderBy('line').limit(sql.lit(most)).execute()
 }
 
 export const insertRows = (db: Writer, rows: readonly LedgerRowTable[]) => insertMany(db, 'ledgerRow', rows)

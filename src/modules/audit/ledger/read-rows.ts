@@ -8,13 +8,13 @@ import type {LedgerRowTable} from './tables.ts'
 
 export type RowRead = Omit<LedgerRowTable, 'ledgerId' | 'line'>
 
-export type RowsAsked = {kind: LedgerKind; answers: Answers; today: Day}
+export type RowsParams = {kind: LedgerKind; answers: Answers; today: Day}
 
 /** `pieces` are packed `RowRead`. `turned`: columns that are written as negative throughout, which no row mends. */
 export type RowsRead = {reading: Reading; fields: LedgerField[]; turned: ('credit' | 'amount')[]; pieces: Uint8Array[]}
 
 /** @throws Refusal too-large */
-export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsAsked): RowsRead {
+export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsParams): RowsRead {
   const form = ledgerForm(kind)
   const rowOf = rowMaker(new Map(form.columns.map(({heading, field}) => [heading, field])))
   const pieces: Uint8Array[] = []

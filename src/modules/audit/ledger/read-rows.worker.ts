@@ -3,17 +3,17 @@ import {release} from '#lib'
 import {answer, limits, rowsBeside, tooManyRows} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {mostLedgerRows} from './ledger.ts'
-import {type RowsAsked, type RowsRead, readRows} from './read-rows.ts'
+import {type RowsParams, type RowsRead, readRows} from './read-rows.ts'
 
 const most = {...limits, rows: mostLedgerRows + rowsBeside, unpackedRows: 1000}
 
-await answer<RowsAsked & {bytes: Uint8Array}, never, RowsRead>(
-  async ({bytes, ...asked}) => {
+await answer<RowsParams & {bytes: Uint8Array}, never, RowsRead>(
+  async ({bytes, ...params}) => {
     const sheets = await parseSheets(bytes, most).catch((error) => {
       throw error.told?.key === 'sheet.tooManyRows' ? tooManyRows(mostLedgerRows) : error
     })
     release(bytes)
-    return readRows(sheets, asked)
+    return readRows(sheets, params)
   },
   ({pieces}) => pieces.map(({buffer}) => buffer as ArrayBuffer),
 )

@@ -67,7 +67,7 @@ export function longTermPlansPage(rows: (LongTermAuditPlanTable & {items: number
   )
 }
 
-type Read = {
+type LongTermAuditPlanPageData = {
   row: LongTermAuditPlanTable
   items: TrackedItem[]
   /** All editions that begin in the same first year. */
@@ -76,7 +76,10 @@ type Read = {
   history: {events: TimelineEvent[]; all: string | null}
 }
 
-export function longTermPlanPage({row, items, editions, papers, history}: Read, {ability, lang, t}: PageReader) {
+export function longTermPlanPage(
+  {row, items, editions, papers, history}: LongTermAuditPlanPageData,
+  {ability, lang, t}: PageReader,
+) {
   const path = longTermPlanPath(row.id)
   const may = (action: Action<'LongTermAuditPlan'>) => can(ability, action, 'LongTermAuditPlan', row)
   const drafts = row.state === 'draft' && may('draft')

@@ -67,11 +67,11 @@ async function showTests(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   const {engagement, file} = await workedOn(ctx, deps, formState)
   const today = deps.clock.today()
   const team = teamOf(file.small, today).map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
-  const asked = {
+  const params = {
     file,
     team,
     self: ctx.state.caller.actor.officialId,
     period: await periodLeft(deps.db, engagement, today),
   }
-  show(ctx, deps, 'form', testsPage(asked, formState, translatorFor(ctx)), formState.status)
+  show(ctx, deps, 'form', testsPage(params, formState, translatorFor(ctx)), formState.status)
 }

@@ -9,14 +9,14 @@ import {caveatsOf, controlText, findingsOn, levelBadge, noteOf} from './matrix-w
 
 const t = translator('th')
 
-type Read = Pick<EngagementFile, 'matrix'> & {findings: readonly FindingTable[]}
+type MatrixPageData = Pick<EngagementFile, 'matrix'> & {findings: readonly FindingTable[]}
 
 const stacked = (...lines: (string | null | false)[]) => cell(lines.filter(Boolean).join('\n') || '-')
 /** Thai has no full stop to tell one part of a cell from the next. */
 const beside = (text: string | null) => text && `(${text})`
 const listed = (label: string, numbers: readonly number[]) => numbers.length > 0 && `(${label} ${numbers.join(', ')})`
 
-function resultCell(row: MatrixRow, standing: Standing, findings: Read['findings']) {
+function resultCell(row: MatrixRow, standing: Standing, findings: MatrixPageData['findings']) {
   const numbers = findingsOn(row, findings).map(({number}) => number)
   const text = [t(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
   return stacked(text, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, t).map(beside))
@@ -25,7 +25,7 @@ function resultCell(row: MatrixRow, standing: Standing, findings: Read['findings
 /** `results`: with what the tests showed, and the findings of these that hang on each row. Null for the plan. */
 export function matrixBlocks(
   {matrix, procedures}: Pick<EngagementFile, 'matrix' | 'procedures'>,
-  results: Pick<Read, 'findings'> | null,
+  results: Pick<MatrixPageData, 'findings'> | null,
 ): PaperBlock[] {
   const numbers = (row: MatrixRow) => procedures.flatMap(({id}, at) => (row.procedureIds.includes(id) ? at + 1 : []))
   const head = ['เรื่องและวัตถุประสงค์', 'ความเสี่ยง', 'ระดับ', 'การควบคุม', 'วิธีทดสอบ', ...(results ? ['ผลการทดสอบ'] : [])]
@@ -71,7 +71,7 @@ export function summaryOf(matrix: readonly MatrixRow[]): string {
  * All that the agency and the readers of a report learn of the matrix: counts, and the gaps with the level of their
  * risk. Nothing for an engagement without one.
  */
-export function gapBlocks({matrix, findings}: Read): PaperBlock[] {
+export function gapBlocks({matrix, findings}: MatrixPageData): PaperBlock[] {
   if (matrix.length === 0) return []
   const rows = gapsOf(matrix).map((row) => [
     stacked(row.risk, `(ความเสี่ยง${t(`matrix.levelName.${levelOf(row).level}`)})`),

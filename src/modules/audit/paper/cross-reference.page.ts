@@ -5,7 +5,7 @@ import type {CrossReferenceTable} from '../engagement/tables.ts'
 import type {ReferenceEnd} from './cross-reference.store.ts'
 import {paperPath} from './working-paper.ts'
 
-type Read = {references: readonly CrossReferenceTable[]; ends: ReadonlyMap<string, ReferenceEnd>}
+type CrossReferencePageData = {references: readonly CrossReferenceTable[]; ends: ReadonlyMap<string, ReferenceEnd>}
 
 /** The references of a paper or finding. */
 export const referencesPath = (engagementId: string, fromId: string): string =>
@@ -30,7 +30,7 @@ type Of = {
  * For each reference of a paper or finding, or of evidence on its page: the thing at the other end. `through` names the
  * piece of evidence that the reference belongs to.
  */
-export function referenceLines({references, ends}: Read, {id, writes}: Of, t: Translate) {
+export function referenceLines({references, ends}: CrossReferencePageData, {id, writes}: Of, t: Translate) {
   return references.flatMap(({engagementId, fromId, toId}) => {
     const own = fromId === id || toId === id ? id : ends.get(fromId)?.paperId === id ? fromId : toId
     const other = ends.get(own === fromId ? toId : fromId)

@@ -9,14 +9,14 @@ import {type ListedPaper, papersPageSize} from './paper-list.store.ts'
 import {paperPath, paperStates, papersPath, whyNotWritten} from './working-paper.ts'
 
 /** The filter as it appears in the address: `notes` and `mine` are `yes` or absent. */
-export type AskedFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mine?: 'yes'; procedure?: string}
+export type PaperFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mine?: 'yes'; procedure?: string}
 
 type IndexRead = {
   engagement: EngagementHead
   writes: boolean
   rows: ListedPaper[]
   counts: Record<WorkingPaperTable['state'], number>
-  filter: AskedFilter
+  filter: PaperFilter
   onFirst: boolean
 }
 
@@ -80,14 +80,14 @@ export function papersPage({engagement, writes, rows, counts, filter, onFirst}: 
 /** There are few variants, the same for all readers, so each is built only once. */
 const cachedFields = cacheFor<Translate, ReturnType<typeof makeFields>>(50)
 
-function filtersOf(action: string, filter: AskedFilter, t: Translate) {
+function filtersOf(action: string, filter: PaperFilter, t: Translate) {
   const {procedure, ...chosen} = filter
   const keep = procedure ? [{name: 'procedure', value: procedure}] : []
   const fields = cachedFields(t, Object.entries(chosen).join(), () => makeFields(chosen, t))
   return {action, count: Object.keys(filter).length, keep, fields}
 }
 
-const makeFields = (chosen: Omit<AskedFilter, 'procedure'>, t: Translate) =>
+const makeFields = (chosen: Omit<PaperFilter, 'procedure'>, t: Translate) =>
   formModel(
     {
       submission: null,

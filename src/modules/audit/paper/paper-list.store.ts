@@ -33,7 +33,7 @@ export type ListedPaper = Pick<
  * `mine` is the account of the preparer; `notes` keeps only papers with open notes. Filters that are absent add no
  * condition. Papers carry the unit of their engagement.
  */
-export type PapersAsked = {
+export type PapersQuery = {
   engagementId: string
   unitId: string
   state?: WorkingPaperTable['state'] | undefined
@@ -45,7 +45,7 @@ export type PapersAsked = {
 
 type Condition = readonly [text: string, ...values: string[]]
 
-function conditionsOf({engagementId, state, mine, procedure, notes: open, after}: Omit<PapersAsked, 'unitId'>) {
+function conditionsOf({engagementId, state, mine, procedure, notes: open, after}: Omit<PapersQuery, 'unitId'>) {
   const given = (text: string, value: string | undefined): Condition[] => (value === undefined ? [] : [[text, value]])
   const all: Condition[] = [
     ['working_paper.engagement_id = ?', engagementId],
@@ -74,13 +74,13 @@ const queryOf = (db: Reader, where: string, limit: number) =>
 export const papersPageSize = 50
 
 /** One page of them, continued after the sort key of a reference, plus the first row of the next page. */
-export async function listPapers(db: Reader, ability: Ability, asked: PapersAsked): Promise<ListedPaper[]> {
-  if (!reaches(ability, 'read', 'WorkingPaper', asked)) return []
-  const {where, values} = conditionsOf(asked)
+export async function listPapers(db: Reader, ability: Ability, query: PapersQuery): Promise<ListedPaper[]> {
+  if (!reaches(ability, 'read', 'WorkingPaper', query)) return []
+  const {where, values} = conditionsOf(query)
   return askTexts(db, queryOf(db, where, papersPageSize + 1), values)
 }
 
-type PapersOf = Pick<PapersAsked, 'engagementId' | 'unitId'>
+type PapersOf = Pick<PapersQuery, 'engagementId' | 'unitId'>
 
 /** All of them, for the printed index. */
 export async function allPapers(db: Reader, ability: Ability, of: PapersOf): Promise<ListedPaper[]> {

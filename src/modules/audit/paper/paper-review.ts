@@ -3,18 +3,18 @@ import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
-import type {ReviewAsked} from '../programme/review-way.ts'
+import type {ReviewParams} from '../programme/review-way.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {officialsOf, peersOn, signersOf} from './signer.store.ts'
 import {handsOf} from './working-paper.ts'
 
 /** Takes a constant number of queries. Auditors whose objectivity is impaired in this engagement are left out. */
-export async function paperReviewAsked(
+export async function requestedPaperReview(
   db: Reader,
   engagement: EngagementTable,
   paper: WorkingPaperTable,
   today: Day,
-): Promise<ReviewAsked> {
+): Promise<ReviewParams> {
   const hands = [...new Set([...handsOf(paper), ...[paper.preparerId, paper.editedById].filter((id) => id !== null)])]
   const preparerIds = [...hands, ...(await officialsOf(db, hands))]
   const all = await signersOf(db, engagement.unitId, today)

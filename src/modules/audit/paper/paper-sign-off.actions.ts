@@ -3,7 +3,7 @@ import {conflict, forbidden, invalidField, Refusal} from '#lib'
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {wayOf} from '../programme/review-way.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
-import {paperReviewAsked} from './paper-review.ts'
+import {requestedPaperReview} from './paper-review.ts'
 import {keepSignOff} from './sign-off.store.ts'
 import {paperInHand, paperToWrite, writtenEngagement} from './working-paper.actions.ts'
 import {evidenceOf, notesOf, papers, signaturesOf} from './working-paper.store.ts'
@@ -66,7 +66,7 @@ export async function reviewPaper(
   await requireUnimpaired(tx, engagement)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
-  const way = wayOf(await paperReviewAsked(tx.db, engagement, paper, tx.today), tx.actor.accountId)
+  const way = wayOf(await requestedPaperReview(tx.db, engagement, paper, tx.today), tx.actor.accountId)
   if (way === null) throw forbidden('paper.problem.noWay')
   // the ability to review excludes every preparer, so a second look at one's own work cannot go through it
   tx.require(way === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)

@@ -51,10 +51,14 @@ export const sampleLine = ({count, size, method, seed}: Sample, t: Translate): s
   t('paper.sample.line', {count, size, seed, method: t(`paper.sample.method.${method}`)})
 
 /** Which ways of review are open, why the others are not, and which of them this reader can take. */
-export function waysOfPage({asked, paper}: Pick<PaperRead, 'asked' | 'paper'>, accountId: string | null, t: Translate) {
+export function waysOfPage(
+  {asked: params, paper}: Pick<PaperRead, 'asked' | 'paper'>,
+  accountId: string | null,
+  t: Translate,
+) {
   if (paper.state === 'reviewed') return null
-  const mine = wayOf(asked, accountId)
-  return reviewWays(asked).map(({way, open, reason}) => ({
+  const mine = wayOf(params, accountId)
+  return reviewWays(params).map(({way, open, reason}) => ({
     way: t(`reviewWay.way.${way}`),
     reason: t(reason.key, reason.values),
     mine: way === mine ? t('paper.review.yourWay') : null,

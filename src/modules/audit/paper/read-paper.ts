@@ -11,7 +11,7 @@ import {
 import {isMember} from '../team/team.store.ts'
 import {isBarred} from '../team/unimpaired.ts'
 import {referenceEnds, referencesAt} from './cross-reference.store.ts'
-import {paperReviewAsked} from './paper-review.ts'
+import {requestedPaperReview} from './paper-review.ts'
 import {
   evidenceOf,
   notesOf,
@@ -89,7 +89,7 @@ export async function readPaper(ctx: Ctx, deps: Deps) {
     ends: new Map((await referenceEnds(db, ctx.state.caller.ability, engagement.id, ends)).map((end) => [end.id, end])),
     notes: await notesOf(db, paper.id),
     signatures: await signaturesOf(db, paper.id),
-    asked: await paperReviewAsked(db, engagement, paper, clock.today()),
+    asked: await requestedPaperReview(db, engagement, paper, clock.today()),
     procedure: procedures.find(({id}) => id === paper.procedureId) ?? null,
     unsigned: writes ? await whyNotSigned(deps, ctx.state.caller.actor, {engagement, paper}) : null,
   }

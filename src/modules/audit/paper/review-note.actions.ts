@@ -2,7 +2,7 @@ import {assertUnchanged, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {WorkingPaperTable} from '../engagement/tables.ts'
 import {isReviewer} from '../programme/review-way.ts'
-import {paperReviewAsked} from './paper-review.ts'
+import {requestedPaperReview} from './paper-review.ts'
 import {notes} from './review-note.store.ts'
 import {mayClear} from './review-note.ts'
 import {paperInHand, paperToWrite, writtenEngagement} from './working-paper.actions.ts'
@@ -12,8 +12,8 @@ async function paperToReview(tx: Tx, engagementId: string, paperId: string) {
   const engagement = await writtenEngagement(tx, engagementId, 'review')
   const paper = await paperInHand(tx, engagement, paperId, null)
   tx.require('review', 'WorkingPaper', paper)
-  const asked = await paperReviewAsked(tx.db, engagement, paper, tx.today)
-  return {paper, reviewer: isReviewer(asked, tx.actor.accountId)}
+  const params = await requestedPaperReview(tx.db, engagement, paper, tx.today)
+  return {paper, reviewer: isReviewer(params, tx.actor.accountId)}
 }
 
 /** @throws Refusal forbidden: he helped to prepare it; conflict: reviewed already */

@@ -22,7 +22,7 @@ type Form = z.output<typeof form>
 export type Population = Pick<Sample, 'count' | 'population' | 'source' | 'lines'>
 
 /** Makes a seed if none was given. @throws Refusal invalid at the fields concerned */
-export function readSampleAsked({body, uploads}: Pick<State, 'body' | 'uploads'>): Form & {seed: string} {
+export function parseSampleForm({body, uploads}: Pick<State, 'body' | 'uploads'>): Form & {seed: string} {
   const missing: Problem[] = []
   const need = (population: string, field: string, there: boolean) => {
     if (body.population === population && !there) missing.push({field, message: {key: 'form.required'}})

@@ -8,7 +8,7 @@ import {papers, visiblePaper} from './working-paper.store.ts'
 import {paperPath} from './working-paper.ts'
 
 type Drawing = Pick<Sample, 'size' | 'method' | 'seed'> & {version: number}
-type SampleAsked = Population & Drawing
+type SampleParams = Population & Drawing
 
 /** A population from a file. `drawing` is the rest of the form, as JSON. @throws Refusal not-found, forbidden */
 export async function populationIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
@@ -33,7 +33,7 @@ export async function samplePaper(
   tx: Tx,
   engagementId: string,
   paperId: string,
-  {version, ...asked}: SampleAsked,
+  {version, ...asked}: SampleParams,
 ): Promise<void> {
   const {lines, count} = asked
   if (asked.size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})

@@ -10,7 +10,7 @@ import {paperFileOf, paperOf, readPaper, writtenFileOf} from './read-paper.ts'
 import {samplePaper} from './sample.actions.ts'
 import {sampleForm} from './sample.page.ts'
 import {sampleOf} from './sample.ts'
-import {readSampleAsked, typedPopulation} from './sample-asked.ts'
+import {parseSampleForm, typedPopulation} from './sample-asked.ts'
 import {papers} from './working-paper.store.ts'
 
 /** The sample of a working paper: drawing, printing and exporting it. */
@@ -38,7 +38,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 
 async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await writtenFileOf(ctx, deps, {values: null})
-  const input = readSampleAsked(ctx.state)
+  const input = parseSampleForm(ctx.state)
   const {size, method, seed, version, column} = input
   const drawing = {size, method, seed, version}
   if (input.population !== 'workbook') {

@@ -16,13 +16,13 @@ type History = {events: TimelineEvent[]; all: string | null}
 
 /** One working paper with everything that belongs to it, and what this reader can do next. */
 export function paperPage(read: PaperRead, history: History, {ability, accountId, t}: Reader) {
-  const {engagement, paper, writes, asked, notes} = read
+  const {engagement, paper, writes, asked: params, notes} = read
   const path = paperPath(paper)
   const title = `${paper.reference} ${paper.title}`
   const written = whyNotWritten(engagement)
   const missing = missingParts(paper)
   const open = notes.filter(({clearedAt}) => clearedAt === null).length
-  const way = written === null && paper.state === 'prepared' ? wayOf(asked, accountId) : null
+  const way = written === null && paper.state === 'prepared' ? wayOf(params, accountId) : null
   const reviewer = written === null && can(ability, 'review', 'WorkingPaper', paper)
   return {
     title,
@@ -39,7 +39,7 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
     addEvidence: writes ? `${path}/evidence/new` : null,
     useSent: writes ? `${path}/evidence/sent` : null,
     notes: noteLines(read, {accountId, reviews: reviewer, t}),
-    addNote: reviewer && paper.state !== 'reviewed' && isReviewer(asked, accountId) ? `${path}/notes/new` : null,
+    addNote: reviewer && paper.state !== 'reviewed' && isReviewer(params, accountId) ? `${path}/notes/new` : null,
     references: referenceLines(read, {id: paper.id, writes}, t),
     addReference: writes ? `${referencesPath(engagement.id, paper.id)}/new` : null,
     signatures: signaturesOfPage(read, t),

@@ -20,10 +20,10 @@ import {readerOf} from '../reader.ts'
 import {crossReferenceRoutes} from './cross-reference.routes.ts'
 import {evidenceRoutes} from './evidence.routes.ts'
 import {editPaperForm, newPaperForm, reviewForm} from './paper-form.page.ts'
-import {type AskedFilter, papersPage} from './paper-index.page.ts'
+import {type PaperFilter, papersPage} from './paper-index.page.ts'
 import {allPapers, countByState, listPapers, papersByState, papersPageSize} from './paper-list.store.ts'
 import {indexPrint, paperPrint} from './paper-print.page.ts'
-import {paperReviewAsked} from './paper-review.ts'
+import {requestedPaperReview} from './paper-review.ts'
 import {changePaper, paperRoute, papersRoute, unitNameOf} from './paper-route.ts'
 import {reviewPaper, signPaper} from './paper-sign-off.actions.ts'
 import {paperFileHeadOf, paperFileOf, paperOf, readPaper, writtenFileOf} from './read-paper.ts'
@@ -92,7 +92,7 @@ async function leadToPaper(ctx: Ctx, deps: Deps): Promise<void> {
   ctx.redirect(paperPath(row))
 }
 
-function filterOf({state, notes, mine, procedure}: Ctx['query']): AskedFilter {
+function filterOf({state, notes, mine, procedure}: Ctx['query']): PaperFilter {
   const known = paperStates.find((each) => each === state)
   return {
     ...(known ? {state: known} : {}),
@@ -180,8 +180,8 @@ async function showReview(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   const {engagement} = await paperFileOf(ctx, deps)
   const paper = await paperOf(ctx, deps, engagement.id)
   if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden()
-  const asked = await paperReviewAsked(deps.db, engagement, paper, deps.clock.today())
-  const way = wayOf(asked, actor.accountId)
+  const params = await requestedPaperReview(deps.db, engagement, paper, deps.clock.today())
+  const way = wayOf(params, actor.accountId)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (way === null) throw forbidden('paper.problem.noWay')
   show(ctx, deps, 'form', reviewForm({engagement, paper}, way, formState, translatorFor(ctx)), formState.status)

@@ -21,7 +21,7 @@ export const pageSize = 50
 const templates = (db: Reader, ability: Ability) =>
   db.selectFrom('procedureTemplate').where(visible(ability, 'read', 'ProcedureTemplate', 'procedureTemplate'))
 
-const asked = ({text, subject, withdrawn}: LibraryFilter): Expression<SqlBool>[] => [
+const filtered = ({text, subject, withdrawn}: LibraryFilter): Expression<SqlBool>[] => [
   sql<SqlBool>`${sql.ref('procedureTemplate.withdrawn')} = ${withdrawn ? 1 : 0}`,
   ...(subject ? [sql<SqlBool>`${sql.ref('procedureTemplate.subject')} = ${subject}`] : []),
   ...(text
@@ -45,7 +45,7 @@ export const listTemplates = (
 ): Promise<ProcedureTemplateTable[]> =>
   library
     .all(db, ability)
-    .where((where) => where.and(asked(filter)))
+    .where((where) => where.and(filtered(filter)))
     .$if(after !== null, (query) =>
       query.where((where) =>
         where.and([
@@ -62,7 +62,7 @@ export const listTemplates = (
 export async function countTemplates(db: Reader, ability: Ability, filter: LibraryFilter): Promise<number> {
   const {count} = await templates(db, ability)
     .select(({fn}) => fn.countAll<number>().as('count'))
-    .where((where) => where.and(asked(filter)))
+    .where((where) => where.and(filtered(filter)))
     .executeTakeFirstOrThrow()
   return Number(count)
 }

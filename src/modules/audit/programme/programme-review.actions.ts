@@ -14,7 +14,7 @@ import {requireUnimpaired} from '../team/unimpaired.ts'
 import {tellOfProgramme} from './procedure.store.ts'
 import {contentOf} from './programme.ts'
 import {checklist, editionOf, fingerprint, openWay, programmeState} from './programme-review.ts'
-import {programmeReviewAsked} from './review-people.ts'
+import {requestedProgrammeReview} from './review-people.ts'
 
 type Signature = Pick<SignOffTable, 'role' | 'checklist' | 'note'> & {way: SignOffWay}
 
@@ -81,8 +81,8 @@ async function reviewed(tx: Tx, id: string, content: string) {
   const engagement = await engagementFor(tx, id, 'review', null)
   const file = await readEngagementFile(tx.db, engagement, tx.today)
   await requireUnimpaired(tx, engagement)
-  const asked = await programmeReviewAsked(tx.db, file, tx.today)
-  const way = openWay(file, asked, tx.actor.accountId)
+  const params = await requestedProgrammeReview(tx.db, file, tx.today)
+  const way = openWay(file, params, tx.actor.accountId)
   if (content !== fingerprint(file)) throw conflict('programme.problem.changedSinceSeen')
   return {engagement, file, way}
 }

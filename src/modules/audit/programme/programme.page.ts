@@ -18,7 +18,7 @@ import {libraryPath} from './procedure-template.ts'
 import {above, type EngagementReader, type FileRead, mayWork} from './programme-reading.ts'
 import {signaturesOf} from './programme-review.page.ts'
 import {type ProgrammeState, preparersOf, programmeState, returnOf} from './programme-review.ts'
-import {type ReviewAsked, reviewWays, wayOf} from './review-way.ts'
+import {type ReviewParams, reviewWays, wayOf} from './review-way.ts'
 
 const stateTones: Record<ProgrammeState, string> = {
   empty: 'neutral',
@@ -42,12 +42,12 @@ export const stateBadgeOf = (state: ProgrammeState, t: Translate) => ({
   tone: stateTones[state],
 })
 
-type Read = FileRead & {
-  asked: ReviewAsked
+type ProgrammePageData = FileRead & {
+  asked: ReviewParams
   earlier: (Earlier & {procedures: AuditProcedureTable[]; period: Period | null}) | null
 }
 
-export function programmePage({engagement, file, asked, earlier}: Read, reader: EngagementReader) {
+export function programmePage({engagement, file, asked: params, earlier}: ProgrammePageData, reader: EngagementReader) {
   const {ability, actor, t} = reader
   const {id} = engagement
   const base = programmePath(id)
@@ -62,7 +62,7 @@ export function programmePage({engagement, file, asked, earlier}: Read, reader: 
     state === 'submitted' &&
     !isOver(engagement) &&
     can(ability, 'review', 'Engagement', engagement) &&
-    wayOf(asked, actor.accountId) !== null
+    wayOf(params, actor.accountId) !== null
   const writes = works && whyNotWritten(engagement) === null
   const keeps = edits && can(ability, 'keep', 'ProcedureTemplate', engagement)
   return {
@@ -88,7 +88,7 @@ export function programmePage({engagement, file, asked, earlier}: Read, reader: 
     planPrint: `${engagementPath(id)}/plan/print`,
     matrix: isConsulting(engagement) ? null : {href: matrixPath(id), count: file.matrix.length},
     notice: noticeOf(file, state, reader),
-    ways: state === 'submitted' ? reviewWays(asked).map((found) => wayRow(found, t)) : [],
+    ways: state === 'submitted' ? reviewWays(params).map((found) => wayRow(found, t)) : [],
     own: state === 'submitted' && !reviews && preparersOf(file).includes(actor.accountId ?? ''),
     signatures: signaturesOf(file, t),
     items: file.procedures.map((row, at) => procedureOf(row, at, {file, edits, keeps, writes}, reader)),

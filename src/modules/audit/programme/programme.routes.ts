@@ -29,7 +29,7 @@ import {assertWorks, engagementOf, engagementReaderOf, type FileRead, fileOf} fr
 import {effectProgramme, returnProgramme, reviewProgramme, submitProgramme} from './programme-review.actions.ts'
 import {returnForm, returnPage, reviewForm, reviewPage} from './programme-review.page.ts'
 import {editionOf, fingerprint, openWay} from './programme-review.ts'
-import {programmeReviewAsked} from './review-people.ts'
+import {requestedProgrammeReview} from './review-people.ts'
 
 /** Runs a change on the record named by the address. */
 const change = changing(engagementOf, programmePath, 'programme.said.')
@@ -115,7 +115,7 @@ async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
   const page = programmePage(
     {
       ...read,
-      asked: await programmeReviewAsked(db, read.file, clock.today()),
+      asked: await requestedProgrammeReview(db, read.file, clock.today()),
       earlier: earlier
         ? {
             ...earlier,
@@ -202,7 +202,7 @@ async function reviewedBy(ctx: Ctx, deps: Deps) {
   const {engagement, file} = await fileOf(ctx, deps)
   const {ability, actor} = ctx.state.caller
   if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden('programme.problem.notReviewer')
-  const asked = await programmeReviewAsked(deps.db, file, deps.clock.today())
-  const way = openWay(file, asked, actor.accountId)
+  const params = await requestedProgrammeReview(deps.db, file, deps.clock.today())
+  const way = openWay(file, params, actor.accountId)
   return {engagement, file, way, content: fingerprint(file), edition: editionOf(file)}
 }

@@ -6,10 +6,10 @@ import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {officialsOf, peersOn, signersOf} from '../paper/signer.store.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {preparersOf, submissionOf} from './programme-review.ts'
-import type {ReviewAsked} from './review-way.ts'
+import type {ReviewParams} from './review-way.ts'
 
 /** Takes a constant number of queries. Auditors whose objectivity is impaired in this engagement are left out. */
-export async function programmeReviewAsked(db: Reader, file: EngagementFile, today: Day): Promise<ReviewAsked> {
+export async function requestedProgrammeReview(db: Reader, file: EngagementFile, today: Day): Promise<ReviewParams> {
   const {engagement} = file
   const hands = preparersOf(file)
   const all = await signersOf(db, engagement.unitId, today)

@@ -8,7 +8,7 @@ export type ReviewWay = Exclude<SignOffWay, 'own'>
 /** Somebody who can sign: his account, and the official it belongs to, if any. */
 export type Signer = {accountId: string; officialId: string | null}
 
-export type ReviewAsked = {
+export type ReviewParams = {
   /** The unit's auditors who are in service on the day and can sign. */
   auditors: readonly Signer[]
   /** The accounts or officials (or both) of everybody who helped to prepare it. */
@@ -32,57 +32,57 @@ export type WayFound = {way: ReviewWay; open: boolean; reason: Message}
  * work (as with a single auditor) and there is no peer. So there is always a way forward, even if it is to wait or to
  * ask a peer.
  */
-export function reviewWays(asked: ReviewAsked): WayFound[] {
-  if (asked.preparedOn === null) return ways.map((way) => closed(way, 'notPrepared'))
-  return [colleague(asked), peer(asked), secondLook(asked, asked.preparedOn)]
+export function reviewWays(params: ReviewParams): WayFound[] {
+  if (params.preparedOn === null) return ways.map((way) => closed(way, 'notPrepared'))
+  return [colleague(params), peer(params), secondLook(params, params.preparedOn)]
 }
 
 const ways: readonly ReviewWay[] = ['colleague', 'peer', 'second-look']
 
-function colleague(asked: ReviewAsked): WayFound {
-  const count = colleagues(asked).length
+function colleague(params: ReviewParams): WayFound {
+  const count = colleagues(params).length
   if (count > 0) return opened('colleague', 'colleague', {count})
-  if (asked.barred) return closed('colleague', 'barred', {count: asked.barred})
-  return closed('colleague', asked.auditors.length > 1 ? 'allPrepared' : 'singleAuditor')
+  if (params.barred) return closed('colleague', 'barred', {count: params.barred})
+  return closed('colleague', params.auditors.length > 1 ? 'allPrepared' : 'singleAuditor')
 }
 
-function peer(asked: ReviewAsked): WayFound {
-  const count = outsiders(asked).length
+function peer(params: ReviewParams): WayFound {
+  const count = outsiders(params).length
   return count > 0 ? opened('peer', 'peer', {count}) : closed('peer', 'noPeer')
 }
 
-function secondLook(asked: ReviewAsked, preparedOn: Day): WayFound {
+function secondLook(params: ReviewParams, preparedOn: Day): WayFound {
   const way = 'second-look'
-  if (colleagues(asked).length > 0) return closed(way, 'colleagueThere')
-  if (outsiders(asked).length > 0) return closed(way, 'peerThere')
-  const from = addDays(preparedOn, asked.secondLookDays)
-  const values = {day: from, days: asked.secondLookDays}
-  return asked.today < from ? closed(way, 'tooEarly', values) : opened(way, 'secondLook', values)
+  if (colleagues(params).length > 0) return closed(way, 'colleagueThere')
+  if (outsiders(params).length > 0) return closed(way, 'peerThere')
+  const from = addDays(preparedOn, params.secondLookDays)
+  const values = {day: from, days: params.secondLookDays}
+  return params.today < from ? closed(way, 'tooEarly', values) : opened(way, 'secondLook', values)
 }
 
 /** The way that is open to this person, or null. */
-export function wayOf(asked: ReviewAsked, accountId: string | null): ReviewWay | null {
-  const open = (way: ReviewWay) => reviewWays(asked).some((found) => found.way === way && found.open)
+export function wayOf(params: ReviewParams, accountId: string | null): ReviewWay | null {
+  const open = (way: ReviewWay) => reviewWays(params).some((found) => found.way === way && found.open)
   const among = (some: readonly {accountId: string}[]) => some.some((each) => each.accountId === accountId)
-  if (among(colleagues(asked)) && open('colleague')) return 'colleague'
-  if (among(outsiders(asked)) && open('peer')) return 'peer'
-  return among(asked.auditors) && open('second-look') ? 'second-look' : null
+  if (among(colleagues(params)) && open('colleague')) return 'colleague'
+  if (among(outsiders(params)) && open('peer')) return 'peer'
+  return among(params.auditors) && open('second-look') ? 'second-look' : null
 }
 
 /**
  * Whether this person can be a reviewer at all: he did not help to prepare the work, and is an auditor of the unit or a
  * peer.
  */
-export const isReviewer = (asked: ReviewAsked, accountId: string | null): boolean =>
-  [...colleagues(asked), ...outsiders(asked)].some((each) => each.accountId === accountId)
+export const isReviewer = (params: ReviewParams, accountId: string | null): boolean =>
+  [...colleagues(params), ...outsiders(params)].some((each) => each.accountId === accountId)
 
-const colleagues = ({auditors, preparerIds}: ReviewAsked): Signer[] =>
+const colleagues = ({auditors, preparerIds}: ReviewParams): Signer[] =>
   auditors.filter(
     ({accountId, officialId}) =>
       !preparerIds.includes(accountId) && (officialId === null || !preparerIds.includes(officialId)),
   )
 
-const outsiders = ({peers, auditors, preparerIds}: ReviewAsked) =>
+const outsiders = ({peers, auditors, preparerIds}: ReviewParams) =>
   peers.filter(
     ({accountId}) => !preparerIds.includes(accountId) && !auditors.some((each) => each.accountId === accountId),
   )

@@ -9,7 +9,11 @@ import type {PageReader} from '../reader.ts'
 import {distributionPath, type IssuedPaper, issuedPapers, issuedSince, theAgency, ways} from './distribution.ts'
 import {crumbsTo} from './report.page.ts'
 
-type Read = {engagement: EngagementRow; rows: DistributionTable[]; usual: ReadonlyMap<IssuedPaper, string[]>}
+type DistributionPageData = {
+  engagement: EngagementRow
+  rows: DistributionTable[]
+  usual: ReadonlyMap<IssuedPaper, string[]>
+}
 
 /** The usual recipients by name; the agency under its own name. */
 export const namedRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
@@ -20,7 +24,7 @@ const withoutPaper = (named: readonly string[], received: readonly string[]): st
   named.filter((name) => !received.some((recipient) => recipient.startsWith(name)))
 
 /** `/audit/engagements/:id/distribution` */
-export function distributionPage({engagement, rows, usual}: Read, {ability, lang, t}: PageReader) {
+export function distributionPage({engagement, rows, usual}: DistributionPageData, {ability, lang, t}: PageReader) {
   const path = distributionPath(engagement.id)
   const works = can(ability, 'work', 'Engagement', engagement) && engagement.state !== 'cancelled'
   const papers = issuedPapers.map((paper) => {
@@ -59,10 +63,14 @@ export function distributionPage({engagement, rows, usual}: Read, {ability, lang
   }
 }
 
-type Asked = {engagement: EngagementRow; paper: IssuedPaper; usual: string[]; given: string[]}
+type DistributionParams = {engagement: EngagementRow; paper: IssuedPaper; usual: string[]; given: string[]}
 
 /** All usual recipients who have not received it are ticked in advance. */
-export function distributionForm({engagement, paper, usual, given: had}: Asked, formState: FormState, t: Translate) {
+export function distributionForm(
+  {engagement, paper, usual, given: had}: DistributionParams,
+  formState: FormState,
+  t: Translate,
+) {
   const named = namedRecipients(usual, engagement)
   const path = distributionPath(engagement.id)
   return formPage(
@@ -112,7 +120,10 @@ export function distributionForm({engagement, paper, usual, given: had}: Asked, 
 }
 
 /** The printed list, always in Thai. */
-export function distributionSheet({engagement, rows}: Pick<Read, 'engagement' | 'rows'>): PaperDocument {
+export function distributionSheet({
+  engagement,
+  rows,
+}: Pick<DistributionPageData, 'engagement' | 'rows'>): PaperDocument {
   const t = translator('th')
   const head = [cell('ผู้รับ'), cell('หนังสือที่'), cell('วันที่ส่ง'), cell('วิธีส่ง')]
   return {

@@ -64,13 +64,13 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   if (formState.values === null && issuedSince(engagement, paper) === null)
     throw conflict('distribution.problem.notIssued')
   const rows = await distributionsOf(deps.db, engagement.id)
-  const asked = {
+  const params = {
     engagement,
     paper,
     usual: await readSetting(deps.db, usualRecipients(paper), deps.clock.today()),
     given: rows.filter((row) => row.paper === paper).map(({recipient}) => recipient),
   }
-  show(ctx, deps, 'form', distributionForm(asked, formState, translatorFor(ctx)), formState.status)
+  show(ctx, deps, 'form', distributionForm(params, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submit(ctx: Ctx, deps: Deps): Promise<Done> {

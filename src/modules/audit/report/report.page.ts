@@ -114,7 +114,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
 const ordersStand = (report: EngagementReportTable | undefined) =>
   report?.state === 'ordered' ? 'given' : report?.state === 'noted' ? 'notGiven' : 'proposed'
 
-type Asked = {engagement: EngagementRow; report: EngagementReportTable | undefined; ratings: readonly string[]}
+type ReportParams = {engagement: EngagementRow; report: EngagementReportTable | undefined; ratings: readonly string[]}
 
 const place = (engagement: EngagementRow, key: string, action: string, t: Translate) => ({
   title: t(`report.${key}.title`),
@@ -125,7 +125,7 @@ const place = (engagement: EngagementRow, key: string, action: string, t: Transl
   back: reportPath(engagement.id),
 })
 
-export function reportForm({engagement, report, ratings}: Asked, formState: FormState, t: Translate) {
+export function reportForm({engagement, report, ratings}: ReportParams, formState: FormState, t: Translate) {
   const known = report?.rating && !ratings.includes(report.rating) ? [...ratings, report.rating] : ratings
   const fields: FieldDefinition[] = [
     {
@@ -163,9 +163,9 @@ export function reportForm({engagement, report, ratings}: Asked, formState: Form
   }
 }
 
-type AskedOrder = {engagement: EngagementRow; order: OrderRow | null; agencies: Option[]}
+type OrderPageParams = {engagement: EngagementRow; order: OrderRow | null; agencies: Option[]}
 
-export function orderForm({engagement, order, agencies}: AskedOrder, formState: FormState, t: Translate) {
+export function orderForm({engagement, order, agencies}: OrderPageParams, formState: FormState, t: Translate) {
   const action = order ? `orders/${order.id}/edit` : 'orders'
   return formPage(
     place(engagement, order ? 'orderEdit' : 'order', action, t),

@@ -134,8 +134,8 @@ async function drafted(ctx: Ctx, deps: Deps, formState: FormState) {
 
 async function showWriting(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const ratings = await readSetting(deps.db, 'audit.ratings', deps.clock.today())
-  const asked = {...(await drafted(ctx, deps, formState)), ratings}
-  show(ctx, deps, 'audit/finding/form', reportForm(asked, formState, translatorFor(ctx)), formState.status)
+  const params = {...(await drafted(ctx, deps, formState)), ratings}
+  show(ctx, deps, 'audit/finding/form', reportForm(params, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showOrder(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
@@ -159,8 +159,8 @@ async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise
   const t = translatorFor(ctx)
   const back = reportPath(engagement.id)
   const above = [...crumbsTo(engagement, t), {label: t('report.one'), href: back}]
-  const asked = {name: t('report.one'), back, above, routes: reportPaper.routes}
-  show(ctx, deps, 'form', proposalForm(asked, formState, t), formState.status)
+  const params = {name: t('report.one'), back, above, routes: reportPaper.routes}
+  show(ctx, deps, 'form', proposalForm(params, formState, t), formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -8,7 +8,7 @@ import {isOver} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
 import {requests, visibleRequest} from './document-request.store.ts'
-import {linesOf, type RequestsAsked, requestSubject} from './document-request.ts'
+import {linesOf, type RequestsInput, requestSubject} from './document-request.ts'
 
 /**
  * Only the team can request documents.
@@ -23,9 +23,9 @@ async function askingOf(tx: Tx, engagementId: string): Promise<EngagementTable> 
 }
 
 /** Makes one request for each line. @returns how many */
-export async function askForDocuments(tx: Tx, engagementId: string, asked: RequestsAsked): Promise<number> {
+export async function askForDocuments(tx: Tx, engagementId: string, params: RequestsInput): Promise<number> {
   const {agencyId, unitId, provinceId, notifiedOn} = await askingOf(tx, engagementId)
-  const {what, letter, askedOn, dueOn} = asked
+  const {what, letter, askedOn, dueOn} = params
   const problems: Problem[] = []
   if (askedOn > tx.today) problems.push({field: 'askedOn', message: {key: 'audit.problem.notYet'}})
   if (notifiedOn !== null && askedOn < notifiedOn)

@@ -10,7 +10,7 @@ import {readerOf} from '../reader.ts'
 import {askForDocuments, recordDelivery, withdrawRequest} from './document-request.actions.ts'
 import {askForm, handForm, requestsPage, withdrawalForm} from './document-request.page.ts'
 import {requestsOf} from './document-request.store.ts'
-import {handDelivery, requestSubject, requestsAsked, requestsPath, requestWithdrawal} from './document-request.ts'
+import {handDelivery, requestSubject, requestsInput, requestsPath, requestWithdrawal} from './document-request.ts'
 
 const all = requestsPath(':id')
 const one = `${all}/:request`
@@ -90,7 +90,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await engagementOf(ctx, deps)
   let count = 0
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    count = await askForDocuments(tx, id, readForm(requestsAsked, ctx.state.body))
+    count = await askForDocuments(tx, id, readForm(requestsInput, ctx.state.body))
     return requestsPath(id)
   })
   return {location, flash: {key: 'auditee.said.asked', values: {count}}, created: true}

@@ -22,7 +22,7 @@ export const linesOf = (text: string): string[] =>
 
 const version = z.coerce.number().int().catch(0)
 
-export const requestsAsked = alsoBetween(
+export const requestsInput = alsoBetween(
   z.object({
     what: requiredText(mostLines * longestLine),
     letter: optionalText(120),
@@ -41,7 +41,7 @@ export const requestsAsked = alsoBetween(
   },
 )
 
-export type RequestsAsked = z.output<typeof requestsAsked>
+export type RequestsInput = z.output<typeof requestsInput>
 
 export const requestWithdrawal = z.object({reason: requiredText(2000), version})
 

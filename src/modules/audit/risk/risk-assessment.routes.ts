@@ -25,7 +25,7 @@ import {readerOf} from '../reader.ts'
 import {assertYearOpen, auditableOf} from '../universe/auditable.routes.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {auditablePath, readUniverseFilter, universePath} from '../universe/auditable.ts'
-import {asked, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
+import {filtered, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
 import {concludeAssessment, giveOpinion, reopenAssessment, settleBasis} from './risk-assessment.actions.ts'
 import {riskPage} from './risk-assessment.page.ts'
 import {riskDocument} from './risk-assessment.paper.ts'
@@ -55,7 +55,7 @@ export function riskRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-export async function yearAsked(ctx: Ctx, deps: Deps) {
+export async function requestedYear(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'RiskAssessment')) throw notFound()
   const unit = await ownAuditUnit(deps.db, ability, 'read', 'RiskAssessment')
@@ -78,9 +78,9 @@ function readRank(after: unknown) {
 
 async function showRisk(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const {unit, year, basis} = await yearAsked(ctx, deps)
+  const {unit, year, basis} = await requestedYear(ctx, deps)
   const from = readRank(ctx.query.after)
-  const where = asked({year}, unit.id, boundsOf(basis))
+  const where = filtered({year}, unit.id, boundsOf(basis))
   const years = await auditYears(deps.db, unit.id)
   const current = auditYearOf(years, unit.id, year)
   const model = riskPage(
@@ -101,7 +101,7 @@ async function showRisk(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const {unit, year} = await yearAsked(ctx, deps)
+  const {unit, year} = await requestedYear(ctx, deps)
   const names = await officeNames(deps, deps.db, unit.id)
   const to = postOf('governor', names)
   const from = await letterheadOf(deps, deps.db, unit.id)
@@ -116,7 +116,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showConclusion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {unit, year} = await yearAsked(ctx, deps)
+  const {unit, year} = await requestedYear(ctx, deps)
   if (!can(ctx.state.caller.ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
   const assessment = auditYearOf(await auditYears(deps.db, unit.id), unit.id, year)
   show(ctx, deps, 'form', conclusionForm(assessment, formState, translatorFor(ctx)), formState.status)
@@ -143,7 +143,7 @@ async function submitReopening(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showBasis(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {unit, year, basis} = await yearAsked(ctx, deps)
+  const {unit, year, basis} = await requestedYear(ctx, deps)
   if (!can(ctx.state.caller.ability, 'settle', 'PlanningBasis', {unitId: unit.id})) throw forbidden()
   const rows = await basesOf(deps.db, unit.id)
   show(ctx, deps, 'form', basisForm({basis, year, rows}, formState, translatorFor(ctx)), formState.status)

@@ -20,7 +20,7 @@ import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
 import {trackText} from '../universe/track-record.ts'
 import {lastScores} from './last-score.store.ts'
-import {yearAsked} from './risk-assessment.routes.ts'
+import {requestedYear} from './risk-assessment.routes.ts'
 import {assessmentOf} from './risk-assessment.store.ts'
 import {carrying, carryPath, riskPath, sayRisk} from './risk-assessment.ts'
 import {carryScores} from './risk-carry.actions.ts'
@@ -39,7 +39,7 @@ const mostOffered = 500
 async function showCarry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const {unit, year} = await yearAsked(ctx, deps)
+  const {unit, year} = await requestedYear(ctx, deps)
   if (!can(ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
   await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, formState)
   if (!formState.values && (await assessmentOf(db, unit.id, year))?.completedOn)

@@ -9,7 +9,7 @@ import {readerOf} from '../reader.ts'
 import type {AuditableTable} from '../tables.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {yearForm} from '../universe/auditable.ts'
-import {riskPanels, yearAsked} from './risk-assessment.routes.ts'
+import {requestedYear, riskPanels} from './risk-assessment.routes.ts'
 import {opinionsOfYear} from './risk-assessment.store.ts'
 import {gridPath} from './risk-assessment.ts'
 import {scoreGrid} from './risk-grid.actions.ts'
@@ -28,7 +28,7 @@ export function riskGridRoutes(router: Routes, deps: Deps): void {
 async function showGrid(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const {unit, year, basis} = await yearAsked(ctx, deps)
+  const {unit, year, basis} = await requestedYear(ctx, deps)
   const filter = readGridFilter(queryOf(ctx))
   const years = await auditYears(db, unit.id)
   const things = await auditablesOfYear(db, unit.id, year)

@@ -41,7 +41,7 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
 }
 
 /** The audit unit and year asked for. @throws Refusal not-found: the reader may not see any audit unit */
-async function asked(ctx: Ctx, {db, clock}: Deps) {
+async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditUnit')) throw notFound()
   const unit = await ownAuditUnit(db, ability, 'read', 'AuditUnit')
@@ -52,7 +52,7 @@ async function asked(ctx: Ctx, {db, clock}: Deps) {
 
 async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleRead & {unitName: string}> {
   const {db} = deps
-  const {ability, unit, year, span} = await asked(ctx, deps)
+  const {ability, unit, year, span} = await readRequest(ctx, deps)
   const auditors = await visibleAuditors(db, ability)
   return {
     unitId: unit.id,
@@ -74,7 +74,7 @@ async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleRead & {unitN
 
 async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
-  const {ability, unit, year, span} = await asked(ctx, deps)
+  const {ability, unit, year, span} = await readRequest(ctx, deps)
   const items = await plannedItems(db, unit.id, year)
   const read = {
     year,

@@ -88,9 +88,9 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     '/peers/new',
     '/peers',
     'team.said.peerNamed',
-    async (asked) => {
-      allowed(asked, 'lead', 'Engagement', asked.engagement)
-      return peerForm(asked.today)
+    async (context) => {
+      allowed(context, 'lead', 'Engagement', context.engagement)
+      return peerForm(context.today)
     },
     (tx, id, ctx) => namePeer(tx, id, readForm(newPeer, ctx.state.body)),
   )
@@ -103,10 +103,10 @@ export function teamRoutes(router: Routes, deps: Deps): void {
 type Act = (tx: Tx, id: string, ctx: Ctx) => Promise<unknown>
 
 /** What a form needs: the engagement and the reader. */
-type Asked = ReturnType<typeof readerOf> & {ctx: Ctx; deps: Deps; engagement: EngagementRow; ownId: string | null}
+type TeamContext = ReturnType<typeof readerOf> & {ctx: Ctx; deps: Deps; engagement: EngagementRow; ownId: string | null}
 
 /** The form, for those who may submit it. @throws Refusal forbidden, not-found */
-type Form = (asked: Asked) => Promise<TeamForm>
+type Form = (asked: TeamContext) => Promise<TeamForm>
 
 async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
@@ -130,7 +130,7 @@ async function showForm(ctx: Ctx, deps: Deps, of: Form, formState: FormState): P
 }
 
 function allowed<S extends Subject>(
-  {ability}: Pick<Asked, 'ability'>,
+  {ability}: Pick<TeamContext, 'ability'>,
   action: Action<S>,
   subject: S,
   row: object,
@@ -138,17 +138,17 @@ function allowed<S extends Subject>(
   if (!can(ability, action, subject, row)) throw forbidden()
 }
 
-async function newMemberForm(asked: Asked): Promise<TeamForm> {
-  const {deps, ability, engagement, today, t} = asked
-  allowed(asked, 'lead', 'Engagement', engagement)
+async function newMemberForm(context: TeamContext): Promise<TeamForm> {
+  const {deps, ability, engagement, today, t} = context
+  allowed(context, 'lead', 'Engagement', engagement)
   const auditors = (await visibleAuditors(deps.db, ability)).filter(({unitId}) => unitId === engagement.unitId)
   const [ids, tied] = [auditors.map(({id}) => id), await tiedAuditors(deps, engagement, auditors)]
   return memberForm(auditors, await impairmentsOf(deps.db, engagement, ids, today), tied, today, t)
 }
 
-async function memberRemovalForm(asked: Asked): Promise<TeamForm> {
-  const {ctx, deps, ability, engagement, today, t} = asked
-  allowed(asked, 'lead', 'Engagement', engagement)
+async function memberRemovalForm(context: TeamContext): Promise<TeamForm> {
+  const {ctx, deps, ability, engagement, today, t} = context
+  allowed(context, 'lead', 'Engagement', engagement)
   const read = await readTeam(deps.db, ability, engagement, today)
   const member = read.file.small.member.find(({id}) => id === ctx.params.member)
   if (!member) throw notFound()
@@ -160,23 +160,23 @@ async function memberRemovalForm(asked: Asked): Promise<TeamForm> {
   return removalForm(member, also, today)
 }
 
-async function ownDeclarationForm(asked: Asked): Promise<TeamForm> {
-  const {engagement, ownId, today} = asked
-  allowed(asked, 'declare', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
+async function ownDeclarationForm(context: TeamContext): Promise<TeamForm> {
+  const {engagement, ownId, today} = context
+  allowed(context, 'declare', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
   return declarationForm(today)
 }
 
-async function ownEndForm(asked: Asked): Promise<TeamForm> {
-  const {ctx, deps, engagement, today} = asked
+async function ownEndForm(context: TeamContext): Promise<TeamForm> {
+  const {ctx, deps, engagement, today} = context
   const row = await impairmentById(deps.db, engagement.id, String(ctx.params.impairment))
   if (row?.kind !== 'declared') throw notFound()
-  allowed(asked, 'declare', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})
+  allowed(context, 'declare', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})
   return declarationEndForm(row, today)
 }
 
-async function ownDisclosureForm(asked: Asked): Promise<TeamForm> {
-  const {ctx, deps, engagement, ownId, today, t} = asked
-  allowed(asked, 'disclose', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
+async function ownDisclosureForm(context: TeamContext): Promise<TeamForm> {
+  const {ctx, deps, engagement, ownId, today, t} = context
+  allowed(context, 'disclose', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
   const key = String(ctx.params.impairment)
   const impairment = (await impairmentsOf(deps.db, engagement, [ownId ?? ''], today)).find(
     (each) => keyOf(each) === key,
@@ -186,10 +186,10 @@ async function ownDisclosureForm(asked: Asked): Promise<TeamForm> {
   return disclosureForm(key, impairment.row?.version ?? 0, what, today)
 }
 
-async function endOfPeerForm(asked: Asked): Promise<TeamForm> {
-  const {ctx, deps, engagement, today} = asked
-  allowed(asked, 'lead', 'Engagement', engagement)
-  const {file} = await readTeam(deps.db, asked.ability, engagement, today)
+async function endOfPeerForm(context: TeamContext): Promise<TeamForm> {
+  const {ctx, deps, engagement, today} = context
+  allowed(context, 'lead', 'Engagement', engagement)
+  const {file} = await readTeam(deps.db, context.ability, engagement, today)
   const peer = file.small.peer.find(({id}) => id === ctx.params.peer)
   if (!peer) throw notFound()
   return peerEndForm(peer)

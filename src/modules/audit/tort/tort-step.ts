@@ -66,13 +66,17 @@ export function stepInput(kind: StepKind, around: Around): z.ZodType<StepInput> 
   return alsoBetween(schema, (input) => [...dayProblems(kind, input, around), ...amountProblems(kind, input, around)])
 }
 
-type Read = Partial<StepInput>
+type TortStepValues = Partial<StepInput>
 
 const wrong = (holds: unknown, field: string, key: string, values?: Record<string, string | number>): Problem[] =>
   holds ? [problemAt(field, `tort.problem.${key}`, values)] : []
 
 /** Steps follow each other in time. A payment only lies between the report and the closing. */
-function dayProblems(kind: StepKind, {onDay, occurredOn, nextDueOn}: Read, {before, later, today}: Around): Problem[] {
+function dayProblems(
+  kind: StepKind,
+  {onDay, occurredOn, nextDueOn}: TortStepValues,
+  {before, later, today}: Around,
+): Problem[] {
   if (onDay === undefined) return []
   const bound = ({kind: other}: Step) =>
     [kind, other].some((each) => each === 'reported' || each === 'closed') || ![kind, other].includes('payment')
@@ -91,7 +95,11 @@ function dayProblems(kind: StepKind, {onDay, occurredOn, nextDueOn}: Read, {befo
   ]
 }
 
-function amountProblems(kind: StepKind, {outcome, amount, persons}: Read, {before, later}: Around): Problem[] {
+function amountProblems(
+  kind: StepKind,
+  {outcome, amount, persons}: TortStepValues,
+  {before, later}: Around,
+): Problem[] {
   // a payment is measured against what was owed at its time, or is owed now if that is more
   const [then, now] = [moneyOf({damage: null}, before), moneyOf({damage: null}, [...before, ...later])]
   const most = Math.max(0, Math.max(then.amount, now.amount) - now.recovered)

@@ -23,11 +23,15 @@ export const pageSize = 50
 export const mostCounted = 10_000
 
 /** The conditions on the items of one unit. */
-export type Asked = {unitId: string; conditions: Condition[]}
+export type AuditableListQuery = {unitId: string; conditions: Condition[]}
 type Condition = readonly [text: string, ...values: (string | number)[]]
 
 /** The filters. `highFrom` and `mediumFrom` are the year's limits for risk, in hundredths. */
-export function asked(filter: UniverseFilter, unitId: string, bounds: {highFrom: number; mediumFrom: number}): Asked {
+export function filtered(
+  filter: UniverseFilter,
+  unitId: string,
+  bounds: {highFrom: number; mediumFrom: number},
+): AuditableListQuery {
   const {year, text, agency, kind, source, level} = filter
   const conditions: Condition[] = [
     ['unit_id = ?', unitId],
@@ -115,7 +119,7 @@ async function walk<R>(
   db: Reader,
   ability: Ability,
   {name, index, direction, ...shows}: Walk<R>,
-  {unitId, conditions}: Asked,
+  {unitId, conditions}: AuditableListQuery,
   limit: number,
 ): Promise<R[]> {
   if (!reaches(ability, 'read', 'Auditable', {unitId})) return []
@@ -133,13 +137,14 @@ const valuesOf = (conditions: Condition[]) => conditions.flatMap(([, ...values])
 
 type Stretch<P> = {from: P | null; limit: number}
 
-const after = ({unitId, conditions}: Asked, from: UniversePlace | null): Asked => {
+const after = ({unitId, conditions}: AuditableListQuery, from: UniversePlace | null): AuditableListQuery => {
   if (!from) return {unitId, conditions}
   const beyond = ['sort_key >= ? and (sort_key > ? or id > ?)', from.sortKey, from.sortKey, from.id] as const
   return {unitId, conditions: [...conditions, beyond]}
 }
 
-const keyOf = ({conditions}: Asked, limit: number) => `${limit} ${whereOf(conditions)} ${valuesOf(conditions).join()}`
+const keyOf = ({conditions}: AuditableListQuery, limit: number) =>
+  `${limit} ${whereOf(conditions)} ${valuesOf(conditions).join()}`
 
 const cachedFirst = cacheWhile<ListedAuditable[]>(200)
 const cachedCount = cacheWhile<number>(500)
@@ -148,7 +153,7 @@ const cachedCount = cacheWhile<number>(500)
 export async function listAuditables(
   db: Reader,
   ability: Ability,
-  asks: Asked,
+  asks: AuditableListQuery,
   {from, limit, stamp}: Stretch<UniversePlace> & {stamp: number | null},
 ): Promise<ListedAuditable[]> {
   if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return []
@@ -160,7 +165,7 @@ export async function listAuditables(
 export const auditablesToExport = (
   db: Reader,
   ability: Ability,
-  asks: Asked,
+  asks: AuditableListQuery,
   {from, limit}: Stretch<UniversePlace>,
 ): Promise<ExportedAuditable[]> => walk(db, ability, exported, after(asks, from), limit)
 
@@ -168,7 +173,7 @@ export const auditablesToExport = (
 export function rankAuditables(
   db: Reader,
   ability: Ability,
-  {unitId, conditions}: Asked,
+  {unitId, conditions}: AuditableListQuery,
   {from, limit}: Stretch<{risk: number; id: string}>,
 ): Promise<RankedAuditable[]> {
   const beyond: Condition[] = from ? [['risk <= ? and (risk < ? or id < ?)', from.risk, from.risk, from.id]] : []
@@ -179,7 +184,7 @@ export function rankAuditables(
 export async function countAuditables(
   db: Reader,
   ability: Ability,
-  asks: Asked,
+  asks: AuditableListQuery,
   {most, stamp}: {most: number; stamp: number | null},
 ): Promise<number> {
   if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return 0

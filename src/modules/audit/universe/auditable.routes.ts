@@ -41,7 +41,7 @@ import {
 import {auditablesToExport, countAuditables, listAuditables, mostCounted, pageSize} from './auditable-list.store.ts'
 import {cachedTrackRecords, readTrackRecords} from './track-record.store.ts'
 import {universeFiltersPage, universePage} from './universe.page.ts'
-import {universeAsked} from './universe-asked.ts'
+import {requestedUniverse} from './universe-asked.ts'
 import {someLeftToCopy} from './universe-copy.store.ts'
 import {universeSheet} from './universe-workbook.ts'
 
@@ -71,7 +71,7 @@ export function universeRoutes(router: Routes, deps: Deps): void {
 
 async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const {unit, query, filter, years, basis, asks} = await universeAsked(ctx, deps)
+  const {unit, query, filter, years, basis, asks} = await requestedUniverse(ctx, deps)
   const from = readUniversePlace(query)
   const yearOf = (wanted: number) => years.find(({fiscalYear}) => fiscalYear === wanted)
   const year = yearOf(filter.year)
@@ -110,14 +110,14 @@ async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const {filter} = await universeAsked(ctx, deps)
+  const {filter} = await requestedUniverse(ctx, deps)
   const model = universeFiltersPage(filter, await agencies(deps.db, ability), isFetched(ctx), translatorFor(ctx))
   show(ctx, deps, 'filters', model)
 }
 
 async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
-  const {unit, filter, asks} = await universeAsked(ctx, deps)
+  const {unit, filter, asks} = await requestedUniverse(ctx, deps)
   const fetch = (from: UniversePlace | null, limit: number) =>
     auditablesToExport(deps.db, caller.ability, asks, {from, limit})
   const known = {

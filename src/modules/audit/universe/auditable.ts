@@ -51,9 +51,9 @@ const fields = {
   openFindings: optionalWholeNumber(0, 9999),
 }
 
-type Read = Partial<z.output<z.ZodObject<typeof fields>>>
+type AuditableValues = Partial<z.output<z.ZodObject<typeof fields>>>
 
-function moneyProblems({kind, budgetSource, budget, disbursed}: Read) {
+function moneyProblems({kind, budgetSource, budget, disbursed}: AuditableValues) {
   const problems = []
   if (kind && withMoney.includes(kind) && budgetSource === null)
     problems.push(problemAt('budgetSource', 'audit.problem.sourceNeeded'))
@@ -94,11 +94,11 @@ export type UniverseFilter = {
 
 type Query = Record<string, string | string[] | undefined>
 
-const askedYear = fiscalYear()
+const requestedYear = fiscalYear()
 const plainYear = /^25[5-9]\d$/
 
 const yearOf = (text: string, thisYear: number): number =>
-  plainYear.test(text) ? Number(text) : (askedYear.safeParse(text).data ?? thisYear)
+  plainYear.test(text) ? Number(text) : (requestedYear.safeParse(text).data ?? thisYear)
 
 const single = (value: string | string[] | undefined): string =>
   ((Array.isArray(value) ? value[0] : value) ?? '').trim().slice(0, 255)

@@ -6,15 +6,15 @@ import {ownAuditUnit} from '../own-unit.ts'
 import {boundsOf} from '../plan/planning-basis.ts'
 import {planningYears} from '../plan/planning-years.store.ts'
 import {readUniverseFilter} from './auditable.ts'
-import {asked} from './auditable-list.store.ts'
+import {filtered} from './auditable-list.store.ts'
 
 /** What a request for a list of the universe asks for, and the unit's planning basis for the year. */
-export async function universeAsked(ctx: Ctx, deps: Deps) {
+export async function requestedUniverse(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Auditable')) throw notFound()
   const unit = await ownAuditUnit(deps.db, ability, 'read', 'Auditable')
   const query = queryOf(ctx)
   const filter = readUniverseFilter(query, fiscalYearOf(deps.clock.today()))
   const {years, basis} = await planningYears(deps.db, unit.id, filter.year)
-  return {unit, query, filter, years, basis, asks: asked(filter, unit.id, boundsOf(basis))}
+  return {unit, query, filter, years, basis, asks: filtered(filter, unit.id, boundsOf(basis))}
 }

@@ -12,29 +12,33 @@ import type {CommitteeRead} from './read-committee.ts'
 import type {Forewarning, SeatCount} from './standing.ts'
 
 /** `day`: the day whose members are shown. `typed` and `problem`: what the reader entered, and why it was refused. */
-export type DayAsked = {
+export type DayParams = {
   day: Day
   typed: string
   problem: {key: string; values?: Record<string, string | number>} | null
 }
 
 type Around = {
-  asked: DayAsked
+  asked: DayParams
   office: string | null
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }
 
 /** `/committees/:id`, as the committee stands today or stood on another day. */
-export function committeePage(read: CommitteeRead, {asked, office, panels, history}: Around, reader: PageReader) {
+export function committeePage(
+  read: CommitteeRead,
+  {asked: params, office, panels, history}: Around,
+  reader: PageReader,
+) {
   const {row, kind, seats, members, counts, warnings} = read
   const {ability, lang, today, t} = reader
   const path = committeePath(row.id)
-  const isNow = asked.day === today
+  const isNow = params.day === today
   const keeps = can(ability, 'keep', 'Committee', row) && row.closedOn === null && isNow
-  const past = seats.filter((seat) => !sitsOn(seat, asked.day) && seat.fromDay <= asked.day)
+  const past = seats.filter((seat) => !sitsOn(seat, params.day) && seat.fromDay <= params.day)
   const followed = new Set(seats.map(({replacesId}) => replacesId))
-  const coming = seats.filter((seat) => seat.fromDay > asked.day)
+  const coming = seats.filter((seat) => seat.fromDay > params.day)
   return {
     title: row.name,
     crumbs: [
@@ -50,7 +54,7 @@ export function committeePage(read: CommitteeRead, {asked, office, panels, histo
           {label: t('committee.form.closure.title'), href: `${path}/closure`, icon: 'circle-minus'},
         ]
       : [],
-    past: isNow ? null : {day: asked.day, back: path},
+    past: isNow ? null : {day: params.day, back: path},
     warnings:
       isNow && row.closedOn === null ? warnings.map((warning) => warningOf(warning, keeps ? path : null, reader)) : [],
     groups: counts.map((count) => groupOf(count, keeps ? path : null, reader)),
@@ -88,8 +92,8 @@ export function committeePage(read: CommitteeRead, {asked, office, panels, histo
       action: path,
       form: formModel(
         {fields: [{name: 'on', kind: 'date', label: 'committee.asOf'}], submission: null},
-        {on: isNow || asked.problem ? asked.typed : formatDay(asked.day, lang, 'numeric')},
-        asked.problem ? [{field: 'on', message: asked.problem}] : [],
+        {on: isNow || params.problem ? params.typed : formatDay(params.day, lang, 'numeric')},
+        params.problem ? [{field: 'on', message: params.problem}] : [],
         t,
       ),
     },

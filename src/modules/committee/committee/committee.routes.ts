@@ -18,7 +18,7 @@ import {
 import {readForm} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
 import {changeCommittee, closeCommittee, establishCommittee} from './committee.actions.ts'
-import {committeePage, type DayAsked} from './committee.page.ts'
+import {committeePage, type DayParams} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
 import {committeeChange, committeeClosure, committeePath, committeesPath, newCommittee} from './committee.ts'
 import {changeForm, closureForm, establishmentForm} from './committee-form.page.ts'
@@ -99,7 +99,7 @@ export async function committeeToKeep(ctx: Ctx, deps: Deps): Promise<CommitteeTa
   return row
 }
 
-function dayAsked(value: unknown, today: Day): DayAsked {
+function requestedDay(value: unknown, today: Day): DayParams {
   const typed = text(value)
   if (typed === '') return {day: today, typed, problem: null}
   if (isDay(typed)) return {day: typed, typed, problem: null}
@@ -111,11 +111,11 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await committeeOf(ctx, deps)
   const {caller, lang} = ctx.state
   const reader = readerOf(ctx, deps)
-  const asked = dayAsked(ctx.query.on, reader.today)
-  const [read] = await readCommittees(deps.db, [row], asked.day)
+  const params = requestedDay(ctx.query.on, reader.today)
+  const [read] = await readCommittees(deps.db, [row], params.day)
   if (!read) throw notFound()
   const around = {
-    asked,
+    asked: params,
     office: (await directoryFor(deps.db, caller.ability)).get(row.unitId)?.label ?? null,
     panels: await panelsOf(deps, caller, {subject: 'Committee', id: row.id}, lang),
     history: await timelineFor(deps, caller, 'Committee', row.id, lang, told),

@@ -6,7 +6,7 @@ import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {committeePath} from './committee.ts'
 import {type FormReader, placeOf, seatChangePlace} from './committee-form.page.ts'
 import type {KindVersion} from './committee-kind.ts'
-import {type Asked, ways} from './member-form.ts'
+import {type MemberFormQuery, ways} from './member-form.ts'
 
 const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
   name,
@@ -49,7 +49,7 @@ export function chooseForm({committee, kind, capacity, replacesId}: Choosing, re
 }
 
 /** Fields that only some capacities have. `ministries`: those in the personnel register. */
-function capacityFields({way, capacity}: Asked, kind: KindVersion, {t}: FormReader): FieldDefinition[] {
+function capacityFields({way, capacity}: MemberFormQuery, kind: KindVersion, {t}: FormReader): FieldDefinition[] {
   const experts = capacity === 'expert' && kind.expertFields.length > 0
   return [
     ...(experts
@@ -80,7 +80,7 @@ function capacityFields({way, capacity}: Asked, kind: KindVersion, {t}: FormRead
   ]
 }
 
-const personFields = ({capacity}: Asked): FieldDefinition[] => [
+const personFields = ({capacity}: MemberFormQuery): FieldDefinition[] => [
   field('name', 'text', {label: 'committee.personName', max: 255}),
   field('post', 'text', {help: 'committee.postHelp', optional: true, max: 255}),
   ...(capacity === 'chair' ? [field('inspector', 'checkbox', {optional: true})] : []),
@@ -96,7 +96,7 @@ const termFields: FieldDefinition[] = [
 export type MemberForm = {
   committee: CommitteeTable
   kind: KindVersion
-  asked: Asked
+  asked: MemberFormQuery
   q: string
   /** Officials or posts that match the search. */
   found: readonly Option[]
@@ -106,17 +106,17 @@ export type MemberForm = {
 }
 
 export function memberForm(
-  {committee, kind, asked, q, found, before, replacesId}: MemberForm,
+  {committee, kind, asked: params, q, found, before, replacesId}: MemberForm,
   formState: FormState,
   reader: FormReader,
 ) {
   const {t} = reader
-  const {way, capacity} = asked
+  const {way, capacity} = params
   const place = placeOf('member', committee, reader, 'members')
   const who = way === 'official' ? 'officialId' : 'positionId'
   const fields = [
-    ...(way === 'person' ? personFields(asked) : [field(who, 'select', {options: found})]),
-    ...capacityFields(asked, kind, reader),
+    ...(way === 'person' ? personFields(params) : [field(who, 'select', {options: found})]),
+    ...capacityFields(params, kind, reader),
     ...(before.length > 0
       ? [
           field('replacesId', 'select', {
@@ -154,19 +154,19 @@ export function memberForm(
 type Changed = {
   committee: CommitteeTable
   kind: KindVersion
-  asked: Asked
+  asked: MemberFormQuery
   seat: CommitteeMemberTable
   account: string | null
 }
 
 export function memberChangeForm(
-  {committee, kind, asked, seat, account}: Changed,
+  {committee, kind, asked: params, seat, account}: Changed,
   formState: FormState,
   reader: FormReader,
 ) {
   const fields = [
-    ...(asked.way === 'person' ? personFields(asked) : []),
-    ...capacityFields(asked, kind, reader),
+    ...(params.way === 'person' ? personFields(params) : []),
+    ...capacityFields(params, kind, reader),
     ...termFields,
   ]
   const written = (day: string | null) => (day ? formatDay(day, reader.lang, 'numeric') : '')

@@ -22,10 +22,10 @@ export type Way = (typeof ways)[number]
 /** Stands among the posts for whoever is governor. */
 export const governorPost = 'governor'
 
-export type Asked = {way: Way; capacity: string}
+export type MemberFormQuery = {way: Way; capacity: string}
 
 /** How the seat is to be filled; null until both the way and the capacity are known. */
-export function askedOf(input: Record<string, unknown>, {seats}: Pick<KindVersion, 'seats'>): Asked | null {
+export function askedOf(input: Record<string, unknown>, {seats}: Pick<KindVersion, 'seats'>): MemberFormQuery | null {
   const way = ways.find((each) => each === input.way)
   const seat = seats.find(({capacity}) => capacity === input.capacity)
   return way && seat ? {way, capacity: seat.capacity} : null
@@ -49,7 +49,7 @@ export type NewMember = {
 }
 
 /** Fields that only some capacities have. */
-export function capacityFields({way, capacity}: Asked, {expertFields}: KindVersion) {
+export function capacityFields({way, capacity}: MemberFormQuery, {expertFields}: KindVersion) {
   return {
     ...(capacity === 'expert' && expertFields.length > 0
       ? {
@@ -73,12 +73,12 @@ const term = {letter: optionalText(255), fromDay: thaiDate(), toDay: optionalTha
 const inOrder = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}) =>
   fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'committee.problem.endsBeforeItBegins')] : []
 
-export const newMember = (asked: Asked, kind: KindVersion) =>
+export const newMember = (params: MemberFormQuery, kind: KindVersion) =>
   alsoBetween(
     z.object({
-      ...whoFields[asked.way],
-      ...(asked.way === 'person' && asked.capacity === 'chair' ? {inspector: flag()} : {}),
-      ...capacityFields(asked, kind),
+      ...whoFields[params.way],
+      ...(params.way === 'person' && params.capacity === 'chair' ? {inspector: flag()} : {}),
+      ...capacityFields(params, kind),
       replacesId: optionalText(26),
       ...term,
     }),
@@ -88,12 +88,12 @@ export const newMember = (asked: Asked, kind: KindVersion) =>
 export type MemberChange = Omit<NewMember, 'replacesId' | 'officialId' | 'positionId'> & {version: number}
 
 /** A change cannot replace the person. Only the name of somebody from outside can be corrected. */
-export const memberChange = (asked: Asked, kind: KindVersion) =>
+export const memberChange = (params: MemberFormQuery, kind: KindVersion) =>
   alsoBetween(
     z.object({
-      ...(asked.way === 'person' ? whoFields.person : {}),
-      ...(asked.way === 'person' && asked.capacity === 'chair' ? {inspector: flag()} : {}),
-      ...capacityFields(asked, kind),
+      ...(params.way === 'person' ? whoFields.person : {}),
+      ...(params.way === 'person' && params.capacity === 'chair' ? {inspector: flag()} : {}),
+      ...capacityFields(params, kind),
       ...term,
       version: z.coerce.number('form.unreadable').int(),
     }),

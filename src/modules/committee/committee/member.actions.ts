@@ -12,7 +12,7 @@ import {kindOn} from './committee-kind.ts'
 import {seatsOf} from './member.store.ts'
 import {sitsOn} from './member.ts'
 import {settleAccess} from './member-access.actions.ts'
-import {type Asked, governorPost, type MemberChange, type NewMember} from './member-form.ts'
+import {governorPost, type MemberChange, type MemberFormQuery, type NewMember} from './member-form.ts'
 import {members, officialToSeat} from './member-record.store.ts'
 import {termEnd} from './standing.ts'
 
@@ -31,7 +31,7 @@ const nobody: Who = {
 }
 
 /** @throws Refusal invalid at the field that names the person */
-async function whoIs(tx: Tx, {way}: Asked, input: NewMember): Promise<Who> {
+async function whoIs(tx: Tx, {way}: MemberFormQuery, input: NewMember): Promise<Who> {
   if (way === 'official') {
     const official = await officialToSeat(tx.db, tx.ability, input.officialId ?? '')
     if (!official) throw invalidField('officialId', 'form.choiceUnknown')
@@ -67,30 +67,30 @@ const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
  * and anybody else the full term set by law.
  * @throws Refusal invalid at the field: an unknown person, already a member, or a seat that is taken
  */
-export async function nameMember(tx: Tx, id: string, asked: Asked, input: NewMember): Promise<void> {
+export async function nameMember(tx: Tx, id: string, params: MemberFormQuery, input: NewMember): Promise<void> {
   const committee = await editableCommittee(tx, id)
-  const who = await whoIs(tx, asked, input)
+  const who = await whoIs(tx, params, input)
   const {fromDay} = input
   const seats = await seatsOf(tx.db, [id])
-  const before = seats.find((seat) => seat.id === input.replacesId && seat.capacity === asked.capacity)
+  const before = seats.find((seat) => seat.id === input.replacesId && seat.capacity === params.capacity)
   if (input.replacesId !== null && !before) throw invalidField('replacesId', 'form.choiceUnknown')
   if (before && fromDay <= before.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
   const sitting = seats.filter((seat) => seat.id !== before?.id && (sitsOn(seat, fromDay) || seat.fromDay > fromDay))
-  const field = {official: 'officialId', post: 'positionId', person: 'name'}[asked.way]
+  const field = {official: 'officialId', post: 'positionId', person: 'name'}[params.way]
   if (sitting.some((seat) => isSame(seat, who))) throw invalidField(field, 'committee.problem.memberAlready')
-  if (asked.capacity === 'chair' && sitting.some(({capacity}) => capacity === 'chair'))
+  if (params.capacity === 'chair' && sitting.some(({capacity}) => capacity === 'chair'))
     throw invalidField('replacesId', 'committee.problem.chairTaken')
   const {ministry, ...known} = who
   const row = {
     committeeId: id,
     ...known,
-    capacity: asked.capacity,
+    capacity: params.capacity,
     ...detailsOf(input),
-    ministry: asked.capacity === 'elected' ? (input.ministry ?? ministry) : null,
+    ministry: params.capacity === 'elected' ? (input.ministry ?? ministry) : null,
     replacesId: before?.id ?? null,
     letter: input.letter,
     fromDay,
-    toDay: input.toDay ?? lastDayOf(committee, asked, before, fromDay),
+    toDay: input.toDay ?? lastDayOf(committee, params, before, fromDay),
   }
   if (before) await followed(tx, before, fromDay)
   await members.add(tx, row, 'named', {unitId: committee.unitId, ...(before && {after: {replaces: before.name}})})
@@ -100,7 +100,7 @@ export async function nameMember(tx: Tx, id: string, asked: Asked, input: NewMem
 /** Only people have terms. An ex officio seat lasts as long as the committee. */
 function lastDayOf(
   {kind}: CommitteeTable,
-  {way, capacity}: Asked,
+  {way, capacity}: MemberFormQuery,
   before: CommitteeMemberTable | undefined,
   from: Day,
 ) {
@@ -129,15 +129,20 @@ async function standingSeat(tx: Tx, committeeId: string, id: string, version: nu
   return seat
 }
 
-type Changing = {asked: Asked; given: MemberChange}
+type Changing = {asked: MemberFormQuery; given: MemberChange}
 
-export async function changeMember(tx: Tx, id: string, seatId: string, {asked, given: input}: Changing): Promise<void> {
+export async function changeMember(
+  tx: Tx,
+  id: string,
+  seatId: string,
+  {asked: params, given: input}: Changing,
+): Promise<void> {
   const committee = await editableCommittee(tx, id)
   const seat = await standingSeat(tx, id, seatId, input.version)
   const {letter, fromDay, ministry} = input
-  const toDay = input.toDay ?? lastDayOf(committee, asked, undefined, fromDay)
+  const toDay = input.toDay ?? lastDayOf(committee, params, undefined, fromDay)
   const changes = {
-    ...(asked.way === 'person' ? await named(tx, input) : {}),
+    ...(params.way === 'person' ? await named(tx, input) : {}),
     ...detailsOf(input),
     ...(ministry ? {ministry} : {}),
     letter,

@@ -12,7 +12,7 @@ import {kindOn} from './committee-kind.ts'
 import {changeMember, endMember, nameMember, renewMember} from './member.actions.ts'
 import {seatsOf} from './member.store.ts'
 import {chooseForm, memberChangeForm, memberForm} from './member-form.page.ts'
-import {type Asked, askedOf, governorPost, memberChange, newMember} from './member-form.ts'
+import {askedOf, governorPost, type MemberFormQuery, memberChange, newMember} from './member-form.ts'
 import {accountNameOf, officialsToSeat} from './member-record.store.ts'
 
 const members = `${committeesPath}/:id/members`
@@ -69,9 +69,9 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const reader = readerOf(ctx, deps)
   const kind = kindOn(committee.kind, reader.today)
   const from = {...ctx.query, ...ctx.state.body}
-  const asked = askedOf(from, kind)
+  const params = askedOf(from, kind)
   const replacesId = text(from.replacesId)
-  if (!asked) {
+  if (!params) {
     const capacity = kind.seats.find((seat) => seat.capacity === from.capacity)?.capacity ?? null
     return show(
       ctx,
@@ -83,14 +83,14 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   }
   const seats = await seatsOf(deps.db, [committee.id])
   const followed = new Set(seats.flatMap(({replacesId}) => replacesId ?? []))
-  const before = seats.filter(({id, capacity}) => capacity === asked.capacity && !followed.has(id))
+  const before = seats.filter(({id, capacity}) => capacity === params.capacity && !followed.has(id))
   const q = text(from.q)
-  const form = {committee, kind, asked, q, found: await foundFor(ctx, deps, asked, q), before, replacesId}
+  const form = {committee, kind, asked: params, q, found: await foundFor(ctx, deps, params, q), before, replacesId}
   show(ctx, deps, 'committee/member/form', memberForm(form, formState, reader), formState.status)
 }
 
 /** Officials or posts found by part of their name. The governor's post is always offered. */
-async function foundFor(ctx: Ctx, deps: Deps, {way}: Asked, q: string) {
+async function foundFor(ctx: Ctx, deps: Deps, {way}: MemberFormQuery, q: string) {
   const {ability} = ctx.state.caller
   if (way === 'person') return []
   if (way === 'official') {
@@ -110,15 +110,15 @@ async function foundFor(ctx: Ctx, deps: Deps, {way}: Asked, q: string) {
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const committee = await committeeToKeep(ctx, deps)
   const kind = kindOn(committee.kind, deps.clock.today())
-  const asked = askedOf(ctx.state.body, kind)
-  if (!asked) throw invalidField('capacity', 'form.required')
+  const params = askedOf(ctx.state.body, kind)
+  if (!params) throw invalidField('capacity', 'form.required')
   return change(ctx, deps, 'named', (tx, id) =>
-    nameMember(tx, id, asked, readForm(newMember(asked, kind), ctx.state.body)),
+    nameMember(tx, id, params, readForm(newMember(params, kind), ctx.state.body)),
   )
 }
 
 /** How the person was named when he was given the seat. */
-const askedBefore = ({capacity, officialId, positionId, office}: CommitteeMemberTable): Asked => ({
+const askedBefore = ({capacity, officialId, positionId, office}: CommitteeMemberTable): MemberFormQuery => ({
   capacity,
   way: officialId !== null ? 'official' : positionId !== null || office === 'governor' ? 'post' : 'person',
 })
@@ -126,17 +126,17 @@ const askedBefore = ({capacity, officialId, positionId, office}: CommitteeMember
 async function showChange(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {committee, seat} = await seatToKeep(ctx, deps)
   const reader = readerOf(ctx, deps)
-  const asked = askedBefore(seat)
-  const account = asked.way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null
-  const form = {committee, kind: kindOn(committee.kind, reader.today), asked, seat, account}
+  const params = askedBefore(seat)
+  const account = params.way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null
+  const form = {committee, kind: kindOn(committee.kind, reader.today), asked: params, seat, account}
   show(ctx, deps, 'form', memberChangeForm(form, formState, reader), formState.status)
 }
 
 async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
   const {committee, seat} = await seatToKeep(ctx, deps)
-  const asked = askedBefore(seat)
-  const schema = memberChange(asked, kindOn(committee.kind, deps.clock.today()))
+  const params = askedBefore(seat)
+  const schema = memberChange(params, kindOn(committee.kind, deps.clock.today()))
   return change(ctx, deps, 'memberChanged', (tx, id) =>
-    changeMember(tx, id, seat.id, {asked, given: readForm(schema, ctx.state.body)}),
+    changeMember(tx, id, seat.id, {asked: params, given: readForm(schema, ctx.state.body)}),
   )
 }

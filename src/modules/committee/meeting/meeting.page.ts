@@ -15,7 +15,7 @@ import {nowOf} from './now.page.ts'
 import {press} from './press.ts'
 import type {Seat} from './seat.store.ts'
 
-type Read = {
+type MeetingPageData = {
   file: MeetingFile
   /** Null until the meeting is over and its minutes are open to the reader. */
   minutes: MinutesTable | null
@@ -29,7 +29,10 @@ type Read = {
 
 const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} as const
 
-export function meetingPage({file, minutes, unconfirmed, out, panels, history}: Read, reader: MeetingReader) {
+export function meetingPage(
+  {file, minutes, unconfirmed, out, panels, history}: MeetingPageData,
+  reader: MeetingReader,
+) {
   const {row, seats, replies, changes} = file
   const {t, accountId} = reader
   const keeps = mayKeep(row, reader)

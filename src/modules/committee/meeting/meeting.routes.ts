@@ -129,23 +129,23 @@ async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, today} = reader
   if (!canSome(ability, 'read', meetingSubject)) throw notFound()
   const before = typeof ctx.query.before === 'string' ? ctx.query.before : ''
-  const asked = {
+  const params = {
     committeeId: idIn(ctx.query.committee),
     year: /^\d{4}$/.test(String(ctx.query.year)) ? Number(ctx.query.year) : null,
     before: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(before) ? before : null,
   }
-  const [day, id] = asked.before?.split(' ') ?? []
+  const [day, id] = params.before?.split(' ') ?? []
   const rows = await visibleMeetings(deps.db, ability, {
-    ...(asked.committeeId ? {committeeId: asked.committeeId} : {}),
-    ...(asked.year ? {year: asked.year} : {}),
+    ...(params.committeeId ? {committeeId: params.committeeId} : {}),
+    ...(params.year ? {year: params.year} : {}),
     ...(day && id ? {day, id} : {}),
   })
   const read = {
-    asked,
+    asked: params,
     rows: rows.slice(0, meetingsAtOnce),
     more: rows.length > meetingsAtOnce,
     // only the first page of the list shows the coming meetings
-    next: asked.before ? [] : await nextMeetings(deps.db, ability, today, 3),
+    next: params.before ? [] : await nextMeetings(deps.db, ability, today, 3),
     committees: await committeesFor(deps.db, ability, 'read'),
     years: await meetingYears(deps.db, ability),
   }

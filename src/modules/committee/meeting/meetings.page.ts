@@ -10,10 +10,10 @@ export const meetingBadge = ({state}: Pick<MeetingLine, 'state'>, t: Translate) 
   label: t(`meeting.state.${state}`),
 })
 
-type Asked = {committeeId: string | null; year: number | null; before: string | null}
+type MeetingsParams = {committeeId: string | null; year: number | null; before: string | null}
 
 export type ListRead = {
-  asked: Asked
+  asked: MeetingsParams
   rows: MeetingLine[]
   more: boolean
   next: MeetingLine[]
@@ -21,7 +21,7 @@ export type ListRead = {
   years: number[]
 }
 
-const pathOf = ({committeeId, year, before}: Partial<Asked>) => {
+const pathOf = ({committeeId, year, before}: Partial<MeetingsParams>) => {
   const asked = [
     committeeId ? `committee=${committeeId}` : '',
     year ? `year=${year}` : '',
@@ -44,10 +44,10 @@ const lineOf = (row: MeetingLine, t: Translate) => ({
 })
 
 /** The coming meetings, followed by all meetings of the chosen committee and year, the latest first. */
-export function meetingsPage({asked, rows, more, next, committees, years}: ListRead, reader: MeetingReader) {
+export function meetingsPage({asked: params, rows, more, next, committees, years}: ListRead, reader: MeetingReader) {
   const {ability, today, t} = reader
   const title = t('meeting.many')
-  const {committeeId, year} = asked
+  const {committeeId, year} = params
   const last = rows.at(-1)
   const plans = canSome(ability, 'keep', 'Committee') && committees.length > 0
   const tab = (label: string, href: string, current: boolean) => ({label, href, current})
@@ -71,12 +71,12 @@ export function meetingsPage({asked, rows, more, next, committees, years}: ListR
       ...years.map((each) => tab(String(each), pathOf({committeeId, year: each}), each === year)),
     ],
     items: rows.map((row) => lineOf(row, t)),
-    next: more && last ? pathOf({...asked, before: `${last.heldOn} ${last.id}`}) : null,
-    first: asked.before ? pathOf({committeeId, year}) : null,
+    next: more && last ? pathOf({...params, before: `${last.heldOn} ${last.id}`}) : null,
+    first: params.before ? pathOf({committeeId, year}) : null,
     pager: {
-      more: more || asked.before !== null,
-      first: asked.before ? pathOf({committeeId, year}) : null,
-      next: more && last ? pathOf({...asked, before: `${last.heldOn} ${last.id}`}) : null,
+      more: more || params.before !== null,
+      first: params.before ? pathOf({committeeId, year}) : null,
+      next: more && last ? pathOf({...params, before: `${last.heldOn} ${last.id}`}) : null,
     },
     empty: {
       why: t('meeting.none'),

@@ -98,11 +98,11 @@ async function showPlacing(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 async function showOffering(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const kinds = [...offerKinds(deps.modules)].filter(([, each]) => each.may(ability))
-  const asked = queryOf(ctx)
-  const subject = String(formState.values?.subject ?? asked.subject ?? kinds[0]?.[0] ?? '')
+  const params = queryOf(ctx)
+  const subject = String(formState.values?.subject ?? params.subject ?? kinds[0]?.[0] ?? '')
   if (kinds.length === 0) throw forbidden()
   const kind = kindFor(deps, ctx.state.caller, subject)
-  const id = asked.id && idPattern.test(asked.id) ? asked.id : null
+  const id = params.id && idPattern.test(params.id) ? params.id : null
   const named = id === null ? [] : await kind.offers(deps, ability, {ids: [id]})
   if (id !== null && named.length === 0) throw notFound()
   // what was ticked stays in a refused form, also if it is not among those offered unasked

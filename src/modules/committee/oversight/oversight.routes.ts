@@ -33,7 +33,7 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
       const committee = await overseerOf(ctx, deps)
       const reader = readerOf(ctx, deps)
       if (!keepsWork(committee, reader)) throw forbidden()
-      show(ctx, deps, 'form', choiceForm(committee, yearAsked(ctx, deps), formState, reader), formState.status)
+      show(ctx, deps, 'form', choiceForm(committee, requestedYear(ctx, deps), formState, reader), formState.status)
     },
     submit: (ctx) => submitChoice(ctx, deps),
   })
@@ -81,7 +81,7 @@ async function overseerOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
   return committee
 }
 
-function yearAsked(ctx: Ctx, deps: Deps): number {
+function requestedYear(ctx: Ctx, deps: Deps): number {
   const {year} = ctx.query
   return typeof year === 'string' && /^2[567]\d\d$/.test(year) ? Number(year) : fiscalYearOf(deps.clock.today())
 }
@@ -89,7 +89,7 @@ function yearAsked(ctx: Ctx, deps: Deps): number {
 async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
   const committee = await overseerOf(ctx, deps)
   const reader = readerOf(ctx, deps)
-  const year = yearAsked(ctx, deps)
+  const year = requestedYear(ctx, deps)
   const planned = await plannedYears(deps.db, reader.ability, committee.id)
   const years = [...new Set([year, fiscalYearOf(reader.today), ...planned])].sort((a, b) => b - a)
   const projects = await projectsOf(deps.db, reader.ability, {committeeId: committee.id, fiscalYear: year})
@@ -108,7 +108,7 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
   const members = await membersOn(deps.db, [committee.id], deps.clock.today())
   const read = {
     committee,
-    year: yearAsked(ctx, deps),
+    year: requestedYear(ctx, deps),
     half,
     projects,
     visits: await visitsOf(deps.db, ability, ids),

@@ -4,7 +4,7 @@ import type {Citable} from './citation.store.ts'
 import {citedText} from './citation.ts'
 import {citationPath} from './register.ts'
 
-type Read = {
+type CitationPageData = {
   order: {id: string; subject: string; version: number; resolutionId: string | null}
   found: readonly Citable[]
   text: string
@@ -12,7 +12,11 @@ type Read = {
   searches: boolean
 }
 
-export function citationPage({order, found, text, searches}: Read, formState: FormState, {t}: MeetingReader) {
+export function citationPage(
+  {order, found, text, searches}: CitationPageData,
+  formState: FormState,
+  {t}: MeetingReader,
+) {
   const path = citationPath(order.id)
   const back = `/personnel/orders/${order.id}`
   const place = {

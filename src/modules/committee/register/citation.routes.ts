@@ -21,7 +21,7 @@ export function citationRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function draftAsked(ctx: Ctx, deps: Deps) {
+async function requestedDraft(ctx: Ctx, deps: Deps) {
   const {order: id = ''} = ctx.params
   const order = idPattern.test(id) ? await draftToCite(deps.db, ctx.state.caller.ability, id) : undefined
   if (!order) throw notFound()
@@ -29,7 +29,7 @@ async function draftAsked(ctx: Ctx, deps: Deps) {
 }
 
 async function showCitation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const order = await draftAsked(ctx, deps)
+  const order = await requestedDraft(ctx, deps)
   const reader = meetingReader(ctx, deps)
   const text = (queryOf(ctx).q ?? '').trim().slice(0, 200)
   const found = await citableResolutions(deps.db, reader.ability, {orderId: order.id, text, most: atOnce})
@@ -44,7 +44,7 @@ async function showCitation(ctx: Ctx, deps: Deps, formState: FormState): Promise
 }
 
 async function submitCitation(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await draftAsked(ctx, deps)
+  const {id} = await requestedDraft(ctx, deps)
   const {resolutionId, version} = readForm(citationForm, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const wanted = {orderId: id, id: resolutionId ?? '', most: 1}

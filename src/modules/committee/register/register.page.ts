@@ -15,18 +15,18 @@ const tabsOf = (current: 'resolutions' | 'tasks', t: Translate) => ({
   ],
 })
 
-type Asked = {q: string; committee: string; kind: string; after: string}
+type RegisterParams = {q: string; committee: string; kind: string; after: string}
 
-const pathWith = (asked: Partial<Asked>): string => {
-  const given = Object.entries(asked).filter(([, value]) => value !== '')
+const pathWith = (params: Partial<RegisterParams>): string => {
+  const given = Object.entries(params).filter(([, value]) => value !== '')
   return given.length === 0 ? resolutionsPath : `${resolutionsPath}?${new URLSearchParams(given)}`
 }
 
-type Found = {rows: ResolutionRow[]; more: boolean; asked: Asked; committees: {id: string; name: string}[]}
+type Found = {rows: ResolutionRow[]; more: boolean; asked: RegisterParams; committees: {id: string; name: string}[]}
 
-export function resolutionsPage({rows, more, asked, committees}: Found, {ability, t}: MeetingReader) {
+export function resolutionsPage({rows, more, asked: params, committees}: Found, {ability, t}: MeetingReader) {
   const title = t('resolutions.title')
-  const {q, committee, kind} = asked
+  const {q, committee, kind} = params
   const chosen = committees.find(({id}) => id === committee)
   const last = rows.at(-1)
   const next = more && last ? pathWith({q, committee, kind, after: `${last.resolvedOn} ${last.id}`}) : null
@@ -68,8 +68,8 @@ export function resolutionsPage({rows, more, asked, committees}: Found, {ability
     next,
     total: null,
     pager: {
-      more: asked.after !== '' || more,
-      first: asked.after === '' ? null : pathWith({q, committee, kind}),
+      more: params.after !== '' || more,
+      first: params.after === '' ? null : pathWith({q, committee, kind}),
       next,
     },
     empty: {

@@ -36,21 +36,26 @@ function readerOf(ctx: Ctx, deps: Deps) {
 async function showResolutions(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const {q = '', committee = '', kind = '', after = ''} = queryOf(ctx)
-  const asked = {
+  const params = {
     q: q.trim().slice(0, 200),
     committee: idPattern.test(committee) ? committee : '',
     kind: itemKinds.find((each) => each === kind) ?? '',
     after: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(after) ? after : '',
   }
-  const [day, id] = asked.after.split(' ')
+  const [day, id] = params.after.split(' ')
   const rows = await visibleResolutions(deps.db, reader.ability, {
-    text: asked.q,
-    ...(asked.committee ? {committeeId: asked.committee} : {}),
-    ...(asked.kind ? {kind: asked.kind} : {}),
+    text: params.q,
+    ...(params.committee ? {committeeId: params.committee} : {}),
+    ...(params.kind ? {kind: params.kind} : {}),
     ...(day && id ? {day, id} : {}),
   })
   const committees = await committeesFor(deps.db, reader.ability, 'read')
-  const found = {rows: rows.slice(0, resolutionsAtOnce), more: rows.length > resolutionsAtOnce, asked, committees}
+  const found = {
+    rows: rows.slice(0, resolutionsAtOnce),
+    more: rows.length > resolutionsAtOnce,
+    asked: params,
+    committees,
+  }
   show(ctx, deps, 'committee/register/index', resolutionsPage(found, reader))
 }
 

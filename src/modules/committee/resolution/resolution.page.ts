@@ -12,9 +12,9 @@ import {decidesPenalty, penaltyChoices} from './penalty.ts'
 import {answerField} from './resolution.ts'
 import {type VoteWay, voteWays} from './vote.ts'
 
-type Read = {sitting: Sitting; item: AgendaItemTable}
+type ResolutionPageData = {sitting: Sitting; item: AgendaItemTable}
 
-const placeOf = ({sitting, item}: Read, form: string, end: string, t: MeetingReader['t']) => ({
+const placeOf = ({sitting, item}: ResolutionPageData, form: string, end: string, t: MeetingReader['t']) => ({
   title: t(`resolution.${form}.title`),
   lead: item.title,
   verb: t(`resolution.${form}.submit`),
@@ -96,7 +96,11 @@ const answerOf = (remark: Remark): FieldDefinition => ({
  * The form shows the fields of the chosen way of voting, below what speaks against a decision now. `confirms`: the
  * resolution confirms minutes that were sent to the members, whose `remarks` it can answer.
  */
-export function votePage(read: Read & Confirming & {way: VoteWay}, formState: FormState, {t}: MeetingReader) {
+export function votePage(
+  read: ResolutionPageData & Confirming & {way: VoteWay},
+  formState: FormState,
+  {t}: MeetingReader,
+) {
   const {sitting, item, way} = read
   const recusals = sitting.recusals.filter(({itemId}) => itemId === item.id)
   const quorum = quorumIn(sitting, recusals)
@@ -134,7 +138,7 @@ export function votePage(read: Read & Confirming & {way: VoteWay}, formState: Fo
 
 /** Offers the members who took part; after a vote by name, only those who voted against. */
 export const dissentFormPage = (
-  read: Read & {ballots: readonly BallotTable[]},
+  read: ResolutionPageData & {ballots: readonly BallotTable[]},
   formState: FormState,
   {t}: MeetingReader,
 ) =>
@@ -155,7 +159,7 @@ export const dissentFormPage = (
     t,
   )
 
-export const taskFormPage = (read: Read, formState: FormState, {t}: MeetingReader) =>
+export const taskFormPage = (read: ResolutionPageData, formState: FormState, {t}: MeetingReader) =>
   formPage(
     placeOf(read, 'task', 'tasks', t),
     [

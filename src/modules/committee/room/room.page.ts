@@ -18,9 +18,9 @@ import type {AgendaItemTable, MeetingReplyTable, MinutesTable} from '../tables.t
 import {isThere, isUndecided, presiderOf, quorumIn, roomThen, takingPart} from './sitting.ts'
 
 /** `unconfirmed`: earlier minutes that items of this meeting were to confirm. */
-type Read = {sitting: Sitting; replies: readonly MeetingReplyTable[]; unconfirmed: readonly MinutesTable[]}
+type RoomPageData = {sitting: Sitting; replies: readonly MeetingReplyTable[]; unconfirmed: readonly MinutesTable[]}
 
-export function roomPage({sitting, replies, unconfirmed}: Read, reader: MeetingReader) {
+export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: MeetingReader) {
   const {t} = reader
   const {row, items, recusals} = sitting
   const open = items.find(({state}) => state === 'open') ?? null

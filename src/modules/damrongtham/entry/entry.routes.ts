@@ -78,8 +78,8 @@ const files: FieldDefinition = {
 async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const provinceId = await ownProvince(ctx, deps)
   const [t, choices] = [translatorFor(ctx), choicesOf(await listsOn(deps.db, deps.clock.today()))]
-  const asked = formState.values ?? queryOf(ctx)
-  const mobile = typeof asked.mobile === 'string' && idPattern.test(asked.mobile) ? asked.mobile : ''
+  const params = formState.values ?? queryOf(ctx)
+  const mobile = typeof params.mobile === 'string' && idPattern.test(params.mobile) ? params.mobile : ''
   const mobileChannel = choices.channel.find((name) => name.includes('เคลื่อนที่')) ?? choices.channel[0]
   const {name, phone, petitionerKind, mayShare, ...contact} = petitionerFields(t)
   const {what, place, topic, channel, urgent, ...rest} = matterFields(choices, t)
@@ -99,7 +99,7 @@ async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     petitionerKind: 'person',
     nature: 'complaint',
     channel: (mobile ? mobileChannel : choices.channel[0]) ?? '',
-    about: String(asked.about ?? ''),
+    about: String(params.about ?? ''),
   }
   const page = formPage(at, [...usual, ...seldom], formState, t, first)
   const model = {

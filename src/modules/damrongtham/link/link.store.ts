@@ -177,9 +177,9 @@ const listed = [
   'reminders',
 ] as const
 
-type Asked = {shelf: Shelf; agencyId: string | null; skip: number; most: number}
+type LinkQuery = {shelf: Shelf; agencyId: string | null; skip: number; most: number}
 
-export function linksOn(db: Reader, ability: Ability, {shelf, agencyId, skip, most}: Asked, today: Day) {
+export function linksOn(db: Reader, ability: Ability, {shelf, agencyId, skip, most}: LinkQuery, today: Day) {
   const all = onShelf(seen(db, ability), shelf, today).select(listed)
   const query = agencyId === null ? all : all.where('agencyId', '=', agencyId)
   const ordered =

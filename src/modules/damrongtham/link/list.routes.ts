@@ -21,8 +21,8 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const agencies = units.filter(({kind}) => agencyKinds.includes(kind))
   const agency = agencies.find(({id}) => id === query.agency)
   const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1
-  const asked = {shelf, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
-  const rows = await linksOn(deps.db, ability, asked, today)
+  const params = {shelf, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
+  const rows = await linksOn(deps.db, ability, params, today)
   const address = (more: Record<string, string> = {}) =>
     `${linksPath}?${new URLSearchParams({show: shelf, ...(agency && {agency: agency.id}), ...more})}`
   const options = agencies.map(({id, name}) => ({value: id, label: name}))

@@ -5,7 +5,7 @@ import type {Lists} from '../lists.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matterNumber, matterPath, matterStates, mattersPath, natures, stateBadge} from '../matter/matter.ts'
 import type {Listed} from './list.store.ts'
-import {type Asked, atOnce, filters, listPath, nowhere} from './list.ts'
+import {atOnce, filters, type ListQuery, listPath, nowhere} from './list.ts'
 
 /** Of a matter that was handed over only the number and the days are left. */
 export function itemOf(row: Listed, t: Translate) {
@@ -51,18 +51,18 @@ function filterFields({places, topics, channels}: Lists, thisYear: number, t: Tr
   }))
 }
 
-type Found = {asked: Asked; rows: Listed[]; person: string | null; lists: Lists; thisYear: number}
+type Found = {asked: ListQuery; rows: Listed[]; person: string | null; lists: Lists; thisYear: number}
 
-export function mattersPage({asked: {before, ...asked}, rows, person, lists, thisYear}: Found, t: Translate) {
+export function mattersPage({asked: {before, ...params}, rows, person, lists, thisYear}: Found, t: Translate) {
   const fields = filterFields(lists, thisYear, t)
   const used = fields.flatMap(({name, label, options = []}) => {
-    const value = asked[name as (typeof filters)[number]]
+    const value = params[name as (typeof filters)[number]]
     const word = options.find((option) => option.value === value)?.label ?? value
     return value ? [{name, value, label: `${t(label)}${t('layout.colon')}${word}`}] : []
   })
-  const {q = ''} = asked
+  const {q = ''} = params
   const items = rows.slice(0, person === null ? atOnce : undefined).map((row) => itemOf(row, t))
-  const next = items.length < rows.length ? listPath({...asked, before: items.at(-1)?.id}) : null
+  const next = items.length < rows.length ? listPath({...params, before: items.at(-1)?.id}) : null
   const isNarrowed = q !== '' || used.length > 0 || person !== null
   const lead = person !== null ? 'ofPerson' : next || before ? 'some' : 'all'
   return {
@@ -75,13 +75,13 @@ export function mattersPage({asked: {before, ...asked}, rows, person, lists, thi
       action: mattersPath,
       count: used.length,
       keep: q ? [{name: 'q', value: q}] : [],
-      fields: formModel({fields, submission: null}, asked, [], t).list,
+      fields: formModel({fields, submission: null}, params, [], t).list,
     },
-    chips: used.map(({name, label}) => ({label, href: listPath({...asked, [name]: undefined})})),
+    chips: used.map(({name, label}) => ({label, href: listPath({...params, [name]: undefined})})),
     clear: listPath({q}),
     items,
     next,
-    pager: {more: Boolean(next || before), first: before ? listPath(asked) : null, next},
+    pager: {more: Boolean(next || before), first: before ? listPath(params) : null, next},
     empty: {
       why: t(isNarrowed ? 'desk.list.nothingFound' : 'desk.list.none'),
       todo: isNarrowed ? t(person === null ? 'desk.list.tryLess' : 'desk.list.tryExact') : null,

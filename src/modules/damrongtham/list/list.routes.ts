@@ -9,7 +9,7 @@ import {matterSubject, mattersPath} from '../matter/matter.ts'
 import {foundByPerson} from './alike.ts'
 import {mattersPage} from './list.page.ts'
 import {listed} from './list.store.ts'
-import {readAsked} from './list.ts'
+import {parseQuery} from './list.ts'
 
 export function listRoutes(router: Routes, deps: Deps): void {
   router.get(mattersPath, (ctx) => showList(ctx as Ctx, deps, null))
@@ -26,14 +26,14 @@ async function showList(ctx: Ctx, deps: Deps, person: string | null): Promise<vo
   const keeps = canSome(caller.ability, 'keep', matterSubject)
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : keeps)) throw notFound()
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
-  const asked = person === null ? readAsked(queryOf(ctx)) : {}
+  const params = person === null ? parseQuery(queryOf(ctx)) : {}
   const [rows, lists] = await Promise.all([
     person === null
-      ? listed(deps.db, caller.ability, asked)
+      ? listed(deps.db, caller.ability, params)
       : foundByPerson(deps, caller, {name: person, phone: person}, mostOfPerson),
     listsOn(deps.db, today),
   ])
-  const page = mattersPage({asked, rows, person, lists, thisYear: fiscalYearOf(today)}, t)
+  const page = mattersPage({asked: params, rows, person, lists, thisYear: fiscalYearOf(today)}, t)
   const tabs = centreTabs(caller.ability, mattersPath, t)
   show(ctx, deps, 'damrongtham/list/index', {...page, tabs, add: keeps ? entryPath : null})
 }

@@ -4,7 +4,7 @@ import {cacheFor} from '#lib'
 import {comparedLength, searchText} from '#thai'
 import {type MatterState, matterSubject, openStates} from '../matter/matter.ts'
 import type {MatterTable, PetitionerTable} from '../matter/tables.ts'
-import {type Asked, atOnce, type MatterNumber, nowhere, readNumber} from './list.ts'
+import {atOnce, type ListQuery, type MatterNumber, nowhere, readNumber} from './list.ts'
 
 const shown = [
   'id',
@@ -38,7 +38,7 @@ type Values = Record<string, string | number | undefined>
 const maxTextLength = 5
 
 /** All that varies between two lists of one shape. */
-export function valuesOf({q = '', year, state, district, ...same}: Asked): Values {
+export function valuesOf({q = '', year, state, district, ...same}: ListQuery): Values {
   const number = readNumber(q)
   const words = number ? [] : q.split(' ').filter(Boolean).slice(0, maxTextLength)
   return {
@@ -78,8 +78,8 @@ const provinces = (db: Reader) => db.selectFrom('unit').select('id').where('pare
 const queryFor = (ability: Ability) => cachedQuery((db, values: Values) => listQuery(db, ability, values))
 const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(20)
 
-export function listed(db: Reader, ability: Ability, asked: Asked): Promise<Listed[]> {
-  const values = valuesOf(asked)
+export function listed(db: Reader, ability: Ability, query: ListQuery): Promise<Listed[]> {
+  const values = valuesOf(query)
   return cache(ability, Object.keys(values).join(), () => queryFor(ability))(db, values)
 }
 

@@ -6,19 +6,19 @@ import {mattersPath} from '../matter/matter.ts'
 export const atOnce = 50
 
 export const filters = ['state', 'year', 'district', 'topic', 'channel', 'nature', 'concern'] as const
-export type Asked = Partial<Record<(typeof filters)[number] | 'q' | 'before', string>>
+export type ListQuery = Partial<Record<(typeof filters)[number] | 'q' | 'before', string>>
 
 /** The `district` of matters without a place. */
 export const nowhere = '-'
 
-export function readAsked(query: Record<string, string>): Asked {
+export function parseQuery(query: Record<string, string>): ListQuery {
   const given = [...filters, 'q', 'before'].map((name) => [name, cleanText(query[name] ?? '').slice(0, 100)] as const)
   const fits = {year: /^\d{4}$/, concern: /^unasked$/, before: idPattern} as Record<string, RegExp>
   return Object.fromEntries(given.filter(([name, value]) => (fits[name] ?? /./).test(value)))
 }
 
-export function listPath(asked: Partial<Record<keyof Asked, string | undefined>>): string {
-  const query = new URLSearchParams(Object.entries(asked).filter((pair): pair is [string, string] => Boolean(pair[1])))
+export function listPath(params: Partial<Record<keyof ListQuery, string | undefined>>): string {
+  const query = new URLSearchParams(Object.entries(params).filter((pair): pair is [string, string] => Boolean(pair[1])))
   return query.size > 0 ? `${mattersPath}?${query}` : mattersPath
 }
 

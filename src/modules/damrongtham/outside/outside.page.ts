@@ -18,9 +18,13 @@ export const outsideCrumbs = (system: string, t: Translate) => [
   {label: t('outside.many'), href: systemPath(system)},
 ]
 
-type Read = {system: string; systems: string[]; rows: Waiting[]; total: number; after: string | null}
+type OutsidePageData = {system: string; systems: string[]; rows: Waiting[]; total: number; after: string | null}
 
-export function waitingPage({system, systems, rows, total, after}: Read, formState: FormState, t: Translate) {
+export function waitingPage(
+  {system, systems, rows, total, after}: OutsidePageData,
+  formState: FormState,
+  t: Translate,
+) {
   const shown = rows.slice(0, pageSize)
   const fields = shown.map(
     (row): FieldDefinition => ({

@@ -53,14 +53,14 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
   form(outsidePath, showList, submitTicks)
   form(`${outsidePath}/columns`, showColumns, submitColumns)
   form(`${outsidePath}/import`, showImport, async (ctx) =>
-    receiveTable(ctx, deps, 'outside', {system: (await asked(ctx, deps)).system}),
+    receiveTable(ctx, deps, 'outside', {system: (await readRequest(ctx, deps)).system}),
   )
   form(numberPath(':id'), showNumber, submitNumber)
   router.get(`${outsidePath}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, deps))
 }
 
 /** The system of the address, or the first. @throws Refusal not-found */
-async function asked(ctx: Ctx, {db, clock}: Deps) {
+async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const unitId = requireEditableProvince(ctx.state.caller.ability)
   const systems = await readSetting(db, 'centre.outsideSystems', clock.today())
   const system = queryOf(ctx).system ?? systems[0] ?? ''
@@ -69,7 +69,7 @@ async function asked(ctx: Ctx, {db, clock}: Deps) {
 }
 
 async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{outside, ...names}, {ability}] = [await asked(ctx, deps), ctx.state.caller]
+  const [{outside, ...names}, {ability}] = [await readRequest(ctx, deps), ctx.state.caller]
   const after = idPattern.exec(queryOf(ctx).after ?? '')?.[0] ?? null
   const [rows, total] = await Promise.all([
     listWaiting(deps.db, ability, outside, after, pageSize + 1),
@@ -82,7 +82,7 @@ async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 
 /** A tick is the id of a matter with the version that was shown. Only numbers that he changed are written. */
 async function submitTicks(ctx: Ctx, deps: Deps): Promise<Done> {
-  const [{system, outside}, {body}] = [await asked(ctx, deps), ctx.state]
+  const [{system, outside}, {body}] = [await readRequest(ctx, deps), ctx.state]
   const ticks = [body.keyed ?? []].flat().flatMap((tick) => /^\w{26}\.\d{1,9}$/.exec(String(tick))?.[0] ?? [])
   const seen = new Map(ticks.map((tick) => [tick.slice(0, 26), Number(tick.slice(27))]))
   const typed = Object.keys(body)
@@ -108,7 +108,7 @@ const version = z.coerce.number().int().min(0).catch(0)
 const numberInput = z.object({reference: referenceField, keyed: flag(), seen: version, version})
 
 async function showNumber(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, {system}, t] = [await openMatter(ctx, deps, 'keep'), await asked(ctx, deps), translatorFor(ctx)]
+  const [matter, {system}, t] = [await openMatter(ctx, deps, 'keep'), await readRequest(ctx, deps), translatorFor(ctx)]
   const there = await numberIn(deps.db, matter.id, system)
   const place = {
     title: t('outside.one', {system}),
@@ -129,7 +129,7 @@ async function showNumber(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 
 async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
   await openMatter(ctx, deps, 'keep')
-  const {outside} = await asked(ctx, deps)
+  const {outside} = await readRequest(ctx, deps)
   const {reference, keyed, seen, version: was} = readForm(numberInput, ctx.state.body)
   return changeMatter(ctx, deps, 'outside.saidOne', async (tx, id) => {
     await keepNumbers(tx, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was}])
@@ -137,7 +137,7 @@ async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showColumns(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{system, outside}, t] = [await asked(ctx, deps), translatorFor(ctx)]
+  const [{system, outside}, t] = [await readRequest(ctx, deps), translatorFor(ctx)]
   const layout = await layoutOf(deps.db, outside)
   const place = {
     title: t('outside.layout.title'),
@@ -157,7 +157,7 @@ async function showColumns(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 }
 
 async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {system, outside} = await asked(ctx, deps)
+  const {system, outside} = await readRequest(ctx, deps)
   const {version: was, ...headings} = readForm(layoutInput, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await chooseColumns(tx, outside, headings, was)
@@ -167,7 +167,7 @@ async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{system}, t] = [await asked(ctx, deps), translatorFor(ctx)]
+  const [{system}, t] = [await readRequest(ctx, deps), translatorFor(ctx)]
   const place = {
     title: t('outside.import.title'),
     above: outsideCrumbs(system, t),
@@ -186,7 +186,7 @@ async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 }
 
 async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{system, outside}, {caller}, t] = [await asked(ctx, deps), ctx.state, translator('th')]
+  const [{system, outside}, {caller}, t] = [await readRequest(ctx, deps), ctx.state, translator('th')]
   const headings = headingsIn(await layoutOf(deps.db, outside)) ?? usualHeadings(t)
   const columns = sheetFields.filter((field) => headings[field])
   async function* rows(after: string | null = null): AsyncGenerator<WrittenCell[]> {

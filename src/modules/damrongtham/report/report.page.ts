@@ -15,7 +15,7 @@ import {
   type Share,
 } from './report.ts'
 
-export type Read = {period: Period; counts: MatterCounts; unrecorded?: Unrecorded | null}
+export type ReportPageData = {period: Period; counts: MatterCounts; unrecorded?: Unrecorded | null}
 
 export const periodName = ({year, month, from}: Period, lang: Lang, t: Translate): string =>
   month ? t('centreReport.ofMonth', {month: formatMonth(from, lang)}) : t('centreReport.ofYear', {year})
@@ -55,7 +55,7 @@ export const tablesOf = (counts: MatterCounts, t: Translate) =>
     ...shownGrid(gridOf(counts, columns, t)),
   }))
 
-export const notesOf = ({period, counts, unrecorded}: Read, t: Translate): string[] => [
+export const notesOf = ({period, counts, unrecorded}: ReportPageData, t: Translate): string[] => [
   ...(unrecorded ? [unrecorded.text] : []),
   t('centreReport.note.day', {day: period.until}),
   t('centreReport.note.progress'),
@@ -63,7 +63,7 @@ export const notesOf = ({period, counts, unrecorded}: Read, t: Translate): strin
   t('centreReport.note.handedOver', {count: counts.handedOver}),
 ]
 
-export function sheetOf(read: Read, sending: readonly string[], lang: Lang, t: Translate) {
+export function sheetOf(read: ReportPageData, sending: readonly string[], lang: Lang, t: Translate) {
   const {head, rows} = gridOf(read.counts, [...natures, ...progressColumns], t)
   const notes = [titleOf(read.period, lang, t), ...notesOf(read, t), ...sending]
   return {headings: head, widths: [34], rows: [...rows, [], ...notes.map((note) => [note])]}
@@ -114,13 +114,17 @@ function choicesOf({year, month}: Period, today: Day, lang: Lang, t: Translate) 
   ]
 }
 
-function leadOf({period, counts, unrecorded}: Read, lang: Lang, t: Translate): string {
+function leadOf({period, counts, unrecorded}: ReportPageData, lang: Lang, t: Translate): string {
   const name = periodName(period, lang, t)
   const figures = unrecorded?.isWhole ? name : t('centreReport.lead', {period: name, ...counts.total})
   return unrecorded ? `${figures} · ${unrecorded.text}` : figures
 }
 
-export function reportPage(read: Read & {origins: Origins; least: number; today: Day}, lang: Lang, t: Translate) {
+export function reportPage(
+  read: ReportPageData & {origins: Origins; least: number; today: Day},
+  lang: Lang,
+  t: Translate,
+) {
   const {period, counts, origins, least, today} = read
   const link = (name: string, end: string, icon: string) => ({
     label: t(`centreReport.${name}`),

@@ -5,7 +5,7 @@ import {memo, postOf, text} from '#services/approvals'
 import type {PaperForm} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
-import {notesOf, periodName, type Read, tablesOf, titleOf} from './report.page.ts'
+import {notesOf, periodName, type ReportPageData, tablesOf, titleOf} from './report.page.ts'
 import {unrecordedIn} from './report.store.ts'
 import {reportPath} from './report.ts'
 import {sentReportById} from './sent-report.store.ts'
@@ -17,7 +17,7 @@ export type PaperName = (typeof papers)[number]
 
 const matters = (count: number) => `${formatNumber(count)} เรื่อง`
 
-function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: Read): string[] {
+function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: ReportPageData): string[] {
   if (unrecorded?.isWhole) return [unrecorded.text]
   const most = rows
     .filter(({topic, received}) => topic !== null && received > 0)
@@ -34,7 +34,7 @@ function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: Read
 }
 
 /** Without `sent` it is a draft, whose number is blank. */
-export function reportPaper(kind: PaperName, read: Read, office: string, day: Day, sent?: SentReport) {
+export function reportPaper(kind: PaperName, read: ReportPageData, office: string, day: Day, sent?: SentReport) {
   const t = translator('th')
   const [names, province] = [{office, unit: office}, office.replace(/^สำนักงาน/, '')]
   const [title, isMemo] = [titleOf(read.period, 'th', t), kind === 'memo']

@@ -28,14 +28,14 @@ import {
   whyOnlyWithdrawn,
 } from './telling.ts'
 
-type Asked = {fields: FieldDefinition[]; values?: Record<string, string>}
+type TellingQuery = {fields: FieldDefinition[]; values?: Record<string, string>}
 
 /** A form below a matter. `area`: its messages, and the last word of its address. */
 type Form = {
   area: string
   by?(matter: MatterTable): Action<'Matter'>
   /** Null: there is nothing to do now. */
-  asks(matter: MatterTable, t: Translate): Promise<Asked | null> | Asked | null
+  asks(matter: MatterTable, t: Translate): Promise<TellingQuery | null> | TellingQuery | null
   act(tx: Tx, id: string, state: Ctx['state']): Promise<unknown>
 }
 
@@ -46,10 +46,10 @@ function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): vo
       const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
       if (by && !can(ctx.state.caller.ability, by(matter), matterSubject, matter)) throw forbidden()
       const place = placeAt(matter, area, below(matter.id, area), t)
-      const asked = await asks(matter, t)
-      if (!asked && !formState.values) return ctx.redirect(place.back)
+      const params = await asks(matter, t)
+      if (!params && !formState.values) return ctx.redirect(place.back)
       // what he typed comes back even when somebody else has done it meanwhile
-      const {fields, values} = asked ?? {fields: [textField(area)]}
+      const {fields, values} = params ?? {fields: [textField(area)]}
       show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
     },
     submit: (ctx) => changeMatter(ctx, deps, `${area}.said`, (tx, id) => act(tx, id, ctx.state)),
@@ -97,7 +97,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
   letterRoutes(router, deps)
 }
 
-async function tellingFields(deps: Deps, matter: MatterTable, t: Translate): Promise<Asked | null> {
+async function tellingFields(deps: Deps, matter: MatterTable, t: Translate): Promise<TellingQuery | null> {
   const whats = tellable(matter, (await resultOf(deps.db, matter.id)) !== undefined)
   if (whats.length === 0) return null
   const ways = await waysTo(deps, deps.db, matter)
@@ -131,7 +131,7 @@ async function tellingFields(deps: Deps, matter: MatterTable, t: Translate): Pro
   }
 }
 
-function closingFields(matter: MatterTable, t: Translate): Asked | null {
+function closingFields(matter: MatterTable, t: Translate): TellingQuery | null {
   const ends = endsOf(matter)
   if (ends.length === 0) return null
   const isSent = ends.length === 1

@@ -17,7 +17,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {type Body, typedPeriod, yearAsked, yearCrumbs} from '../asked.ts'
+import {type Body, requestedYear, typedPeriod, yearCrumbs} from '../asked.ts'
 import {needsOf, type Year} from '../year/year.store.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './course.actions.ts'
@@ -115,7 +115,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: it.coursePath('new'),
     async show(ctx, formState) {
-      const [year, t] = [await yearAsked(ctx, deps, 'keep'), translatorFor(ctx)]
+      const [year, t] = [await requestedYear(ctx, deps, 'keep'), translatorFor(ctx)]
       const place = {
         title: t('course.add'),
         above: yearCrumbs(year.fiscalYear, t),
@@ -134,7 +134,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
       )
     },
     async submit(ctx) {
-      const {unitId} = await yearAsked(ctx, deps, 'keep')
+      const {unitId} = await requestedYear(ctx, deps, 'keep')
       const plan = async (tx: Tx) => it.coursePath(await act.planCourse(tx, unitId, ctx.state.body))
       return {location: await transact(deps, callerOf(ctx), plan), flash: {key: 'course.said.edit'}, created: true}
     },

@@ -29,15 +29,15 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     path: decorationsPath,
     show: (ctx, formState) => showList(ctx, deps, formState),
     async submit(ctx) {
-      const asked = await askedOf(ctx, deps)
-      const count = await transact(deps, callerOf(ctx), (tx) => advance(tx, asked, ctx.state.body))
-      return {location: asked.address({}), flash: {key: 'decoration.said', values: {count}}}
+      const params = await readRequest(ctx, deps)
+      const count = await transact(deps, callerOf(ctx), (tx) => advance(tx, params, ctx.state.body))
+      return {location: params.address({}), flash: {key: 'decoration.said', values: {count}}}
     },
   })
   router.get(`${decorationsPath}/export.xlsx`, (ctx) => sendList(ctx as Ctx, deps))
 }
 
-async function askedOf(ctx: Ctx, {db, clock}: Deps) {
+async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const [{ability}, query, today] = [ctx.state.caller, queryOf(ctx), clock.today()]
   if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
   const directory = await directoryFor(db, ability)
@@ -56,7 +56,7 @@ async function askedOf(ctx: Ctx, {db, clock}: Deps) {
 }
 
 async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {year, view, unit, directory, today, within, unitOf, address} = await askedOf(ctx, deps)
+  const {year, view, unit, directory, today, within, unitOf, address} = await readRequest(ctx, deps)
   const [{caller, lang}, t, before] = [ctx.state, translatorFor(ctx), rowsBefore(ctx)]
   const listed = Map.groupBy((await listOf(deps.db, caller.ability, year, today)).filter(within), (row) => row.view)
   const rows = listed.get(view) ?? []
@@ -103,7 +103,7 @@ async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 const exported = {type: 'development.decoration.exported', subject: 'Unit'}
 
 async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
-  const {year, view, unit, today, within, unitOf} = await askedOf(ctx, deps)
+  const {year, view, unit, today, within, unitOf} = await readRequest(ctx, deps)
   const [{caller, lang}, t, isByTable] = [ctx.state, translatorFor(ctx), view === 'reach' || view === 'not']
   const listed = (await listOf(deps.db, caller.ability, year, today)).filter((row) => row.view === view && within(row))
   async function* rows() {

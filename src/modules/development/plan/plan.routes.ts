@@ -22,7 +22,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {typedPeriod, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
+import {requestedYear, typedPeriod, yearCrumbs, yearTabs} from '../asked.ts'
 import {officialsOf} from '../names.store.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'
@@ -164,7 +164,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
 const perPage = 100
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{unitId, fiscalYear}, {ability, t, today}] = [await yearAsked(ctx, deps), readingOf(ctx, deps)]
+  const [{unitId, fiscalYear}, {ability, t, today}] = [await requestedYear(ctx, deps), readingOf(ctx, deps)]
   if (!it.mayListPlans(ability)) throw notFound()
   const {officialId} = ctx.state.caller.actor
   const from = Number(/^\d{1,6}$/.exec(queryOf(ctx).from ?? '')?.[0] ?? 0)

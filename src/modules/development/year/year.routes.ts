@@ -15,7 +15,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {periodOf, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
+import {periodOf, requestedYear, yearCrumbs, yearTabs} from '../asked.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
 import {courseRecords} from '../records-begin.store.ts'
@@ -34,14 +34,14 @@ export function yearRoutes(router: Routes, deps: Deps): void {
     path: `${developmentPath}/edit`,
     show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: async (ctx) => {
-      const year = await yearAsked(ctx, deps, 'keep')
+      const year = await requestedYear(ctx, deps, 'keep')
       await transact(deps, callerOf(ctx), (tx) => planYear(tx, year, ctx.state.body))
       return {location: yearPath(year.fiscalYear), flash: {key: 'development.said'}}
     },
   })
   for (const [name, page] of Object.entries(papers))
     router.get(`${developmentPath}/${name}/print`, async (ctx) => {
-      const {unitId: provinceId, fiscalYear} = await yearAsked(ctx as Ctx, deps)
+      const {unitId: provinceId, fiscalYear} = await requestedYear(ctx as Ctx, deps)
       const [t, on] = [translator('th'), deps.clock.today()]
       const blocks = await page({deps, db: deps.db, provinceId, fiscalYear, on, t})
       await showDocument(ctx as Ctx, deps, 'development/year/print', {
@@ -79,7 +79,7 @@ function tilesOf(figures: Figures, t: Translate) {
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
-  const year = await yearAsked(ctx, deps)
+  const year = await requestedYear(ctx, deps)
   const {caller, lang} = ctx.state
   const [{db}, {unitId, fiscalYear}, t, today] = [deps, year, translatorFor(ctx), deps.clock.today()]
   const keeps = can(caller.ability, 'keep', yearSubject, year)
@@ -154,7 +154,7 @@ const fields: FieldDefinition[] = [
 ]
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [year, t] = [await yearAsked(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [year, t] = [await requestedYear(ctx, deps, 'keep'), translatorFor(ctx)]
   const {fiscalYear} = year
   const plan = await yearPlanOf(deps.db, year)
   const from = plan ?? (await yearPlanOf(deps.db, {...year, fiscalYear: fiscalYear - 1}))

@@ -5,7 +5,7 @@ import {dutyName} from '../duty.store.ts'
 import {dutyPath, itemPath} from '../duty.ts'
 import {dueBetween, type Standing} from '../item/standing.store.ts'
 import {tally} from '../item/standing.ts'
-import {askedYear, calendarPath, dutyTabs, yearsBeside} from '../tabs.ts'
+import {calendarPath, dutyTabs, requestedYear, yearsBeside} from '../tabs.ts'
 import {monthsOf} from './calendar.ts'
 
 export function calendarRoutes(router: Routes, deps: Deps): void {
@@ -17,7 +17,7 @@ const mostApart = 3
 
 async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
   const [{caller, lang}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
-  const [year, tabs] = [askedYear(ctx, today), dutyTabs(caller.ability, calendarPath, t)]
+  const [year, tabs] = [requestedYear(ctx, today), dutyTabs(caller.ability, calendarPath, t)]
   const due = await dueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
   const lines = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
     .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))

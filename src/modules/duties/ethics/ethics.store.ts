@@ -84,10 +84,10 @@ export const unanswered = (db: Reader, ability: Ability) =>
 
 /** For counting. */
 export async function casesBetween(db: Reader, unitId: string, from: Day, to: Day) {
-  const asked = db.selectFrom('ethicsQuestion').select('answeredOn').where('unitId', '=', unitId)
+  const query = db.selectFrom('ethicsQuestion').select('answeredOn').where('unitId', '=', unitId)
   const found = db.selectFrom('ethicsBreach').select('measure').where('unitId', '=', unitId)
   return {
-    asked: await asked.where('askedOn', '>=', from).where('askedOn', '<=', to).execute(),
+    asked: await query.where('askedOn', '>=', from).where('askedOn', '<=', to).execute(),
     found: await found
       .where('orderedOn', '>=', from)
       .where('orderedOn', '<=', to)

@@ -9,10 +9,10 @@ import {drawLive, sheetOf} from '../evidence/live.ts'
 import {activitiesOf, adviceForAll, casesBetween, ethicsYearOf} from './ethics.store.ts'
 import {measures, questionSubject, standardsOn} from './ethics.ts'
 
-type Asked = Parameters<LivePage>[0]
+type EthicsReportRequest = Parameters<LivePage>[0]
 
 /** Null until the year names who is responsible. */
-async function yearOf({db, provinceId, fiscalYear, on, t}: Asked) {
+async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) {
   const duty = await dutyOfYear(db, provinceId, 'ethics', fiscalYear)
   const year = duty && (await ethicsYearOf(db, duty.id))
   if (!year) return null
@@ -31,8 +31,8 @@ async function yearOf({db, provinceId, fiscalYear, on, t}: Asked) {
   return {year, blocks}
 }
 
-export const ethicsCode: LivePage = async (asked) => {
-  const [{db, provinceId, fiscalYear, on, t}, found] = [asked, await yearOf(asked)]
+export const ethicsCode: LivePage = async (context) => {
+  const [{db, provinceId, fiscalYear, on, t}, found] = [context, await yearOf(context)]
   if (!found) return null
   const end = fiscalYearEnd(fiscalYear)
   const {citation, standards} = standardsOn(on < end ? on : end)
@@ -46,8 +46,8 @@ export const ethicsCode: LivePage = async (asked) => {
   ]
 }
 
-export const ethicsReport: LivePage = async (asked) => {
-  const [{db, provinceId, fiscalYear, t}, found] = [asked, await yearOf(asked)]
+export const ethicsReport: LivePage = async (context) => {
+  const [{db, provinceId, fiscalYear, t}, found] = [context, await yearOf(context)]
   if (!found) return null
   const cases = await casesBetween(db, provinceId, fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear))
   const deleted = await deletedOfYear(db, questionSubject, provinceId, fiscalYear)

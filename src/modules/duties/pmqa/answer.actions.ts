@@ -12,12 +12,12 @@ import {addItem, finishItem, heldItem, reopenItem, waiveItem} from '../item/item
 import type {WorkOfKind} from '../work-of-kind.ts'
 import {answers, assessments, standingById, standingsOf} from './pmqa.store.ts'
 import {answerParts, type Claims, hasReached, linesOf, profileParts, room, type Texts} from './pmqa.ts'
-import {type Asked, gapOf, type Standing} from './standing.ts'
+import {type Criterion, gapOf, type Standing} from './standing.ts'
 
 const thai = translator('th')
 
 /** @throws Refusal not-found: the item is none that is scored */
-export function askedIn({asked}: Standing, itemId: string): Asked {
+export function askedIn({asked}: Standing, itemId: string): Criterion {
   const found = asked.find(({item}) => item.id === itemId)
   if (!found) throw notFound()
   return found
@@ -43,7 +43,7 @@ export function textProblems(input: Partial<Texts>, done: boolean): Problem[] {
   })
 }
 
-async function evidenceFor(tx: Tx, deps: Deps, asked: Asked, fiscalYear: number, {field, by}: Claim) {
+async function evidenceFor(tx: Tx, deps: Deps, asked: Criterion, fiscalYear: number, {field, by}: Claim) {
   if (by === bare) return ''
   if (asked.evidence.some(({id}) => id === by)) return by
   const live = {form: 'page', page: asked.pages.find((page) => pageChoice(page) === by) ?? '', fiscalYear} as const

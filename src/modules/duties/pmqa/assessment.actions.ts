@@ -39,8 +39,8 @@ async function held(tx: Tx, dutyId: string, step: Step, version: number | null) 
   return standing
 }
 
-async function begun(...asked: Parameters<typeof held>) {
-  const standing = await held(...asked)
+async function begun(...args: Parameters<typeof held>) {
+  const standing = await held(...args)
   if (!standing.assessment) throw conflict('pmqa.problem.otherStage')
   return {...standing, row: standing.assessment}
 }

@@ -15,7 +15,7 @@ import {profileBlocks, scoreTable} from './pmqa.paper.ts'
 import {standingNow, twoYears} from './pmqa.store.ts'
 import {answerParts, hasReached, itemWay, type Profile, stages, yearWay} from './pmqa.ts'
 import {asIndicator, formatScore, isShut} from './score.ts'
-import {type Asked, gapOf, type Standing} from './standing.ts'
+import {type Criterion, gapOf, type Standing} from './standing.ts'
 
 const told = (score: number | undefined) => (score === undefined ? null : formatScore(score))
 export const notice = (texts: string[]) =>
@@ -24,7 +24,7 @@ export const notice = (texts: string[]) =>
     : null
 
 /** The check points to meet next: those of the lowest level that is not complete. */
-export const gapsOf = ({checks}: Asked): string[] =>
+export const gapsOf = ({checks}: Criterion): string[] =>
   checks.map((level) => level.flatMap(({point, by}) => (by ? [] : [point]))).find(({length}) => length > 0) ?? []
 
 export function warningsOf({wrong, pastGate}: Standing, t: Translate): string[] {
@@ -146,7 +146,7 @@ async function year(reading: Reading): Promise<Section> {
 }
 
 /** A check point above a level that is not complete is shown as met, and as not counted. */
-function levelsShown({levels}: Standing, {checks, counts}: Asked, t: Translate) {
+function levelsShown({levels}: Standing, {checks, counts}: Criterion, t: Translate) {
   return checks.map((level, at) => ({
     name: `${levels[at]?.name} ${counts[at]?.done}/${counts[at]?.all}`,
     points: level.map(({point, claimed, by}) => {

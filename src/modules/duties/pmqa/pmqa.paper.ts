@@ -12,7 +12,7 @@ import {decided} from './assessment.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
 import {type AssessmentTable, answerParts, hasReached, profileParts, room, type Staff} from './pmqa.ts'
 import {bandOf, formatScore} from './score.ts'
-import type {Asked, Standing} from './standing.ts'
+import type {Criterion, Standing} from './standing.ts'
 
 const thai = translator('th')
 
@@ -62,14 +62,14 @@ export function profileBlocks(row: AssessmentTable | undefined, t: Translate): B
 }
 
 /** As many titles as there is room for. */
-function evidenceLine({evidence}: Asked): string {
+function evidenceLine({evidence}: Criterion): string {
   const all = evidence.map(({title}) => title.replaceAll('\n', ' ')).join(', ') || '-'
   return all.length > room.evidence
     ? thai('pmqa.andOthers', {some: all.slice(0, room.evidence), count: evidence.length})
     : all
 }
 
-function itemSheet({marks, own}: Standing, asked: Asked) {
+function itemSheet({marks, own}: Standing, asked: Criterion) {
   const {code, title} = asked.item
   const counts = marks.items.find((item) => item.code === code)?.counts ?? []
   const ties: string[] = JSON.parse(asked.answer?.ties ?? '[]')
@@ -86,7 +86,7 @@ function itemSheet({marks, own}: Standing, asked: Asked) {
 const titleOf = ({duty}: Standing) => thai('pmqa.report', {year: duty.fiscalYear})
 
 /** For the view `duties/pmqa/print`: one item, which is sent by itself. */
-export const itemDocument = (standing: Standing, asked: Asked) => ({
+export const itemDocument = (standing: Standing, asked: Criterion) => ({
   title: `${titleOf(standing)} ${asked.item.code}`,
   crumbs: [],
   back: itemPath(asked.item.id),

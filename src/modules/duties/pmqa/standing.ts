@@ -62,13 +62,13 @@ function askedOf(item: ItemTable, {category, points, pages}: z.output<typeof cri
   return {item, category, pages, answer, evidence, checks, counts, complete}
 }
 
-export type Asked = ReturnType<typeof askedOf>
+export type Criterion = ReturnType<typeof askedOf>
 
 /** `wrong`: the places at which the year's list does not say what scoring needs. */
 export function standingOf(duty: DutyTable, rows: Rows) {
   const read = formula.safeParse(JSON.parse(duty.more))
   const {categories, levels} = read.data ?? {categories: [], levels: []}
-  const [asked, wrong]: [Asked[], string[]] = [[], read.success ? [] : ['more']]
+  const [asked, wrong]: [Criterion[], string[]] = [[], read.success ? [] : ['more']]
   for (const item of rows.items.filter(({listed, state}) => listed === 1 && state !== 'dropped')) {
     const {data} = criterion.safeParse(JSON.parse(item.more))
     if (data && data.category <= categories.length && data.points.length === levels.length)

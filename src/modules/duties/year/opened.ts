@@ -38,8 +38,8 @@ export async function anyYear(ctx: Ctx, deps: Deps, action: Action<DutySubject> 
 }
 
 /** One that was destroyed has no page but its own. */
-export async function openedYear(...asked: Parameters<typeof anyYear>) {
-  const read = await anyYear(...asked)
+export async function openedYear(...args: Parameters<typeof anyYear>) {
+  const read = await anyYear(...args)
   if (read.duty.destroyedOn) throw notFound()
   return read
 }

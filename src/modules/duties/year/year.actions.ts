@@ -61,9 +61,9 @@ export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string)
     added.map((item) => ({...item, ...unanswered(duty), listed: 1})),
   )
   for (const {item, listed, otherwise} of kept) {
-    const {dueOn: _, ...asked} = listed
-    if (otherwise) await items.change(tx, item, {...reworded(item, asked), ...reopened}, 'relisted')
-    else await items.update(tx, item, {...asked, ...(item.doneBy !== listed.doneBy && {recordOn: null})})
+    const {dueOn: _, ...params} = listed
+    if (otherwise) await items.change(tx, item, {...reworded(item, params), ...reopened}, 'relisted')
+    else await items.update(tx, item, {...params, ...(item.doneBy !== listed.doneBy && {recordOn: null})})
   }
   for (const item of gone) await items.change(tx, item, {state: 'dropped'}, 'relisted')
 }

@@ -97,15 +97,15 @@ export const clockSection: Section = async ({deps, opened, lang, t}) => {
 export const pageSize = 100
 
 /** One page of the open clocks by their last day. It may be printed, so it names nobody. */
-export function clocksByDay(watched: Watched[], asked: {whose: Owner | null; skip: number}, wording: Wording) {
+export function clocksByDay(watched: Watched[], params: {whose: Owner | null; skip: number}, wording: Wording) {
   const {calendar, today, t} = wording
   const open = watched
     .flatMap(({docket, clocks}) =>
       clocks.map((each) => ({docket, ...each, timing: timingOf(each.clock, calendar, today)})),
     )
-    .filter(({clock, timing}) => isOpen(timing.state) && (asked.whose ?? clock.whose) === clock.whose)
+    .filter(({clock, timing}) => isOpen(timing.state) && (params.whose ?? clock.whose) === clock.whose)
     .sort((one, other) => order(one.timing.lastDay, other.timing.lastDay) || order(one.docket.id, other.docket.id))
-  const items = open.slice(asked.skip, asked.skip + pageSize).map(({docket, clock, timing, way, place}) => ({
+  const items = open.slice(params.skip, params.skip + pageSize).map(({docket, clock, timing, way, place}) => ({
     ...shownClock(clock, timing, way && docket[way.by] === 1 ? way : null, wording),
     reference: docket.reference,
     about: t(place === null ? 'deadline.about' : 'deadline.aboutOne', {reference: docket.reference, place: place ?? 0}),

@@ -128,8 +128,8 @@ const forms = {
   'paper-decision': {
     action: 'record',
     isOpen: (gift) => gift.state === 'reported' && !awaitsSending(gift),
-    fields: async (...asked) => [
-      ...(await rulingFields(...asked)),
+    fields: async (...args) => [
+      ...(await rulingFields(...args)),
       field('decidedByName', 'text', {max: 240}),
       field('decidedOn', 'date'),
       filesField,

@@ -19,7 +19,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {recordFormRoutes, rowAsked, typedDay} from '../record-form.ts'
+import {recordFormRoutes, requestedRow, typedDay} from '../record-form.ts'
 import {correctGift, giftForms, isChangeable, reportGift} from './gift.actions.ts'
 import {giftPage, giftSheet, giftsPage, type PageReader} from './gift.page.ts'
 import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
@@ -50,7 +50,7 @@ export function giftRoutes(router: Routes, deps: Deps): void {
   router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${giftPath(':id')}/edit`,
-    show: async (ctx, formState) => showReport(ctx, deps, await rowAsked(giftForms, ctx, deps), formState),
+    show: async (ctx, formState) => showReport(ctx, deps, await requestedRow(giftForms, ctx, deps), formState),
     async submit(ctx) {
       const id = String(ctx.params.id)
       const location = await transact(deps, callerOf(ctx), (tx) =>
@@ -88,7 +88,7 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const gift = await rowAsked(giftForms, ctx, deps)
+  const gift = await requestedRow(giftForms, ctx, deps)
   const names = await officeNames(deps, deps.db, gift.unitId)
   await showDocument(
     ctx,

@@ -5,7 +5,7 @@ import {decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, callerOf, type FormState, fieldsIn, formPage, formRoute, listPage, type Routes, show} from '#web'
-import {rowAsked} from '../record-form.ts'
+import {requestedRow} from '../record-form.ts'
 import {giftTabs} from './gift.page.ts'
 import {readerOf} from './gift.routes.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
@@ -27,7 +27,7 @@ export function policyRoutes(router: Routes, deps: Deps): void {
     },
   })
   router.get(`${policyPath(':id')}/print`, async (ctx) => {
-    const {id} = await rowAsked({rows: policies}, ctx as Ctx, deps)
+    const {id} = await requestedRow({rows: policies}, ctx as Ctx, deps)
     await showIssued(ctx as Ctx, deps, policySheet, id)
   })
 }

@@ -21,7 +21,7 @@ import {giftTabs} from '../gift/gift.page.ts'
 import {readerOf} from '../gift/gift.routes.ts'
 import {giftLaw} from '../gift/law.ts'
 import {agencyOptions} from '../gift/report.ts'
-import {recordFormRoutes, rowAsked} from '../record-form.ts'
+import {recordFormRoutes, requestedRow} from '../record-form.ts'
 import {declareInterest, holderOf, interestForms, postChangeForms} from './interest.actions.ts'
 import {badgeOf, interestsCard, listOfPostChanges, postChangePage} from './interest.page.ts'
 import {interests, ownInterests, postChanges} from './interest.store.ts'
@@ -111,7 +111,7 @@ async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<
 
 async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
   const [reader, {caller, lang}, {db}] = [readerOf(ctx), ctx.state, deps]
-  const change = await rowAsked(postChangeForms, ctx, deps)
+  const change = await requestedRow(postChangeForms, ctx, deps)
   const {id, officialId} = change
   const rows = await ownInterests(db, [officialId])
   show(ctx, deps, 'integrity/interest/post-change', {

@@ -9,7 +9,7 @@ import {caseFacts} from './case-facts.ts'
 import {appealFacts, complaintFacts, grievanceFacts, penaltyFacts, proceedingsOf} from './facts.ts'
 import {accusedToJudge, docketsToJudge} from './judged.store.ts'
 
-type Read = JudgedSubject['facts']
+type ReadFacts = JudgedSubject['facts']
 
 /** A docket as it stood on another day. */
 const asOn = (dossier: Dossier, on: Day | null): Dossier =>
@@ -18,7 +18,7 @@ const asOn = (dossier: Dossier, on: Day | null): Dossier =>
 const labelOf = ({reference}: DocketTable) => `เรื่องลับที่ ${reference}`
 
 const ofDockets =
-  (kind: DocketTable['kind'], factsOf: (dossier: Dossier) => Facts): Read =>
+  (kind: DocketTable['kind'], factsOf: (dossier: Dossier) => Facts): ReadFacts =>
   async ({db}, which, on = null) =>
     (await dossiersOf(db, await docketsToJudge(db, kind, which))).map((dossier) => ({
       id: dossier.docket.id,
@@ -28,7 +28,7 @@ const ofDockets =
     }))
 
 const ofAccused =
-  (factsOf: (dossier: Dossier, whose: Whose, today: Day) => Facts): Read =>
+  (factsOf: (dossier: Dossier, whose: Whose, today: Day) => Facts): ReadFacts =>
   async ({db, clock}, which, on = null) => {
     const rows = await accusedToJudge(db, which)
     return (await dossiersOf(db, rows)).flatMap((whole, at) => {

@@ -3,7 +3,7 @@ import type {LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {lawOf} from '../law.ts'
 import {reportDoor} from '../report/report.door.ts'
-import {notesOf, type Read, tablesOf, unrecordedIn} from './statistics.page.ts'
+import {notesOf, type StatisticsPageData, tablesOf, unrecordedIn} from './statistics.page.ts'
 import {publicFigures} from './statistics.store.ts'
 
 const steps = ['receive', 'screen', 'find', 'inquire', 'decide'] as const
@@ -57,7 +57,7 @@ export const complaintChannel: LivePage = async ({deps, db, on, t}) => {
 export const complaintStatistics: LivePage = async ({db, provinceId, fiscalYear: year, on, t}) => {
   const figures = await publicFigures(db, {provinceId}, year, on)
   if (!figures.figures) return null
-  const read: Read = {
+  const read: StatisticsPageData = {
     ...figures,
     unrecorded: await unrecordedIn(db, year, on, t),
     year,

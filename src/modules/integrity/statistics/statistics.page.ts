@@ -10,15 +10,20 @@ import {type Figures, type Month, type Shares, statisticsPath} from './statistic
 export const reports = ['committee', 'ita'] as const
 
 /** `public`: for people who may not read the dockets. */
-export type Asked = {year: number; report: (typeof reports)[number]; edition: 'own' | 'public'}
+export type StatisticsParams = {year: number; report: (typeof reports)[number]; edition: 'own' | 'public'}
 
 /** `figures` is null while the year of a public edition has not ended. */
-export type Read = Asked & {figures: Figures | null; until: Day; least: number; unrecorded: Unrecorded | null}
+export type StatisticsPageData = StatisticsParams & {
+  figures: Figures | null
+  until: Day
+  least: number
+  unrecorded: Unrecorded | null
+}
 
 export const unrecordedIn = (db: Reader, year: number, today: Day, t: Translate) =>
   unrecordedOf(db, complaintRecords, {from: fiscalYearStart(year), until: fiscalYearEnd(year), today}, t)
 
-export const pathOf = ({year, report, edition}: Asked, end = ''): string =>
+export const pathOf = ({year, report, edition}: StatisticsParams, end = ''): string =>
   `${statisticsPath}${end}?year=${year}&report=${report}&edition=${edition}`
 
 type Cell = number | string
@@ -26,7 +31,11 @@ type Table = {name: string; title: string; head: string[]; rows: Cell[][]}
 
 const hiddenSign = '*'
 
-export function tablesOf({figures, report, edition, unrecorded}: Read, lang: Lang, t: Translate): Table[] {
+export function tablesOf(
+  {figures, report, edition, unrecorded}: StatisticsPageData,
+  lang: Lang,
+  t: Translate,
+): Table[] {
   if (!figures) return []
   const count = (figure: Figure, isKnown = !unrecorded?.isWhole): Cell =>
     figure === 0 ? t(isKnown ? 'tally.none' : 'setting.records.missing') : (figure ?? hiddenSign)
@@ -76,16 +85,16 @@ export function tablesOf({figures, report, edition, unrecorded}: Read, lang: Lan
   ]
 }
 
-export const titleOf = ({report, year}: Asked, t: Translate): string => t(`tally.title.${report}`, {year})
+export const titleOf = ({report, year}: StatisticsParams, t: Translate): string => t(`tally.title.${report}`, {year})
 
 /** What the figures count, and what they leave out. */
-export const notesOf = ({edition, report, until: day, least}: Read, t: Translate): string[] => [
+export const notesOf = ({edition, report, until: day, least}: StatisticsPageData, t: Translate): string[] => [
   t('tally.note.counted', {day}),
   t(`tally.note.${report}`),
   t(`tally.note.${edition}`, {least}),
 ]
 
-export const allNotesOf = (read: Read, t: Translate): string[] => [
+export const allNotesOf = (read: StatisticsPageData, t: Translate): string[] => [
   ...(read.unrecorded ? [read.unrecorded.text] : []),
   ...notesOf(read, t),
 ]
@@ -102,16 +111,24 @@ export const shownTables = (tables: readonly Table[]) =>
   }))
 
 /** One table under the other, with the notes beneath. */
-export function sheetOf(read: Read, lang: Lang, t: Translate): {headings: string[]; rows: WrittenCell[][]} {
+export function sheetOf(
+  read: StatisticsPageData,
+  lang: Lang,
+  t: Translate,
+): {headings: string[]; rows: WrittenCell[][]} {
   const tables = tablesOf(read, lang, t).flatMap(({title, head, rows}) => [[], [title], head, ...rows])
   const title = read.edition === 'own' ? t('tally.secret', {title: titleOf(read, t)}) : titleOf(read, t)
   return {headings: [title, '', '', ''], rows: [...tables, [], ...allNotesOf(read, t).map((note) => [note])]}
 }
 
-type Choices = {years: number[]; editions: Asked['edition'][]}
+type Choices = {years: number[]; editions: StatisticsParams['edition'][]}
 
-export function statisticsPage(read: Read, {years, editions}: Choices, lang: Lang, t: Translate) {
-  const tabs = <K extends keyof Asked>(name: K, values: readonly Asked[K][], label: (value: Asked[K]) => string) =>
+export function statisticsPage(read: StatisticsPageData, {years, editions}: Choices, lang: Lang, t: Translate) {
+  const tabs = <K extends keyof StatisticsParams>(
+    name: K,
+    values: readonly StatisticsParams[K][],
+    label: (value: StatisticsParams[K]) => string,
+  ) =>
     values.map((value) => ({
       label: label(value),
       href: pathOf({...read, [name]: value}),

@@ -11,11 +11,11 @@ import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
 import {ministrySheet} from './ministry.ts'
 import {
-  type Asked,
   allNotesOf,
   pathOf,
-  type Read,
   reports,
+  type StatisticsPageData,
+  type StatisticsParams,
   sheetOf,
   shownTables,
   statisticsPage,
@@ -36,7 +36,7 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
 const [yearsOffered, yearsKept] = [5, 100]
 
 /** What cannot be read, or is not open to him, is replaced by the usual choice. @throws Refusal not-found */
-function askedIn(ctx: Ctx, {clock}: Deps) {
+function readRequest(ctx: Ctx, {clock}: Deps) {
   const [{ability}, query, now] = [ctx.state.caller, queryOf(ctx), fiscalYearOf(clock.today())]
   const editions = [...(countsOwn(ability) ? ['own' as const] : []), ...(mayCount(ability) ? ['public' as const] : [])]
   const edition = editions.find((each) => each === query.edition) ?? editions[0]
@@ -44,30 +44,35 @@ function askedIn(ctx: Ctx, {clock}: Deps) {
   const typed = Number(query.year)
   const isYear = Number.isInteger(typed) && typed <= now && typed > now - yearsKept
   const year = isYear ? typed : edition === 'own' ? now : now - 1
-  const asked: Asked = {year, edition, report: reports.find((each) => each === query.report) ?? 'committee'}
+  const params: StatisticsParams = {year, edition, report: reports.find((each) => each === query.report) ?? 'committee'}
   const years = new Set([...Array.from({length: yearsOffered}, (_, back) => now - back), year])
-  return {asked, editions, years: [...years]}
+  return {asked: params, editions, years: [...years]}
 }
 
-async function readFigures(ctx: Ctx, {db, clock}: Deps, asked: Asked, t = translatorFor(ctx)): Promise<Read> {
-  const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), asked]
+async function readFigures(
+  ctx: Ctx,
+  {db, clock}: Deps,
+  params: StatisticsParams,
+  t = translatorFor(ctx),
+): Promise<StatisticsPageData> {
+  const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), params]
   const unrecorded = await unrecordedIn(db, year, today, t)
-  if (asked.edition === 'public') return {...asked, unrecorded, ...(await publicFigures(db, {ability}, year, today))}
+  if (params.edition === 'public') return {...params, unrecorded, ...(await publicFigures(db, {ability}, year, today))}
   const least = await readSetting(db, 'integrity.smallestShown', today)
   const read = await readYear(db, countedFor(db, ability), year, endOfTime)
-  return {...asked, unrecorded, least, until: today, figures: figuresOf(read, year, today)}
+  return {...params, unrecorded, least, until: today, figures: figuresOf(read, year, today)}
 }
 
 async function showStatistics(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{asked, ...choices}, t] = [askedIn(ctx, deps), translatorFor(ctx)]
-  const page = statisticsPage(await readFigures(ctx, deps, asked), choices, ctx.state.lang, t)
+  const [{asked: params, ...choices}, t] = [readRequest(ctx, deps), translatorFor(ctx)]
+  const page = statisticsPage(await readFigures(ctx, deps, params), choices, ctx.state.lang, t)
   const {tabs, tabsLabel} = docketTabs(ctx.state.caller.ability, statisticsPath, t)
   show(ctx, deps, 'integrity/statistics/show', {...page, tabsLabel, tabs: tabs.length > 1 ? tabs : []})
 }
 
 /** @throws Refusal not-found: there are none yet */
-async function endedFigures(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<Read> {
-  const read = await readFigures(ctx, deps, askedIn(ctx, deps).asked, t)
+async function endedFigures(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<StatisticsPageData> {
+  const read = await readFigures(ctx, deps, readRequest(ctx, deps).asked, t)
   if (!read.figures) throw notFound()
   return read
 }
@@ -102,15 +107,15 @@ async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
 
 /** Each docket's own trail tells that it went out: one event for all would tell how many there are. */
 async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
-  const {asked, editions} = askedIn(ctx, deps)
+  const {asked: params, editions} = readRequest(ctx, deps)
   if (!editions.includes('own')) throw notFound()
   const {caller} = ctx.state
   const among = docketsFor(deps.db, caller.ability).where('docket.caseOn', 'is not', null)
-  const cases = await readYear(deps.db, among, asked.year, endOfTime)
+  const cases = await readYear(deps.db, among, params.year, endOfTime)
   const sheet = ministrySheet(cases)
   const bytes = await workbookOf('ลับ', {...sheet, widths: sheet.headings.map(() => 22)})
   await transact(deps, caller, async (tx) => {
     for (const docket of cases) dockets.tell(tx, docket, 'exported')
   })
-  sendWorkbook(ctx, `(ลับ) การดำเนินการทางวินัย ปีงบประมาณ ${asked.year}`, bytes)
+  sendWorkbook(ctx, `(ลับ) การดำเนินการทางวินัย ปีงบประมาณ ${params.year}`, bytes)
 }

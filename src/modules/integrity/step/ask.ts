@@ -127,6 +127,6 @@ export const optionalOfficial = (where: Where, more?: More) =>
   )
 
 export function official(where: Where, more?: More): Ask<PostHeld> {
-  const asked = optionalOfficial(where, {optional: false, ...more})
-  return {...asked, schema: asked.schema.refine((held) => held !== null, 'form.required')} as Ask<PostHeld>
+  const params = optionalOfficial(where, {optional: false, ...more})
+  return {...params, schema: params.schema.refine((held) => held !== null, 'form.required')} as Ask<PostHeld>
 }

@@ -35,7 +35,7 @@ export function agreementRoutes(router: Routes, deps: Deps): void {
   router.get(`${agreementsPath}/:id`, (ctx) => showAgreement(ctx as Ctx, deps))
 }
 
-const yearAsked = (ctx: Ctx, deps: Deps): number => {
+const requestedYear = (ctx: Ctx, deps: Deps): number => {
   const asked = Number(queryOf(ctx).year)
   return Number.isInteger(asked) && asked > 2500 && asked < 2700 ? asked : fiscalYearOf(deps.clock.today())
 }
@@ -46,7 +46,7 @@ async function showAgreements(ctx: Ctx, deps: Deps): Promise<void> {
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
   const {framework, state, q = '', after = ''} = queryOf(ctx)
   const filter = {
-    fiscalYear: yearAsked(ctx, deps),
+    fiscalYear: requestedYear(ctx, deps),
     framework: frameworks.find((each) => each.framework === framework)?.framework ?? null,
     state: listedStates.find((each) => each === state) ?? null,
     text: q.trim().slice(0, 100),
@@ -76,7 +76,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'draft', 'Agreement')) throw forbidden()
   const units = await unitsToDraft(deps, reader)
-  show(ctx, deps, 'form', newAgreementPage(units, yearAsked(ctx, deps), formState, reader), formState.status)
+  show(ctx, deps, 'form', newAgreementPage(units, requestedYear(ctx, deps), formState, reader), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -18,11 +18,11 @@ export const listedStates = [
 
 /** The address of the list with these filters. */
 const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string => {
-  const asked = {year: String(fiscalYear), framework: framework ?? '', state: state ?? '', q: text, after}
-  return `${agreementsPath}?${new URLSearchParams(Object.entries(asked).filter(([, value]) => value !== ''))}`
+  const params = {year: String(fiscalYear), framework: framework ?? '', state: state ?? '', q: text, after}
+  return `${agreementsPath}?${new URLSearchParams(Object.entries(params).filter(([, value]) => value !== ''))}`
 }
 
-type Read = {
+type AgreementsPageData = {
   rows: readonly NamedAgreement[]
   scores: ReadonlyMap<string, number>
   years: readonly number[]
@@ -33,7 +33,10 @@ type Read = {
 }
 
 /** `/agreements` */
-export function agreementsPage({rows, scores, years, filter, after, more, total}: Read, reader: PageReader) {
+export function agreementsPage(
+  {rows, scores, years, filter, after, more, total}: AgreementsPageData,
+  reader: PageReader,
+) {
   const {ability, lang, t} = reader
   const title = t('agreement.many')
   const {fiscalYear, framework, state, text} = filter

@@ -218,9 +218,9 @@ const afterOf = (ctx: Ctx): string | null => {
 async function showAssessments(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'assess', shareSubject)) throw forbidden()
-  const asked = {done: queryOf(ctx).show === 'done', after: afterOf(ctx)}
-  const rows = await sharesToAssess(deps.db, reader.ability, asked)
-  show(ctx, deps, 'performance/appraisal/tasks', assessmentsPage(rows, asked, reader))
+  const params = {done: queryOf(ctx).show === 'done', after: afterOf(ctx)}
+  const rows = await sharesToAssess(deps.db, reader.ability, params)
+  show(ctx, deps, 'performance/appraisal/tasks', assessmentsPage(rows, params, reader))
 }
 
 async function showReviews(ctx: Ctx, deps: Deps): Promise<void> {

@@ -5,7 +5,7 @@ import {appraisalsPath, roundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {agreementPath, assessmentsPath, formPath, reviewsPath, sharePath} from './appraisal.ts'
 import {sayScore, standingOf} from './share-card.page.ts'
-import {type Asked, pageSize, type ShareRow} from './tasks.store.ts'
+import {type AppraisalTasksQuery, pageSize, type ShareRow} from './tasks.store.ts'
 
 type Row = {
   id: string
@@ -45,7 +45,7 @@ function listPage(
 }
 
 /** `/appraisals/to-assess`: whom the reader assesses, and by when. */
-export function assessmentsPage(found: readonly ShareRow[], {done, after}: Asked, reader: PageReader) {
+export function assessmentsPage(found: readonly ShareRow[], {done, after}: AppraisalTasksQuery, reader: PageReader) {
   const {t, today} = reader
   const shown = found.slice(0, pageSize)
   const rows = shown.map((row) => {

@@ -37,9 +37,9 @@ export type ShareRow = Awaited<ReturnType<ReturnType<typeof namedShares>['execut
 /**
  * `after`: the last share of the page before. One row more than a page is read, to know whether another page follows.
  */
-export type Asked = {done: boolean; after: string | null}
+export type AppraisalTasksQuery = {done: boolean; after: string | null}
 
-export const sharesToAssess = (db: Reader, ability: Ability, {done, after}: Asked): Promise<ShareRow[]> =>
+export const sharesToAssess = (db: Reader, ability: Ability, {done, after}: AppraisalTasksQuery): Promise<ShareRow[]> =>
   namedShares(db, ability)
     .where('appraisalShare.state', done ? '=' : '<>', 'scored')
     .$if(after !== null, (query) => query.where('appraisalShare.id', '>', after ?? ''))

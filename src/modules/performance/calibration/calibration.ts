@@ -28,7 +28,7 @@ export const groupings = ['unit', 'assessor'] as const
 export type Grouping = (typeof groupings)[number]
 
 /** The filters in an address. Values that make no sense are ignored. */
-export type Asked = {
+export type CalibrationQuery = {
   round: string | null
   unit: string | null
   step: Step
@@ -37,7 +37,7 @@ export type Asked = {
   after: string | null
 }
 
-export function readAsked(query: Readonly<Record<string, string>>): Asked {
+export function parseQuery(query: Readonly<Record<string, string>>): CalibrationQuery {
   const id = (value: string | undefined) => (value !== undefined && idPattern.test(value) ? value : null)
   return {
     round: id(query.round),

@@ -4,11 +4,11 @@ import {idPattern, notFound} from '#lib'
 import {type Ctx, queryOf} from '#web'
 import {type PageReader, readerOf} from '../reader.ts'
 import {appraisalsPath} from '../round/round.ts'
-import {type Asked, readAsked, screeningSubject} from './calibration.ts'
+import {type CalibrationQuery, parseQuery, screeningSubject} from './calibration.ts'
 import {type FollowedRound, roundsFollowed} from './rounds-followed.store.ts'
 
 export type RoundRead = {
-  asked: Asked
+  asked: CalibrationQuery
   /** Null if no round has forms yet. */
   round: FollowedRound | null
   rounds: readonly FollowedRound[]
@@ -33,16 +33,16 @@ export async function readRound(
   query: Readonly<Record<string, string>>,
   about: About,
 ): Promise<RoundRead> {
-  const asked = readAsked(query)
-  const rounds = await roundsFollowed(db, ability, asked.round)
+  const params = parseQuery(query)
+  const rounds = await roundsFollowed(db, ability, params.round)
   const today = clock.today()
   const isMeant = ({endsOn, acknowledgedBy}: FollowedRound) =>
     endsOn < today && (about === 'results' || today <= acknowledgedBy)
-  const usual = asked.round === null ? await usualRounds(db, ability, rounds) : []
+  const usual = params.round === null ? await usualRounds(db, ability, rounds) : []
   const round = usual.find(isMeant) ?? usual[0] ?? rounds[0] ?? null
   if (round && !rounds.some(({id}) => id === round.id)) rounds.push(round)
   if ((query.round ?? '') !== '' && round?.id !== query.round) throw notFound()
-  return {asked, round, rounds, screens: round !== null && screens(ability, round)}
+  return {asked: params, round, rounds, screens: round !== null && screens(ability, round)}
 }
 
 /** The rounds of the province, and for the people of an agency also its own; all where there are none of these. */

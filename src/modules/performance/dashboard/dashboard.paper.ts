@@ -11,8 +11,8 @@ import type {ScoredAgreement} from './standing.ts'
 
 const thai = translator('th')
 
-export function dashboardPaper({scored}: DashboardRead, chosen: ScoredAgreement, asked: YearReader) {
-  const reader: YearReader = {...asked, t: thai, lang: 'th'}
+export function dashboardPaper({scored}: DashboardRead, chosen: ScoredAgreement, context: YearReader) {
+  const reader: YearReader = {...context, t: thai, lang: 'th'}
   const {year, today, nameOf} = reader
   const {agreement, score, measured} = chosen
   const shown = shownOf(chosen, scored, reader)

@@ -27,18 +27,18 @@ export type YearResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | '
 export type AgreementsRead = {agreements: YearAgreement[]; indicators: YearIndicator[]; results: YearResult[]}
 
 /** The agreements of one year, or those of one side within a framework in all years. */
-type Asked =
+type DashboardYearQuery =
   | {year: number; levels: readonly Level[]}
   | {like: Pick<AgreementTable, 'framework' | 'level' | 'unitId' | 'officialId'>}
 
-function within(db: Reader, ability: Ability, asked: Asked) {
+function within(db: Reader, ability: Ability, query: DashboardYearQuery) {
   const seen = db
     .selectFrom('agreement')
     .where('agreement.state', '<>', 'cancelled')
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
-  if ('year' in asked)
-    return seen.where('agreement.fiscalYear', '=', asked.year).where('agreement.level', 'in', asked.levels)
-  const {framework, level, unitId, officialId} = asked.like
+  if ('year' in query)
+    return seen.where('agreement.fiscalYear', '=', query.year).where('agreement.level', 'in', query.levels)
+  const {framework, level, unitId, officialId} = query.like
   return seen
     .where('agreement.unitId', '=', unitId)
     .where('agreement.framework', '=', framework)
@@ -46,8 +46,8 @@ function within(db: Reader, ability: Ability, asked: Asked) {
     .where('agreement.officialId', officialId === null ? 'is' : '=', officialId)
 }
 
-const agreementsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearAgreement[]> =>
-  within(db, ability, asked)
+const agreementsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<YearAgreement[]> =>
+  within(db, ability, query)
     .select([
       'agreement.id',
       'agreement.framework',
@@ -65,8 +65,8 @@ const agreementsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearA
     .orderBy('agreement.id')
     .execute()
 
-const indicatorsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearIndicator[]> =>
-  within(db, ability, asked)
+const indicatorsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<YearIndicator[]> =>
+  within(db, ability, query)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
     // indicators that a later edition dropped have no weight
     .where('indicator.weight', '>', 0)
@@ -85,8 +85,8 @@ const indicatorsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearI
     .orderBy('indicator.number')
     .execute()
 
-const resultsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearResult[]> =>
-  within(db, ability, asked)
+const resultsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<YearResult[]> =>
+  within(db, ability, query)
     .innerJoin('indicatorResult', 'indicatorResult.agreementId', 'agreement.id')
     .select(['indicatorResult.indicatorId', 'indicatorResult.period', 'indicatorResult.value', 'indicatorResult.score'])
     .orderBy('indicatorResult.indicatorId')
@@ -94,13 +94,13 @@ const resultsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearResu
     .execute()
 
 /** Takes three queries, however many agreements there are. */
-export async function readAgreements(db: Reader, ability: Ability, asked: Asked): Promise<AgreementsRead> {
-  const agreements = await agreementsOf(db, ability, asked)
+export async function readAgreements(db: Reader, ability: Ability, query: DashboardYearQuery): Promise<AgreementsRead> {
+  const agreements = await agreementsOf(db, ability, query)
   if (agreements.length === 0) return {agreements, indicators: [], results: []}
   return {
     agreements,
-    indicators: await indicatorsOf(db, ability, asked),
-    results: await resultsOf(db, ability, asked),
+    indicators: await indicatorsOf(db, ability, query),
+    results: await resultsOf(db, ability, query),
   }
 }
 

@@ -13,7 +13,7 @@ import type {PageReader} from '../reader.ts'
 import type {AgreementReportTable} from '../tables.ts'
 import {type Progress, reportPath, scoreOfPeriod} from './report.ts'
 
-type Read = {
+type ReportPageData = {
   agreement: NamedAgreement
   report: AgreementReportTable
   progress: readonly Progress[]
@@ -21,7 +21,7 @@ type Read = {
 }
 
 /** `/agreements/:id/reports/:period`: รายงานการประเมินตนเอง */
-export function reportPage({agreement, report, progress, formState}: Read, reader: PageReader) {
+export function reportPage({agreement, report, progress, formState}: ReportPageData, reader: PageReader) {
   const {ability, today, t} = reader
   const path = reportPath(agreement.id, report.period)
   const sent = report.sentOn !== null

@@ -44,10 +44,10 @@ export const mayAskCertificate = (ability: Tx['ability'], row: OfficialRow): boo
 /** The offices that sign a certificate. */
 const offices = ['governor', 'head-of-office', 'unit-head'] as const
 
-type Asked = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
+type CertificateDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
 
 /** The people who may sign today. For the people of a group, the head of its office signs. */
-export async function certificateSigners(deps: Asked, db: Reader, {unitId}: {unitId: string}) {
+export async function certificateSigners(deps: CertificateDeps, db: Reader, {unitId}: {unitId: string}) {
   return signersOf(deps, db, {offices, unitId: await officeOfUnit(db, unitId), matter: 'certificate'})
 }
 
@@ -63,7 +63,12 @@ export async function certificateWords(db: Reader, row: OfficialRow, asked: Cert
  * never changes.
  * @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function settleCertificate(tx: Tx, deps: Asked, id: string, body: Body): Promise<'issue' | 'refuse'> {
+export async function settleCertificate(
+  tx: Tx,
+  deps: CertificateDeps,
+  id: string,
+  body: Body,
+): Promise<'issue' | 'refuse'> {
   const asked = await visibleCertificate(tx.db, tx.ability, id)
   const row = asked && (await visibleOfficialHeld(tx.db, tx.ability, asked.officialId))
   if (!asked || !row) throw notFound()

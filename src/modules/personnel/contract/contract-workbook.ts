@@ -15,10 +15,20 @@ import type {ContractFilter} from './contract.ts'
 
 const rowsAtOnce = 500
 
-type Asked = {question: Omit<ContractQuestion, 'may'>; filter: ContractFilter; directory: Directory; today: Day}
+type ContractWorkbookQuery = {
+  question: Omit<ContractQuestion, 'may'>
+  filter: ContractFilter
+  directory: Directory
+  today: Day
+}
 
-export function contractSheet({db}: Pick<Deps, 'db'>, {ability}: Caller, asked: Asked, t: Translate): Sheet {
-  const {question, filter, directory, today} = asked
+export function contractSheet(
+  {db}: Pick<Deps, 'db'>,
+  {ability}: Caller,
+  params: ContractWorkbookQuery,
+  t: Translate,
+): Sheet {
+  const {question, filter, directory, today} = params
   const of = (name: string) => t(`personnel.official.${name}`)
   const head = (name: string) => t(`personnel.contract.head.${name}`)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {

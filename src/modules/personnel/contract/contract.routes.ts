@@ -30,7 +30,7 @@ export function contractRoutes(router: Routes, deps: Deps): void {
   router.get(`${contractsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
-async function askedOf(ctx: Ctx, deps: Deps) {
+async function readRequest(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const filter = readContractFilter(queryOf(ctx))
@@ -42,8 +42,8 @@ async function askedOf(ctx: Ctx, deps: Deps) {
 
 async function readContracts(ctx: Ctx, deps: Deps, after: DayPlace | null) {
   const {db} = deps
-  const {ability, filter, directory, today, asked} = await askedOf(ctx, deps)
-  const reading = {...asked, may: 'read' as const}
+  const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
+  const reading = {...params, may: 'read' as const}
   const found = await contractRows(db, ability, reading, {tab: filter.tab, after, limit: pageSize + 1})
   const rows = found.slice(0, pageSize)
   const ids = rows.map(({id}) => id)
@@ -60,7 +60,7 @@ async function readContracts(ctx: Ctx, deps: Deps, after: DayPlace | null) {
 }
 
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
-  const {filter, directory} = await askedOf(ctx, deps)
+  const {filter, directory} = await readRequest(ctx, deps)
   const t = translatorFor(ctx)
   const place = {
     list: t('personnel.contract.many'),
@@ -75,9 +75,9 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, filter, directory, today, asked} = await askedOf(ctx, deps)
+  const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
-  const sheet = contractSheet(deps, ctx.state.caller, {question: asked, filter, directory, today}, translatorFor(ctx))
+  const sheet = contractSheet(deps, ctx.state.caller, {question: params, filter, directory, today}, translatorFor(ctx))
   const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])

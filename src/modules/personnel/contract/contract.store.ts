@@ -64,11 +64,11 @@ export const countDue = async (db: Reader, ability: Ability, until: Day): Promis
 export async function countContracts(
   db: Reader,
   ability: Ability,
-  asked: ContractQuestion,
+  query: ContractQuestion,
 ): Promise<Record<ContractTab, number>> {
   const count = (tab: ContractTab) =>
-    sql<number>`coalesce(sum(case when ${within(tab, asked.until)} then 1 else 0 end), 0)`
-  const found = await employed(db, ability, asked)
+    sql<number>`coalesce(sum(case when ${within(tab, query.until)} then 1 else 0 end), 0)`
+  const found = await employed(db, ability, query)
     .select([count('due').as('due'), count('later').as('later'), count('none').as('none')])
     .executeTakeFirstOrThrow()
   return {due: Number(found.due), later: Number(found.later), none: Number(found.none)}
@@ -80,10 +80,10 @@ export type ContractRow = Awaited<ReturnType<typeof contractRows>>[number]
 export const contractRows = (
   db: Reader,
   ability: Ability,
-  asked: ContractQuestion,
+  query: ContractQuestion,
   {tab, after, limit}: {tab: ContractTab; after: DayPlace | null; limit: number},
 ) =>
-  employed(db, ability, asked)
+  employed(db, ability, query)
     .select([
       'official.id',
       'official.title',
@@ -94,7 +94,7 @@ export const contractRows = (
       'official.sortKey',
       endsOn.as('endsOn'),
     ])
-    .where(within(tab, asked.until))
+    .where(within(tab, query.until))
     .$if(after !== null, (query) =>
       query.where(
         sql<SqlBool>`(${endsOn} > ${after?.day ?? ''} or (${endsOn} = ${after?.day ?? ''} and (official.sort_key > ${after?.sortKey ?? ''} or (official.sort_key = ${after?.sortKey ?? ''} and official.id > ${after?.id ?? ''}))))`,

@@ -68,8 +68,8 @@ export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: 
   const row = await editableOfficial(tx, place)
   const {kind} = place
   const isOrdered = await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
-  const asked = reasoned.safeParse({...sent.body})
-  const problems: Problem[] = asked.success ? [] : reasonProblems(sent.body)
+  const params = reasoned.safeParse({...sent.body})
+  const problems: Problem[] = params.success ? [] : reasonProblems(sent.body)
   const input = readEntry(kind, sent.body, {birthDate: row.birthDate, today: tx.today}, problems)
   const {version, reason} = readForm(reasoned, sent.body)
   const before = await holding(tx, place, entryId, version)

@@ -57,7 +57,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     show: (ctx, formState) => showOne(ctx, deps, formState),
     submit: async (ctx) => {
       const {id} = await comparisonOf(ctx, deps)
-      const [input, {about}] = [readTicks(decision, ctx.state.body), askedOf(ctx)]
+      const [input, {about}] = [readTicks(decision, ctx.state.body), readRequest(ctx)]
       const count = await transact(deps, callerOf(ctx), (tx) => decide(tx, deps.keys, id, about, input))
       return {location: viewPath(id, 'open', about), flash: {key: `comparison.said.${input.right}`, values: {count}}}
     },
@@ -136,7 +136,7 @@ function showSend(ctx: Ctx, deps: Deps, formState: FormState): void {
 const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
 const abouts = [...comparedFields, 'onlyHere', 'onlyThere']
 
-function askedOf(ctx: Ctx) {
+function readRequest(ctx: Ctx) {
   const {view, about} = queryOf(ctx)
   return {state: states.find((each) => each === view) ?? 'open', about: abouts.find((each) => each === about) ?? null}
 }
@@ -160,7 +160,7 @@ const unreadCallout = (id: string, t: Translate) => ({
 async function showOne(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {id, system, fileName, people, alike, compared, covers} = await comparisonOf(ctx, deps)
   const [{ability, actor}, t, before] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx)]
-  const {state, about} = askedOf(ctx)
+  const {state, about} = readRequest(ctx)
   const which = {comparisonId: id, state, ...(about && {about})}
   const rows = await differencesFor(deps.db, ability, which)
     .limit(ticksShown + 1)

@@ -1,5 +1,5 @@
 // The province's structure, and the plan and report of its human resources, as live pages.
-import type {Block, LiveAsked, LivePage} from '#services/live-pages'
+import type {Block, LivePage, LivePageRequest} from '#services/live-pages'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
 import {personnelTypes} from '../official/official.ts'
 import type {OrderAction} from '../order/order.ts'
@@ -9,16 +9,17 @@ import {movedBetween, postsOf, staffOn} from './live.store.ts'
 
 type Staff = Awaited<ReturnType<typeof staffOn>>
 
-const dayOf = ({fiscalYear, on}: LiveAsked): Day => (fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on)
+const dayOf = ({fiscalYear, on}: LivePageRequest): Day =>
+  fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on
 
 const byType = (staff: Staff): string[] =>
   [...personnelTypes.map((type) => staff.filter(({personnelType}) => personnelType === type).length), staff.length].map(
     formatNumber,
   )
 
-export const structure: LivePage = async (asked) => {
-  const {db, provinceId, on, t} = asked
-  const day = dayOf(asked)
+export const structure: LivePage = async (context) => {
+  const {db, provinceId, on, t} = context
+  const day = dayOf(context)
   const [directory, staff] = [await directoryOn(db, day), await staffOn(db, provinceId, day, on)]
   const units = [...directory.values()].filter((unit) => unit.provinceId === provinceId)
   const ofOffice = Map.groupBy(staff, ({unitId}) => directory.get(unitId)?.officeId)
@@ -52,14 +53,14 @@ export const structure: LivePage = async (asked) => {
 }
 
 /** The numbers are those in force, the office's own where it set some. */
-async function criteria(asked: LiveAsked): Promise<Block[]> {
-  const {deps, db, t} = asked
+async function criteria(context: LivePageRequest): Promise<Block[]> {
+  const {deps, db, t} = context
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no slice knows the law')
   const blocks: Block[] = []
   for (const [name, rule] of Object.entries({probation: 'probation-evaluated', appraisal: 'appraisal-weights'})) {
     const {periods, instrument} = await ask({modules: deps.modules, db}, `civil-service/${rule}`)
-    const {parameters} = periods.findLast(({from}) => from <= dayOf(asked)) ?? periods[0] ?? {}
+    const {parameters} = periods.findLast(({from}) => from <= dayOf(context)) ?? periods[0] ?? {}
     const text = t(`yearTold.plan.${name}Text`, {...(parameters as Record<string, number>), instrument})
     blocks.push({heading: t(`yearTold.plan.${name}`), text})
   }
@@ -68,9 +69,9 @@ async function criteria(asked: LiveAsked): Promise<Block[]> {
 
 const yearsAhead = 5
 
-export const hrPlan: LivePage = async (asked) => {
-  const {db, provinceId, fiscalYear, on, t} = asked
-  const day = dayOf(asked)
+export const hrPlan: LivePage = async (context) => {
+  const {db, provinceId, fiscalYear, on, t} = context
+  const day = dayOf(context)
   const staff = await staffOn(db, provinceId, day, on)
   if (staff.length === 0) return null
   const posts = [...Map.groupBy(await postsOf(db, provinceId), ({kind}) => kind)].map(([kind, all]) => {
@@ -83,7 +84,7 @@ export const hrPlan: LivePage = async (asked) => {
   }
   const leaving = (year: number) => staff.filter(({retiresOn}) => retiresOn === fiscalYearStart(year + 1))
   return [
-    ...(await criteria(asked)),
+    ...(await criteria(context)),
     ...(posts.length > 0 ? [ofPosts] : []),
     {
       heading: t('yearTold.plan.retiring'),
@@ -113,9 +114,9 @@ const reported: OrderAction[] = [
   'retire',
 ]
 
-export const hrReport: LivePage = async (asked) => {
-  const {db, provinceId, fiscalYear, on, t} = asked
-  const [from, day] = [fiscalYearStart(fiscalYear), dayOf(asked)]
+export const hrReport: LivePage = async (context) => {
+  const {db, provinceId, fiscalYear, on, t} = context
+  const [from, day] = [fiscalYearStart(fiscalYear), dayOf(context)]
   const staff = from <= on ? await staffOn(db, provinceId, day, on) : []
   if (staff.length === 0) return null
   const moved = await movedBetween(db, provinceId, from, day)

@@ -11,10 +11,10 @@ import {postProblems} from '../position/post-to-fill.ts'
 import {lockProvince, visibleUnit} from '../unit/unit.store.ts'
 import type {OfficialRead} from '../workbook/reading.ts'
 import {
-  askedOfKinds,
-  askedSchema,
   type Body,
   type Correction,
+  changeSchema,
+  changesByKind,
   circumstancesOf,
   planCorrection,
   readOfficialForm,
@@ -89,15 +89,15 @@ export function requireCorrect(tx: Pick<Tx, 'actor' | 'ability'>, row: OfficialR
 /** What the form changes, or everything that is wrong with it. */
 async function plan(tx: Tx, keys: Keys, row: OfficialRow, body: Body) {
   const {values, problems} = readOfficialForm(body, tx.today, false)
-  const asked = askedSchema.safeParse({...body})
+  const params = changeSchema.safeParse({...body})
   problems.push(...(await unitProblems(tx, values.unitId, row.unitId)))
   problems.push(...(await idProblems(tx, keys, values, row)))
   const {education, problem} = await educationOfForm(tx.db, row, values.education)
   if (problem) problems.push({field: 'education', message: problem})
-  if (!asked.success) return {problems: [...problems, ...zodProblems(asked.error)], change: null}
+  if (!params.success) return {problems: [...problems, ...zodProblems(params.error)], change: null}
   const rows = await datedRowsOf(tx.db, row.id)
   const unread = new Set(problems.map(({field}) => field))
-  const sent = {row, rows, values: {...values, education}, asked: askedOfKinds(asked.data), today: tx.today}
+  const sent = {row, rows, values: {...values, education}, asked: changesByKind(params.data), today: tx.today}
   const change = planCorrection(sent, unread)
   if (!isConfirmed(body)) problems.push(...askBack(unusualValues(row, values, tx.today)))
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}

@@ -183,10 +183,10 @@ export async function anyNames(db: Reader, orderIds: string[], officialId: strin
   return line !== undefined
 }
 
-export type LinesAsked = {text: string; after: number; limit: number}
+export type LinesQuery = {text: string; after: number; limit: number}
 
 /** The lines after a place whose official matches the text. */
-export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: LinesAsked): Promise<OrderLineTable[]> =>
+export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: LinesQuery): Promise<OrderLineTable[]> =>
   db
     .selectFrom('personnelOrderLine')
     .selectAll('personnelOrderLine')

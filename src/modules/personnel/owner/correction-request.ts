@@ -29,12 +29,12 @@ export const askableFields = [
 ] as const
 
 /** For each field, the present and the wanted value, as typed. */
-export type Asked = Record<string, {was: string; wanted: string}>
+export type RequestedChanges = Record<string, {was: string; wanted: string}>
 
 const textOf = (value: FormValues[string]): string => (typeof value === 'string' ? cleanLines(value) : '')
 
 /** The fields in which the typed values differ from the present ones. */
-export function askedOf(fields: readonly string[], stood: FormValues, typed: FormValues): Asked | null {
+export function askedOf(fields: readonly string[], stood: FormValues, typed: FormValues): RequestedChanges | null {
   const differing = fields.flatMap((field) => {
     const [was, wanted] = [textOf(stood[field]), textOf(typed[field])]
     const isSame = field === 'phone' ? samePhone(was, wanted) : arabicDigits(was) === arabicDigits(wanted)
@@ -43,11 +43,12 @@ export function askedOf(fields: readonly string[], stood: FormValues, typed: For
   return differing.length === 0 ? null : Object.fromEntries(differing)
 }
 
-export const readAsked = (asked: string | null): Asked => (asked === null ? {} : (JSON.parse(asked) as Asked))
+export const parseChanges = (asked: string | null): RequestedChanges =>
+  asked === null ? {} : (JSON.parse(asked) as RequestedChanges)
 
 /** The wanted values, with which HR's form is filled in. */
 export const wantedOf = (asked: string | null): Record<string, string> =>
-  Object.fromEntries(Object.entries(readAsked(asked)).map(([field, {wanted}]) => [field, wanted]))
+  Object.fromEntries(Object.entries(parseChanges(asked)).map(([field, {wanted}]) => [field, wanted]))
 
 export const requestsPath = '/personnel/correction-requests'
 

@@ -25,7 +25,7 @@ export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
 const asking = z.object({request: requiredText(4000)})
 
 /** The part of the file, and the values that its form had when it was first shown. */
-export type AskedAbout = {about: string; entryId: string | null; stood: FormValues}
+export type CorrectionTarget = {about: string; entryId: string | null; stood: FormValues}
 
 type Sent = {body: Body; uploads: readonly Upload[]; keys: Keys}
 
@@ -37,7 +37,7 @@ type Sent = {body: Body; uploads: readonly Upload[]; keys: Keys}
 export async function askCorrection(
   tx: Tx,
   officialId: string,
-  {about, entryId, stood}: AskedAbout,
+  {about, entryId, stood}: CorrectionTarget,
   {body, uploads, keys}: Sent,
 ): Promise<string> {
   const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)

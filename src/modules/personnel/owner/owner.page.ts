@@ -5,7 +5,7 @@ import {confirmButton, type FormState, formPage, type Panel} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {aboutText, labelOf, valueText} from './ask.page.ts'
-import {correctionPlace, readAsked, requestsPath} from './correction-request.ts'
+import {correctionPlace, parseChanges, requestsPath} from './correction-request.ts'
 import type {RequestRow} from './owner.store.ts'
 import type {CertificationTable} from './tables.ts'
 
@@ -30,7 +30,7 @@ export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: 
   official: officialPath(row.officialId),
   about: aboutText(row.about, t),
   request: row.request,
-  asked: Object.entries(readAsked(row.asked)).map(([field, {was, wanted}]) => ({
+  asked: Object.entries(parseChanges(row.asked)).map(([field, {was, wanted}]) => ({
     label: labelOf(row.about, field, t),
     was: was === '' ? null : valueText(row.about, field, was, t),
     wanted: wanted === '' ? t('layout.none') : valueText(row.about, field, wanted, t),

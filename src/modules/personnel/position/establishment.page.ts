@@ -26,11 +26,20 @@ export const tabsOfPositions = (current: (typeof positionTabs)[number], fields: 
     }
   })
 
-type Read = {rows: EstablishmentRow[]; filter: EstablishmentFilter; directory: Directory; keeps: boolean; today: Day}
+type EstablishmentPageData = {
+  rows: EstablishmentRow[]
+  filter: EstablishmentFilter
+  directory: Directory
+  keeps: boolean
+  today: Day
+}
 export type Locale = {lang: Lang; t: Translate}
 
 /** The table for the page, the print page and the workbook. */
-export function establishmentTable({rows, directory, today}: Omit<Read, 'keeps' | 'filter'>, {lang, t}: Locale) {
+export function establishmentTable(
+  {rows, directory, today}: Omit<EstablishmentPageData, 'keeps' | 'filter'>,
+  {lang, t}: Locale,
+) {
   const {units, total} = establishmentOf(rows, [...directory.keys()])
   return {
     on: t('establishment.on', {day: formatDay(today, lang, 'long')}),
@@ -56,7 +65,7 @@ export function establishmentTable({rows, directory, today}: Omit<Read, 'keeps' 
   }
 }
 
-export function establishmentPage(read: Read, locale: Locale) {
+export function establishmentPage(read: EstablishmentPageData, locale: Locale) {
   const {filter, directory, keeps} = read
   const {t} = locale
   const fields = establishmentFields(filter)
@@ -93,7 +102,7 @@ export function establishmentPage(read: Read, locale: Locale) {
   }
 }
 
-export function establishmentPaper(read: Read, locale: Locale) {
+export function establishmentPaper(read: EstablishmentPageData, locale: Locale) {
   const {filter, directory} = read
   const {t} = locale
   const of = [directory.get(filter.unit)?.label, filter.kind].filter(Boolean).join(' ')

@@ -7,10 +7,10 @@ import type {EstablishmentRow} from './establishment.ts'
 import {isHeld} from './position-list.store.ts'
 
 /** `units` limits it to these units, null for all. `kind` is '' for every kind of staff. */
-export type EstablishmentAsked = {units: string[] | null; kind: string}
+export type EstablishmentQuery = {units: string[] | null; kind: string}
 
 /** Occupied posts are counted together. Each vacant post has its own row, with the day on which it became vacant. */
-export function establishmentRows(db: Reader, ability: Ability, {units, kind}: EstablishmentAsked, today: Day) {
+export function establishmentRows(db: Reader, ability: Ability, {units, kind}: EstablishmentQuery, today: Day) {
   const each = db
     .selectFrom('position')
     .select(['id', 'unitId', 'kind', 'positionType', 'levelLow', 'levelHigh', 'number', 'title', 'frozen', 'numberKey'])

@@ -23,13 +23,13 @@ export async function officialPost(
   const directory = await directoryFor(db, ability)
   const unitOf = (id: string) => directory.get(id)?.label ?? t('position.otherUnit')
   const administration = (await ownAdministration(db, row.id, clock.today())) ?? post?.administration ?? null
-  const asked = {
+  const params = {
     kind: row.personnelType,
     positionType: row.positionType,
     level: row.positionLevel,
     administration,
   }
-  const power = governorPower(asked)
+  const power = governorPower(params)
   const acts = governorActs.map((act) => ({
     label: t(`position.governor.${act}`),
     value: t(`position.power.${power?.[act] ?? 'unknown'}`),
@@ -42,7 +42,7 @@ export async function officialPost(
     unlinked:
       post || row.positionNumber === null ? null : t('position.ofOfficial.unlinked', {number: row.positionNumber}),
     elsewhere: elsewhere && t('position.ofOfficial.elsewhere', elsewhere),
-    ground: t(`position.ground.${governorGround(asked)}`),
+    ground: t(`position.ground.${governorGround(params)}`),
     acts,
   }
   return [{view: 'personnel/position/_of-official', model}]

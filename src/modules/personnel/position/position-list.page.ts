@@ -25,7 +25,7 @@ export const stateBadge = (state: Occupancy, t: Translate) => ({
 export const rankOf = ({row}: Pick<ShownPosition, 'row'>): string =>
   [row.positionType, levelsName(row)].filter(Boolean).join(' ')
 
-type Read = {
+type PositionListPageData = {
   shown: ShownPosition[]
   filter: PositionFilter
   directory: Directory
@@ -34,7 +34,11 @@ type Read = {
   keeps: boolean
 }
 
-export function positionsPage({shown, filter, directory, total, onFirst, keeps}: Read, lang: Lang, t: Translate) {
+export function positionsPage(
+  {shown, filter, directory, total, onFirst, keeps}: PositionListPageData,
+  lang: Lang,
+  t: Translate,
+) {
   const page = shown.slice(0, pageSize)
   const last = page.at(-1)?.row
   const fields = fieldsOf(filter)

@@ -5,7 +5,7 @@ import {leftService} from '../official/official-status.ts'
 import type {Place, PositionFilter} from './position-list.ts'
 
 /** `units` limits the list to these units, null for all. */
-export type Asked = {filter: PositionFilter; units: string[] | null}
+export type PositionListQuery = {filter: PositionFilter; units: string[] | null}
 
 /** Whether somebody in service holds the post. */
 export const isHeld = (where: ExpressionBuilder<Database, 'position'>) =>
@@ -18,7 +18,7 @@ export const isHeld = (where: ExpressionBuilder<Database, 'position'>) =>
   )
 
 /** The posts that match the filter, without abolished ones. */
-function asked(db: Reader, ability: Ability, {filter: {text, ministry, only}, units}: Asked) {
+function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only}, units}: PositionListQuery) {
   let query = db
     .selectFrom('position')
     .where('position.abolishedOn', 'is', null)
@@ -40,9 +40,15 @@ function asked(db: Reader, ability: Ability, {filter: {text, ministry, only}, un
 }
 
 /** In the chosen order, at most `limit` after a place. */
-export function listPositions(db: Reader, ability: Ability, asks: Asked, from: Place | null, limit: number) {
+export function listPositions(
+  db: Reader,
+  ability: Ability,
+  asks: PositionListQuery,
+  from: Place | null,
+  limit: number,
+) {
   const column = asks.filter.order === 'title' ? 'position.sortKey' : 'position.numberKey'
-  return asked(db, ability, asks)
+  return filtered(db, ability, asks)
     .selectAll('position')
     .$if(from !== null, (query) =>
       query
@@ -55,8 +61,8 @@ export function listPositions(db: Reader, ability: Ability, asks: Asked, from: P
     .execute()
 }
 
-export async function countPositions(db: Reader, ability: Ability, asks: Asked): Promise<number> {
-  const {count} = await asked(db, ability, asks)
+export async function countPositions(db: Reader, ability: Ability, asks: PositionListQuery): Promise<number> {
+  const {count} = await filtered(db, ability, asks)
     .select(({fn}) => fn.countAll<number>().as('count'))
     .executeTakeFirstOrThrow()
   return Number(count)

@@ -8,7 +8,7 @@ import {type Directory, unitTaken} from '../unit/unit-directory.ts'
 import {shownFields} from './position.page.ts'
 import {occupancyOf} from './position-list.page.ts'
 import type {Place} from './position-list.ts'
-import {type PositionsAsked, readPositions, type ShownPosition} from './read-positions.ts'
+import {type PositionsParams, readPositions, type ShownPosition} from './read-positions.ts'
 
 const stretch = 500
 
@@ -17,7 +17,7 @@ const columns = ['kind', ...shownFields] as const
 export function positionsSheet(
   deps: Deps,
   caller: Caller,
-  {filter, directory, asks}: PositionsAsked,
+  {filter, directory, asks}: PositionsParams,
   t: Translate,
 ): Sheet {
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {

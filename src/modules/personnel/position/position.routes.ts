@@ -33,7 +33,7 @@ import {positionFiltersPage, positionsPage} from './position-list.page.ts'
 import {countPositions, ministriesOf} from './position-list.store.ts'
 import {pageSize, readPlace} from './position-list.ts'
 import {positionsSheet} from './position-workbook.ts'
-import {positionsAsked, readPositions} from './read-positions.ts'
+import {readPositions, requestedPositions} from './read-positions.ts'
 import type {PositionTable} from './tables.ts'
 
 const one = `${positionsPath}/:id`
@@ -68,7 +68,7 @@ async function showPositions(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const query = queryOf(ctx)
-  const {filter, directory, asks} = await positionsAsked(deps, ability, query)
+  const {filter, directory, asks} = await requestedPositions(deps, ability, query)
   const from = readPlace(query.after)
   const shown = await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
   const total = await countPositions(deps.db, ability, asks)
@@ -84,7 +84,7 @@ async function showPositions(ctx: Ctx, deps: Deps): Promise<void> {
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
-  const {filter, directory} = await positionsAsked(deps, ability, queryOf(ctx))
+  const {filter, directory} = await requestedPositions(deps, ability, queryOf(ctx))
   const ministries = await ministriesOf(deps.db, ability)
   const model = positionFiltersPage(filter, {directory, ministries, fetched: isFetched(ctx)}, translatorFor(ctx))
   show(ctx, deps, 'filters', model)
@@ -93,8 +93,8 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
 async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
-  const asked = await positionsAsked(deps, caller.ability, queryOf(ctx))
-  const sheet = positionsSheet(deps, caller, asked, translatorFor(ctx))
+  const params = await requestedPositions(deps, caller.ability, queryOf(ctx))
+  const sheet = positionsSheet(deps, caller, params, translatorFor(ctx))
   const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])

@@ -4,16 +4,16 @@ import {type Query, unitsWithin} from '../official/list/list.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {vacantSince} from './occupancy.ts'
 import {holdersOf, holdingsOfPositions} from './position.store.ts'
-import {type Asked, listPositions} from './position-list.store.ts'
+import {listPositions, type PositionListQuery} from './position-list.store.ts'
 import {type Place, type PositionFilter, readPositionFilter} from './position-list.ts'
 import type {PositionTable} from './tables.ts'
 
 export type Holder = NonNullable<Awaited<ReturnType<typeof holdersOf>> extends Map<string, infer H> ? H : never>[number]
 export type ShownPosition = {row: PositionTable; holders: Holder[]; since: string | null}
 
-export type PositionsAsked = {filter: PositionFilter; directory: Directory; asks: Asked}
+export type PositionsParams = {filter: PositionFilter; directory: Directory; asks: PositionListQuery}
 
-export async function positionsAsked(deps: Deps, ability: Ability, query: Query): Promise<PositionsAsked> {
+export async function requestedPositions(deps: Deps, ability: Ability, query: Query): Promise<PositionsParams> {
   const filter = readPositionFilter(query)
   const directory = await directoryFor(deps.db, ability)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
@@ -23,7 +23,7 @@ export async function positionsAsked(deps: Deps, ability: Ability, query: Query)
 export async function readPositions(
   {db, clock}: Deps,
   ability: Ability,
-  asks: Asked,
+  asks: PositionListQuery,
   {from, limit}: {from: Place | null; limit: number},
 ): Promise<ShownPosition[]> {
   const rows = await listPositions(db, ability, asks, from, limit)

@@ -14,13 +14,13 @@ const rowsAtOnce = 500
 export function retirementSheet(
   {db}: Pick<Deps, 'db'>,
   {ability}: Caller,
-  asked: Omit<RetirementQuestion, 'may'>,
+  params: Omit<RetirementQuestion, 'may'>,
   {directory, unitId, t}: {directory: Directory; unitId: string; t: Translate},
 ): Sheet {
   const of = (name: string) => t(`personnel.official.${name}`)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let after: DayPlace | null = null; ; ) {
-      const some = await retirements(db, ability, {...asked, may: 'export'}, {after, limit: rowsAtOnce})
+      const some = await retirements(db, ability, {...params, may: 'export'}, {after, limit: rowsAtOnce})
       const last = some.at(-1)
       if (!last) return
       after = {...last, day: last.retiresOn ?? ''}

@@ -34,7 +34,7 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
 /** The print page holds at most this many names; longer lists need the workbook. */
 const onPaper = 2000
 
-async function askedOf(ctx: Ctx, deps: Deps) {
+async function readRequest(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const today = deps.clock.today()
@@ -42,14 +42,14 @@ async function askedOf(ctx: Ctx, deps: Deps) {
   const filter = readRetirementFilter(queryOf(ctx), years)
   const directory = await directoryFor(deps.db, ability)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
-  const asked = {span: spanOf(filter.from, filter.to), units, only: filter.only}
-  return {ability, today, years, filter, directory, asked}
+  const params = {span: spanOf(filter.from, filter.to), units, only: filter.only}
+  return {ability, today, years, filter, directory, asked: params}
 }
 
 async function readList(ctx: Ctx, deps: Deps, limit: number) {
-  const {ability, today, years, filter, directory, asked} = await askedOf(ctx, deps)
+  const {ability, today, years, filter, directory, asked: params} = await readRequest(ctx, deps)
   const {db} = deps
-  const reading = {...asked, may: 'read' as const}
+  const reading = {...params, may: 'read' as const}
   const after = readPlace(queryOf(ctx).after ?? '')
   const found = await retirements(db, ability, reading, {after, limit: limit + 1})
   const ahead = {...reading, span: spanOf(years[0] ?? 0, years.at(-1) ?? 0)}
@@ -87,10 +87,10 @@ const inNotice = 20_000
 
 /** Only for those who keep the register. A year in which nobody leaves has no notice. */
 async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, years, filter, directory, asked} = await askedOf(ctx, deps)
+  const {ability, years, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'correct', 'Official')) throw notFound()
   const year = years.find((each) => String(each) === queryOf(ctx).year) ?? filter.from
-  const reading = {...asked, span: spanOf(year), may: 'read' as const}
+  const reading = {...params, span: spanOf(year), may: 'read' as const}
   const rows = await retirements(deps.db, ability, reading, {after: null, limit: inNotice})
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
   const [signer] = await signersOf(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
@@ -99,7 +99,7 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
-  const {years, filter, directory} = await askedOf(ctx, deps)
+  const {years, filter, directory} = await readRequest(ctx, deps)
   const t = translatorFor(ctx)
   const fields = fieldsOf(filter, years, ['by'])
   const place = {
@@ -115,10 +115,10 @@ async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, filter, directory, asked} = await askedOf(ctx, deps)
+  const {ability, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const unitId = unitTaken(directory, filter.unit)
-  const sheet = retirementSheet(deps, ctx.state.caller, asked, {directory, unitId, t: translatorFor(ctx)})
+  const sheet = retirementSheet(deps, ctx.state.caller, params, {directory, unitId, t: translatorFor(ctx)})
   const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])

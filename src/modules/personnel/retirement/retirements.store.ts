@@ -33,8 +33,8 @@ function leaving(db: Reader, ability: Ability, {span, units, only, may}: Retirem
   return query
 }
 
-export async function countRetirements(db: Reader, ability: Ability, asked: RetirementQuestion): Promise<number> {
-  const {count} = await leaving(db, ability, asked)
+export async function countRetirements(db: Reader, ability: Ability, query: RetirementQuestion): Promise<number> {
+  const {count} = await leaving(db, ability, query)
     .select(({fn}) => fn.countAll<number>().as('count'))
     .executeTakeFirstOrThrow()
   return Number(count)
@@ -50,10 +50,10 @@ const thingOf: Record<Breakdown, RawBuilder<string | null>> = {
 export async function retirementCounts(
   db: Reader,
   ability: Ability,
-  asked: RetirementQuestion,
+  query: RetirementQuestion,
   by: Breakdown,
 ): Promise<{retiresOn: Day; thing: string | null; count: number}[]> {
-  const rows = await leaving(db, ability, asked)
+  const rows = await leaving(db, ability, query)
     .select(({fn}) => ['retiresOn', thingOf[by].as('thing'), fn.countAll<number>().as('count')])
     .groupBy(['retiresOn', thingOf[by]])
     .execute()
@@ -66,10 +66,10 @@ export type Retirement = Awaited<ReturnType<typeof retirements>>[number]
 export const retirements = (
   db: Reader,
   ability: Ability,
-  asked: RetirementQuestion,
+  query: RetirementQuestion,
   {after, limit}: {after: DayPlace | null; limit: number},
 ) =>
-  leaving(db, ability, asked)
+  leaving(db, ability, query)
     .select([
       'id',
       'title',
@@ -129,8 +129,8 @@ export async function ordersToLeave(db: Reader, ability: Ability, officialIds: s
 }
 
 /** How many of those who leave are in such an order. */
-export async function countOrdered(db: Reader, ability: Ability, asked: RetirementQuestion): Promise<number> {
-  const {count} = await leaving(db, ability, asked)
+export async function countOrdered(db: Reader, ability: Ability, query: RetirementQuestion): Promise<number> {
+  const {count} = await leaving(db, ability, query)
     .select(({fn}) => fn.countAll<number>().as('count'))
     .where('official.id', 'in', linesToLeave(db, ability).select('line.officialId'))
     .executeTakeFirstOrThrow()

@@ -3,13 +3,13 @@ import {type Day, searchText} from '#thai'
 import {linkOf, type Tree, trees, type Unit, unitsPath} from './unit.ts'
 import {inOfficeOrder} from './unit-directory.ts'
 
-export type UnitsAsked = {tree: Tree; on: Day | null; text: string}
+export type UnitsParams = {tree: Tree; on: Day | null; text: string}
 
 /** `people` is the number in each unit that the reader may see; null if he sees nobody, or for a past day. */
 export type UnitsRead = {
   units: readonly Unit[]
   people: ReadonlyMap<string, number> | null
-  asked: UnitsAsked
+  asked: UnitsParams
   today: Day
   /** Why the day in the address could not be read. */
   dayProblem: string | null
@@ -19,7 +19,7 @@ export type UnitsRead = {
 type Can = {open: boolean; import: boolean}
 
 export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
-  const {units, asked, today} = read
+  const {units, asked: params, today} = read
   const roots = treeOf(read, t)
   const title = t('personnel.unit.many')
   const shown = flatten(roots)
@@ -29,25 +29,25 @@ export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
     sentence: sentenceOf(read, shown.length, t),
     search: {
       action: unitsPath,
-      q: asked.text,
+      q: params.text,
       label: t('personnel.unit.search'),
       placeholder: t('personnel.unit.searchPlaceholder'),
-      keep: fields(asked, ['q']).map(([name, value]) => ({name, value})),
+      keep: fields(params, ['q']).map(([name, value]) => ({name, value})),
     },
     tabs: trees.map((tree) => ({
       label: t(`personnel.unit.tree.${tree}`),
-      href: pathOf(fields({...asked, tree})),
-      current: tree === asked.tree,
+      href: pathOf(fields({...params, tree})),
+      current: tree === params.tree,
     })),
-    tree: asked.tree,
-    explained: t(`personnel.unit.treeMeans.${asked.tree}`),
+    tree: params.tree,
+    explained: t(`personnel.unit.treeMeans.${params.tree}`),
     day: {
-      on: asked.on ?? today,
-      past: asked.on !== null && asked.on !== today,
+      on: params.on ?? today,
+      past: params.on !== null && params.on !== today,
       typed: read.typedDay,
       problem: read.dayProblem,
-      keep: fields(asked, ['on']).map(([name, value]) => ({name, value})),
-      back: pathOf(fields(asked, ['on'])),
+      keep: fields(params, ['on']).map(([name, value]) => ({name, value})),
+      back: pathOf(fields(params, ['on'])),
     },
     roots,
     items: shown.map(({children: _, isOpen: __, belowLabel: ___, ...unit}) => unit),
@@ -59,7 +59,7 @@ export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
 }
 
 /** The question as fields of an address, without default values. */
-function fields({tree, on, text}: UnitsAsked, without: string[] = []): [string, string][] {
+function fields({tree, on, text}: UnitsParams, without: string[] = []): [string, string][] {
   const all: [string, string][] = [
     ['q', text],
     ['tree', tree === 'belongs-to' ? '' : tree],
@@ -92,12 +92,12 @@ export type UnitNode = {
 }
 
 /** The units that match the text, and those above them; without a text, all units. The province is unfolded. */
-function treeOf({units, people, asked}: UnitsRead, t: Translate): UnitNode[] {
-  const link = linkOf[asked.tree]
+function treeOf({units, people, asked: params}: UnitsRead, t: Translate): UnitNode[] {
+  const link = linkOf[params.tree]
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   const children = Map.groupBy(units, (unit) => (unit[link] !== null && byId.has(unit[link]) ? unit[link] : null))
-  const sought = searchText(asked.text)
-  const other = asked.tree === 'belongs-to' ? 'reportsToId' : 'parentId'
+  const sought = searchText(params.text)
+  const other = params.tree === 'belongs-to' ? 'reportsToId' : 'parentId'
   const nodeOf = (unit: Unit, depth: number): UnitNode | null => {
     const below = inOfficeOrder(children.get(unit.id) ?? []).flatMap((child) => nodeOf(child, depth + 1) ?? [])
     const isFound = sought === '' || searchText(unit.name, unit.abbreviation ?? '').includes(sought)
@@ -116,7 +116,7 @@ function treeOf({units, people, asked}: UnitsRead, t: Translate): UnitNode[] {
       reportsToId: unit.reportsToId,
       people: own,
       peopleInAll: sought === '' ? inAll(own, below) : own,
-      elsewhere: elsewhere === null ? null : t(`personnel.unit.elsewhere.${asked.tree}`, {unit: elsewhere}),
+      elsewhere: elsewhere === null ? null : t(`personnel.unit.elsewhere.${params.tree}`, {unit: elsewhere}),
       belowLabel: t('personnel.unit.below', {count: below.length}),
       isOpen: depth === 0 || sought !== '',
       children: below,
@@ -132,9 +132,9 @@ function inAll(own: number | null, below: readonly UnitNode[]): number | null {
 
 const flatten = (nodes: readonly UnitNode[]): UnitNode[] => nodes.flatMap((node) => [node, ...flatten(node.children)])
 
-function sentenceOf({asked, today}: UnitsRead, count: number, t: Translate): string {
-  const on = asked.on ?? today
-  if (asked.text !== '') return t('personnel.unit.found', {count, text: asked.text})
+function sentenceOf({asked: params, today}: UnitsRead, count: number, t: Translate): string {
+  const on = params.on ?? today
+  if (params.text !== '') return t('personnel.unit.found', {count, text: params.text})
   return on === today ? t('personnel.unit.sentence', {count}) : t('personnel.unit.sentenceOn', {count, on})
 }
 

@@ -11,7 +11,7 @@ import {unitPage} from './unit.page.ts'
 import {allUnits, statesOf, unitsOn, visibleUnit} from './unit.store.ts'
 import {trees, type Unit, unitsPath} from './unit.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
-import {type UnitsAsked, unitsPage} from './unit-tree.page.ts'
+import {type UnitsParams, unitsPage} from './unit-tree.page.ts'
 
 export function unitRoutes(router: Routes, deps: Deps): void {
   router.get(unitsPath, (ctx) => showUnits(ctx as Ctx, deps))
@@ -27,7 +27,7 @@ async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {
   const read = typedDay === '' ? null : readThaiDate(typedDay)
   const t = translatorFor(ctx)
   const on = read?.ok && read.day !== today ? read.day : null
-  const asked: UnitsAsked = {
+  const params: UnitsParams = {
     tree: trees.find((tree) => tree === single(ctx.query.tree)) ?? 'belongs-to',
     on,
     text: single(ctx.query.q).trim().slice(0, 255),
@@ -37,7 +37,7 @@ async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {
   const people = on === null ? await peopleSeen(deps, ability) : null
   const dayProblem = read && !read.ok ? t(read.problem.key, read.problem.values) : null
   const may = {open: canSome(ability, 'open', 'Unit') && units.length > 0, import: canSome(ability, 'import', 'Unit')}
-  const model = unitsPage({units, people, asked, today, dayProblem, typedDay}, may, t)
+  const model = unitsPage({units, people, asked: params, today, dayProblem, typedDay}, may, t)
   show(ctx, deps, 'personnel/unit/index', model)
 }
 

@@ -32,13 +32,13 @@ export function sendListPage<F extends string>(
 
 const shownRows = 50
 
-type Asked = {view?: string; after?: string}
+type ListedParams = {view?: string; after?: string}
 
 /** One page of a tab of the rows, by their places. Without a tab in the address, it is the first one that has rows. */
 export function rowsShown<V extends string, R extends {row: number}>(
   views: Readonly<Record<V, readonly R[]>>,
   path: string,
-  query: Asked,
+  query: ListedParams,
   label: (view: V, count: number) => string,
 ) {
   const names = Object.keys(views) as V[]

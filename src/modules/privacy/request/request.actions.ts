@@ -42,8 +42,8 @@ export async function askToSee(tx: Tx, deps: Deps, body: Body): Promise<string> 
   const applicant = fullName(await lockOfficial(tx.db, officialId))
   const his = (await requestsUnderWay(tx.db, tx.ability)).filter((row) => row.officialId === officialId)
   if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
-  const asked = {kind: 'see', channel: 'page', officialId, applicant, words: text, receivedOn: tx.today} as const
-  return receive(tx, deps, {...asked, unitId: await ownProvince(tx.db)})
+  const params = {kind: 'see', channel: 'page', officialId, applicant, words: text, receivedOn: tx.today} as const
+  return receive(tx, deps, {...params, unitId: await ownProvince(tx.db)})
 }
 
 export const applicants = ['official', 'public'] as const

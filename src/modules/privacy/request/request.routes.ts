@@ -80,8 +80,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     created: true as const,
   })
 
-  router.get(requestsPath, async (asked) => {
-    const ctx = asked as Ctx
+  router.get(requestsPath, async (params) => {
+    const ctx = params as Ctx
     const {caller, lang} = ctx.state
     if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
     show(ctx, deps, 'privacy/requests', await requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang))

@@ -119,8 +119,8 @@ async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise
   const {lang} = ctx.state
   const t = translatorFor(ctx)
   const name = assessmentName(row, lang, t)
-  const asked = {name, back: assessmentPath(row.id), above: aboveAssessment(row, lang, t)}
-  show(ctx, deps, 'form', proposalForm({...asked, routes: assessmentPaper.routes}, formState, t), formState.status)
+  const params = {name, back: assessmentPath(row.id), above: aboveAssessment(row, lang, t)}
+  show(ctx, deps, 'form', proposalForm({...params, routes: assessmentPaper.routes}, formState, t), formState.status)
 }
 
 async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -12,7 +12,7 @@ import {externalKinds} from './external-kind.ts'
 import {concluded} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-type Read = {
+type AssessmentsPageData = {
   rows: readonly QualityAssessmentTable[]
   scores: readonly PracticeScoreTable[]
   /** Null for readers who see an assessment but not the unit's programme. */
@@ -20,7 +20,7 @@ type Read = {
 }
 
 /** `/audit/quality/assessments` */
-export function assessmentsPage({rows, scores, cycle}: Read, {ability, lang, today, t}: PageReader) {
+export function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, lang, today, t}: PageReader) {
   const byAssessment = Map.groupBy(scores, ({assessmentId}) => assessmentId)
   const percentOf = (row: QualityAssessmentTable) =>
     concluded(byAssessment.get(row.id) ?? [], edition(row.edition).scale)?.percent ?? null

@@ -36,10 +36,14 @@ function standingIn(standings: Map<string, Standing>, code: string, by: Edition,
   return some.length === 0 ? null : some.reduce((sum, each) => sum + each, 0) / some.length
 }
 
-type Read = {rows: readonly QualityAssessmentTable[]; scores: readonly PracticeScoreTable[]; which: Comparison}
+type ComparisonPageData = {
+  rows: readonly QualityAssessmentTable[]
+  scores: readonly PracticeScoreTable[]
+  which: Comparison
+}
 
 /** `/audit/quality/assessments/comparison` */
-export function comparisonPage({rows, scores, which}: Read, {lang, t}: PageReader) {
+export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang, t}: PageReader) {
   const latest = rows.at(-1)
   const by = latest ? edition(latest.edition) : null
   const columns = rows.map((row) => {

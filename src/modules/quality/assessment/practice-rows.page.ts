@@ -10,10 +10,10 @@ import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 export const practicePath = (id: string, code: string): string => `${assessmentPath(id)}/practices/${code}`
 
-type Read = {row: QualityAssessmentTable; by: Edition; scores: readonly PracticeScoreTable[]}
+type PracticeRowsPageData = {row: QualityAssessmentTable; by: Edition; scores: readonly PracticeScoreTable[]}
 type Locale = {lang: Lang; t: Translate}
 
-export function practiceGroups({row, by, scores}: Read, {lang, t}: Locale) {
+export function practiceGroups({row, by, scores}: PracticeRowsPageData, {lang, t}: Locale) {
   const found = new Map(scores.map((each) => [each.practice, each]))
   const standings = standingsOf(scores)
   const practices = Map.groupBy(practicesOf(by), ({standard}) => standard.group)
@@ -48,7 +48,7 @@ export function practiceGroups({row, by, scores}: Read, {lang, t}: Locale) {
 const most = 10
 
 /** What still prevents the draft from going out, or else the conclusion, with a link to each practice. */
-export function lacksOf({row, by, scores}: Read, t: Translate) {
+export function lacksOf({row, by, scores}: PracticeRowsPageData, t: Translate) {
   if (!isOpen(row)) return null
   const lacking = (of: (score: PracticeScoreTable) => Lack | null) =>
     practicesOf(by).flatMap(({practice}) => {
@@ -75,7 +75,7 @@ export function lacksOf({row, by, scores}: Read, t: Translate) {
  * While the audit unit has the draft: the gaps found by the assessors, which it may want to answer. After that: its
  * answers.
  */
-export function remarksOf({row, by, scores}: Read, mayAnswer: boolean, t: Translate) {
+export function remarksOf({row, by, scores}: PracticeRowsPageData, mayAnswer: boolean, t: Translate) {
   if (row.state !== 'answering' && row.state !== 'finalising') return null
   const message = row.state === 'answering' ? 'gap' : 'answer'
   const items = practicesOf(by).flatMap(({practice: {code}}) => {

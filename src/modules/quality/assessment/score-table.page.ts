@@ -13,7 +13,7 @@ import {aboveAssessment} from './practice-score.page.ts'
 import {type Practised, practicesOf, seenOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-type Read = {
+type ScoreTablePageData = {
   row: QualityAssessmentTable
   by: Edition
   scores: readonly PracticeScoreTable[]
@@ -27,7 +27,7 @@ type Read = {
 export const lineFields = (code: string) => ({score: `score-${code}`, reason: `reason-${code}`, seen: `seen-${code}`})
 
 export function scoreTablePage(
-  {row, by, scores, shown: readiness, before}: Read,
+  {row, by, scores, shown: readiness, before}: ScoreTablePageData,
   formState: FormState,
   {lang, t}: PageReader,
 ) {

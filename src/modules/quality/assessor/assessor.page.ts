@@ -40,7 +40,7 @@ export function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader
   }
 }
 
-type Read = {
+type AssessorPageData = {
   row: AssessorTable
   ties: readonly Tie[]
   parts: readonly AssessmentAssessorTable[]
@@ -49,7 +49,7 @@ type Read = {
 }
 
 /** `/audit/quality/assessors/:id` */
-export function assessorPage({row, ties, parts, assessments, history}: Read, reader: PageReader) {
+export function assessorPage({row, ties, parts, assessments, history}: AssessorPageData, reader: PageReader) {
   const {ability, lang, today, t} = reader
   const day = (value: Day | null) => value && formatDay(value, lang, 'long')
   const fact = (key: string, value: string | null, note: string | null = null) => ({

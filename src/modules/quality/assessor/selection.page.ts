@@ -14,10 +14,10 @@ import {type Chosen, obstaclesOf} from './selection.ts'
 import type {AssessorTable} from './tables.ts'
 import type {Tie} from './tie.ts'
 
-type Read = {assessment: QualityAssessmentTable; chosen: readonly Chosen[]}
+type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly Chosen[]}
 
 /** `/audit/quality/assessments/:id/assessors` */
-export function teamPage({assessment, chosen}: Read, reader: PageReader) {
+export function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
   const {ability, lang, today, t} = reader
   const path = teamPath(assessment.id)
   const keeps = can(ability, 'keep', assessmentSubject, assessment)
@@ -54,7 +54,7 @@ export function teamPage({assessment, chosen}: Read, reader: PageReader) {
 }
 
 /** What was found about assessors who turned out to have ties after they were chosen, and what to do about it. */
-function tiedInMidCourse({assessment, chosen}: Read, keeps: boolean, {today, t}: PageReader) {
+function tiedInMidCourse({assessment, chosen}: SelectionPageData, keeps: boolean, {today, t}: PageReader) {
   return chosen
     .filter(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
     .map(({part, assessor, ties}) => ({

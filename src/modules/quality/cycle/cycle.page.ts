@@ -114,7 +114,7 @@ export const stepRows = (
 export const stepPath = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
   `${assessmentPath(assessmentId)}/steps/${id}`
 
-type Asked = {
+type CycleParams = {
   assessmentId: string
   step: CycleStepTable | null
   work: StepWork | null
@@ -123,7 +123,7 @@ type Asked = {
 }
 
 export function stepForm(
-  {assessmentId, step, work, above, colleagues}: Asked,
+  {assessmentId, step, work, above, colleagues}: CycleParams,
   formState: FormState,
   {lang, t}: {lang: PageReader['lang']; t: Translate},
 ) {

@@ -12,7 +12,7 @@ import type {CycleStepTable} from './tables.ts'
 /** `doneOn`: the day on which the work was finished, if the program knows it. */
 export type StepWork = {label: string; href: string; doneOn: Day | null}
 
-type Read = {
+type StepWorkValues = {
   kind: string /** All assessments of the unit, the latest year first. */
   rows: readonly QualityAssessmentTable[]
 }
@@ -23,7 +23,7 @@ const monthsThatCount = 12
 /** Null for steps that the unit added or renamed. */
 export function workOf(
   {name, dueOn}: Pick<CycleStepTable, 'name' | 'dueOn'>,
-  {kind, rows}: Read,
+  {kind, rows}: StepWorkValues,
   lang: Lang,
   t: Translate,
 ): StepWork | null {

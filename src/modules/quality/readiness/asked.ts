@@ -7,7 +7,7 @@ import {type Edition, findEdition, standardsOn} from '../standard/standard.ts'
 /** One year shows how the unit works now; five years are what external assessors look back on. */
 export const yearChoices = [1, 2, 5, 10] as const
 
-export type ReadinessAsked = {
+export type ReadinessParams = {
   day: Day
   typed: string
   problem: Message | null
@@ -19,7 +19,7 @@ export type ReadinessAsked = {
  * Reads the question from an address. If the day is unreadable or in the future, today is used and the problem is
  * shown.
  */
-export function readAsked(query: Record<string, string | undefined>, today: Day): ReadinessAsked {
+export function parseQuery(query: Record<string, string | undefined>, today: Day): ReadinessParams {
   const typed = (query.on ?? '').trim().slice(0, 60)
   const years = yearChoices.find((each) => String(each) === query.years) ?? 1
   const read = typed === '' || isDay(typed) ? null : readThaiDate(typed)
@@ -32,15 +32,15 @@ export function readAsked(query: Record<string, string | undefined>, today: Day)
 /** The address of a page with the same question, changed by `other`. What equals the default is left out. */
 export function readinessPath(
   path: string,
-  asked: ReadinessAsked,
+  params: ReadinessParams,
   today: Day,
   other: {years?: number; edition?: string} = {},
 ) {
   const fields = new URLSearchParams()
-  const years = other.years ?? asked.years
-  const edition = other.edition ?? asked.edition.edition
-  if (asked.day !== today) fields.set('on', asked.day)
+  const years = other.years ?? params.years
+  const edition = other.edition ?? params.edition.edition
+  if (params.day !== today) fields.set('on', params.day)
   if (years !== 1) fields.set('years', String(years))
-  if (edition !== standardsOn(asked.day).edition) fields.set('edition', edition)
+  if (edition !== standardsOn(params.day).edition) fields.set('edition', edition)
   return fields.size === 0 ? path : `${path}?${fields}`
 }

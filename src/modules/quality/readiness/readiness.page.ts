@@ -3,11 +3,11 @@ import type {PageReader} from '#modules/audit'
 import type {Day, Lang} from '#thai'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {editions, type Standard, standardPath} from '../standard/standard.ts'
-import {type ReadinessAsked, readinessPath, yearChoices} from './asked.ts'
+import {type ReadinessParams, readinessPath, yearChoices} from './asked.ts'
 import {codesBehind, percentOf, percentOfAll, type Readiness, type StandardReadiness} from './readiness.ts'
 
 export type ReadinessRead = {
-  asked: ReadinessAsked
+  asked: ReadinessParams
   readiness: Readiness
   before: {day: Day; readiness: Readiness}
 }
@@ -19,12 +19,15 @@ export const percentText = (percent: number | null, t: Translate): string =>
 const widthOf = (percent: number | null): string => String(Math.floor(percent ?? 0))
 
 /** `/audit/quality` */
-export function readinessPage({asked, readiness, before}: ReadinessRead, {ability, lang, t, today}: PageReader) {
-  const {edition, day, years} = asked
+export function readinessPage(
+  {asked: params, readiness, before}: ReadinessRead,
+  {ability, lang, t, today}: PageReader,
+) {
+  const {edition, day, years} = params
   const {standards} = edition
   const of = (some: readonly Standard[]) =>
     measured(percentOfAll(readiness, [...some]), percentOfAll(before.readiness, [...some]), t)
-  const rows = standards.map((standard) => rowOf(standard, {asked, readiness, before, today, lang, t}))
+  const rows = standards.map((standard) => rowOf(standard, {asked: params, readiness, before, today, lang, t}))
   const all = of(standards)
   const count = (holds: (row: (typeof rows)[number]) => boolean) => String(rows.filter(holds).length)
   const since = t('readiness.since', {day: before.day})
@@ -33,22 +36,22 @@ export function readinessPage({asked, readiness, before}: ReadinessRead, {abilit
     lead: t(years === 1 ? 'readiness.leadYear' : 'readiness.lead', {day, years}),
     ...qualityTabs('readiness', ability, t),
     day: {
-      typed: asked.typed,
-      problem: asked.problem && t(asked.problem.key, asked.problem.values),
+      typed: params.typed,
+      problem: params.problem && t(params.problem.key, params.problem.values),
       action: qualityPath,
-      keep: keptFields(asked),
-      past: day === today ? null : {on: day, back: readinessPath(qualityPath, {...asked, day: today}, today)},
+      keep: keptFields(params),
+      past: day === today ? null : {on: day, back: readinessPath(qualityPath, {...params, day: today}, today)},
     },
     periods: yearChoices.map((choice) => ({
       label: choice === 1 ? t('readiness.oneYear') : t('readiness.years', {years: choice}),
-      href: readinessPath(qualityPath, asked, today, {years: choice}),
+      href: readinessPath(qualityPath, params, today, {years: choice}),
       current: choice === years,
     })),
     arranged: editions()
       .filter(({from, to}) => from <= day && (to === null || day <= to))
       .map((other) => ({
         label: other.name[lang],
-        href: readinessPath(qualityPath, asked, today, {edition: other.edition}),
+        href: readinessPath(qualityPath, params, today, {edition: other.edition}),
         current: other === edition,
       })),
     tiles: [
@@ -82,7 +85,7 @@ export function readinessPage({asked, readiness, before}: ReadinessRead, {abilit
   }
 }
 
-const keptFields = ({years, edition}: ReadinessAsked) => [
+const keptFields = ({years, edition}: ReadinessParams) => [
   {name: 'years', value: String(years)},
   {name: 'edition', value: edition.edition},
 ]
@@ -101,7 +104,7 @@ function measured(percent: number | null, earlier: number | null, t: Translate) 
 
 type Around = ReadinessRead & {today: Day; lang: Lang; t: Translate}
 
-function rowOf(standard: Standard, {asked, readiness, before, today, lang, t}: Around) {
+function rowOf(standard: Standard, {asked: params, readiness, before, today, lang, t}: Around) {
   const behind = standardsBehind(readiness, standard)
   const asks = behind.length > 0 && behind.every((each) => each.asks)
   const percent = percentOf(readiness, standard)
@@ -110,7 +113,7 @@ function rowOf(standard: Standard, {asked, readiness, before, today, lang, t}: A
     code: standard.code,
     group: standard.group,
     name: standard[lang],
-    href: readinessPath(standardPath(standard.code), asked, today),
+    href: readinessPath(standardPath(standard.code), params, today),
     ...measured(percent, percentOf(before.readiness, standard), t),
     asks,
     lacking: percent === null ? t('readiness.nothingYet') : (lacking[0] ?? null),

@@ -14,7 +14,7 @@ import {evidenceSubject} from '../evidence/evidence.ts'
 import {quarterEnds} from '../monitoring/quarter.ts'
 import {qualityPath} from '../quality-tabs.ts'
 import {editions, standardPath} from '../standard/standard.ts'
-import {readAsked} from './asked.ts'
+import {parseQuery} from './asked.ts'
 import {readReadiness} from './read-readiness.ts'
 import {readinessPage, standardsBehind} from './readiness.page.ts'
 import {standardPage} from './standard-readiness.page.ts'
@@ -39,22 +39,22 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     return ctx.redirect(assessmentsPath)
   }
   const unit = await ownAuditUnit(deps.db, ability, 'read', evidenceSubject)
-  const asked = readAsked(queryOf(ctx), deps.clock.today())
-  const before = addMonths(asked.day, -monthsCompared)
-  const found = await readReadiness(deps, {unitId: unit.id, days: [before, asked.day], years: asked.years})
+  const params = parseQuery(queryOf(ctx), deps.clock.today())
+  const before = addMonths(params.day, -monthsCompared)
+  const found = await readReadiness(deps, {unitId: unit.id, days: [before, params.day], years: params.years})
   const read = {
-    asked,
-    readiness: found.get(asked.day) ?? new Map(),
+    asked: params,
+    readiness: found.get(params.day) ?? new Map(),
     before: {day: before, readiness: found.get(before) ?? new Map()},
   }
   const reader = readerOf(ctx, deps)
-  const since = {unitId: unit.id, from: addYears(before, -asked.years)}
+  const since = {unitId: unit.id, from: addYears(before, -params.years)}
   const cycle = await unitCycle(deps, unit.id)
   const rows = await assessmentsOf(deps.db, unit.id)
   const steps = await stepsDue(deps.db, [unit.id], cycle.dueOn ?? reader.today)
   show(ctx, deps, 'quality/readiness/index', {
     ...(await sayingGap(readinessPage(read, reader), deps.db, since, reader.t)),
-    todo: toDo(asked.edition.standards, {...read, today: reader.today}, reader.t),
+    todo: toDo(params.edition.standards, {...read, today: reader.today}, reader.t),
     cycle: cyclePanel({cycle, rows, steps}, reader),
   })
 }
@@ -63,15 +63,15 @@ async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', evidenceSubject)) throw notFound()
   const unit = await ownAuditUnit(deps.db, reader.ability, 'read', evidenceSubject)
-  const asked = readAsked(queryOf(ctx), deps.clock.today())
+  const params = parseQuery(queryOf(ctx), deps.clock.today())
   // the code is looked up in the chosen edition first, then in all others
-  const edition = [asked.edition, ...editions()].find(({standards}) =>
+  const edition = [params.edition, ...editions()].find(({standards}) =>
     standards.some(({code}) => code === ctx.params.code),
   )
   const standard = edition?.standards.find(({code}) => code === ctx.params.code)
   if (!edition || !standard) throw notFound()
-  const days = [...quarterEnds(asked.day, quartersShown), asked.day]
-  const past = [...(await readReadiness(deps, {unitId: unit.id, days, years: asked.years}))]
+  const days = [...quarterEnds(params.day, quartersShown), params.day]
+  const past = [...(await readReadiness(deps, {unitId: unit.id, days, years: params.years}))]
   const behind = standardsBehind(past.at(-1)?.[1] ?? new Map(), standard).map(({code}) => code)
   const evidence = (await evidenceOf(deps.db, unit.id)).filter((row) => behind.includes(row.standard))
   const files = await filesForMany(
@@ -80,7 +80,7 @@ async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
     evidence.map(({id}) => id),
     reader.t,
   )
-  const read = {asked, edition, standard, past, unitId: unit.id, evidence, files}
-  const since = {unitId: unit.id, from: addYears(days[0] ?? asked.day, -asked.years)}
+  const read = {asked: params, edition, standard, past, unitId: unit.id, evidence, files}
+  const since = {unitId: unit.id, from: addYears(days[0] ?? params.day, -params.years)}
   show(ctx, deps, 'quality/readiness/standard', await sayingGap(standardPage(read, reader), deps.db, since, reader.t))
 }

@@ -9,7 +9,7 @@ import {newEvidencePath, withdrawalPath} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {qualityPath} from '../quality-tabs.ts'
 import {type Edition, edition, type Standard, standardPath} from '../standard/standard.ts'
-import {type ReadinessAsked, readinessPath} from './asked.ts'
+import {type ReadinessParams, readinessPath} from './asked.ts'
 import type {Records} from './collector.ts'
 import {collectedEdition} from './collectors.ts'
 import {asksOf, percentText, standardsBehind} from './readiness.page.ts'
@@ -17,7 +17,7 @@ import {percentOf, type Readiness, type Seen, type StandardReadiness} from './re
 import {linksTo} from './sight.page.ts'
 
 export type StandardRead = {
-  asked: ReadinessAsked
+  asked: ReadinessParams
   edition: Edition
   standard: Standard
   /** By day, earliest first; the last is the day asked for. */
@@ -30,7 +30,7 @@ export type StandardRead = {
 
 /** `/audit/quality/standards/:code` */
 export function standardPage(read: StandardRead, reader: PageReader) {
-  const {asked, standard, past} = read
+  const {asked: params, standard, past} = read
   const {lang, t, today} = reader
   const readiness = past.at(-1)?.[1] ?? new Map()
   const percent = percentOf(readiness, standard)
@@ -38,13 +38,13 @@ export function standardPage(read: StandardRead, reader: PageReader) {
   return {
     title: `${standard.code} ${standard[lang]}`,
     crumbs: [
-      {label: t('quality.nav'), href: readinessPath(qualityPath, asked, today)},
+      {label: t('quality.nav'), href: readinessPath(qualityPath, params, today)},
       {label: standard.code, href: null},
     ],
     lead:
       percent === null
-        ? t('readiness.standardNothing', {day: asked.day})
-        : t('readiness.standardLead', {day: asked.day, percent: Math.floor(percent)}),
+        ? t('readiness.standardNothing', {day: params.day})
+        : t('readiness.standardLead', {day: params.day, percent: Math.floor(percent)}),
     standards: standardsBehind(readiness, standard).map((each) => shownBy(each, read, reader)),
     history: past.map(([day, of]) => ({
       label: t('readiness.shortDay', {day}),
@@ -58,7 +58,7 @@ export function standardPage(read: StandardRead, reader: PageReader) {
         .filter(({code}) => standard.crosswalk.includes(code))
         .map((each) => ({
           label: `${each.code} ${each[lang]}`,
-          href: readinessPath(standardPath(each.code), asked, today, {edition: compared.edition}),
+          href: readinessPath(standardPath(each.code), params, today, {edition: compared.edition}),
         })),
     },
   }

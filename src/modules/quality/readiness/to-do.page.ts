@@ -2,15 +2,15 @@
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {type Standard, standardPath} from '../standard/standard.ts'
-import {type ReadinessAsked, readinessPath} from './asked.ts'
+import {type ReadinessParams, readinessPath} from './asked.ts'
 import {asksOf, standardsBehind} from './readiness.page.ts'
 import type {Readiness, Seen} from './readiness.ts'
 
-type Asked = {asked: ReadinessAsked; readiness: Readiness; today: Day}
+type ToDoParams = {asked: ReadinessParams; readiness: Readiness; today: Day}
 type Thing = {label: string; href: string; tone: string; lacks: string | null; standards: Set<string>}
 
 /** Ordered by how many standards ask for it, the most first. */
-export function toDo(standards: readonly Standard[], {asked, readiness, today}: Asked, t: Translate) {
+export function toDo(standards: readonly Standard[], {asked: params, readiness, today}: ToDoParams, t: Translate) {
   const things = new Map<string, Thing>()
   const add = (key: string, standard: string, thing: () => Omit<Thing, 'standards'>) => {
     const known = things.get(key) ?? {...thing(), standards: new Set<string>()}
@@ -20,7 +20,7 @@ export function toDo(standards: readonly Standard[], {asked, readiness, today}: 
   for (const standard of standards)
     for (const {code, seen, asks} of standardsBehind(readiness, standard)) {
       // links use the codes of the edition that the reader chose, not those that the collectors are sorted by
-      const href = readinessPath(standardPath(standard.code), asked, today)
+      const href = readinessPath(standardPath(standard.code), params, today)
       if (asks) add(code, standard.code, () => ({label: asksOf(code, t), href, tone: 'neutral', lacks: null}))
       for (const each of seen.filter(({percent}) => percent !== null && percent < 100))
         add(each.collector, standard.code, () => ({

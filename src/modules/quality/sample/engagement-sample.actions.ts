@@ -12,7 +12,7 @@ import {
   nextOf,
   populationHash,
   populationOf,
-  type SampleAsked,
+  type SampleParams,
 } from './engagement-sample.ts'
 import type {SampledEngagementTable} from './tables.ts'
 
@@ -32,7 +32,7 @@ async function assessmentToSample(tx: Tx, id: string): Promise<QualityAssessment
  * with its seed and the reason. @throws Refusal conflict; invalid when no engagement was completed in these days, or
  * the reason to draw again is missing
  */
-export async function drawForAssessment(tx: Tx, id: string, asked: SampleAsked): Promise<void> {
+export async function drawForAssessment(tx: Tx, id: string, asked: SampleParams): Promise<void> {
   const assessment = await assessmentToSample(tx, id)
   const before = await sampleOf(tx.db, id)
   const {fromDay, toDay, strata, size, reason, version} = asked

@@ -9,7 +9,7 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {type Member, samplePath, strataKinds} from './engagement-sample.ts'
 import type {EngagementSampleTable, SampledEngagementTable} from './tables.ts'
 
-type Read = {
+type EngagementSamplePageData = {
   assessment: QualityAssessmentTable
   sample: EngagementSampleTable | null
   rows: readonly SampledEngagementTable[]
@@ -20,7 +20,10 @@ const stratumText = (strata: EngagementSampleTable['strata'], stratum: string, t
   strata === 'kind' ? t(`audit.kind.${stratum}`) : t('assessor.sample.ofYear', {year: stratum})
 
 /** `/audit/quality/assessments/:id/sample` */
-export function samplePage({assessment, sample, rows, engagements}: Read, {ability, lang, t}: PageReader) {
+export function samplePage(
+  {assessment, sample, rows, engagements}: EngagementSamplePageData,
+  {ability, lang, t}: PageReader,
+) {
   const path = samplePath(assessment.id)
   const may = (action: Action<'QualityAssessment'>) =>
     !isCompleted(assessment) && can(ability, action, assessmentSubject, assessment)

@@ -24,7 +24,7 @@ export const sampleAsked = z.object({
   reason: optionalText(2000),
   version,
 })
-export type SampleAsked = z.output<typeof sampleAsked>
+export type SampleParams = z.output<typeof sampleAsked>
 
 export const replacement = z.object({reason: requiredText(2000)})
 export const askedFor = z.object({engagementId: requiredText(26), reason: requiredText(2000)})

@@ -62,9 +62,9 @@ test('before the first version and in a gap no rule applies', async (t) => {
 })
 
 test('when the day of the law is not recorded, only what every version says is decided', async (t) => {
-  const asked = {onDay: 'endsOn', applies: {all: [{fact: 'urgent', operator: 'equal', value: true}]}}
+  const params = {onDay: 'endsOn', applies: {all: [{fact: 'urgent', operator: 'equal', value: true}]}}
   const requires = {all: [{fact: 'meetings', operator: 'greaterThanInclusive', value: {parameter: 'meetings'}}]}
-  const version = {...asked, requires, settings: [], dueOn: undefined}
+  const version = {...params, requires, settings: [], dueOn: undefined}
   const catalogue = catalogueOf(
     [
       {...version, to: '2026-12-31', parameters: {meetings: 2}},

@@ -1,7 +1,7 @@
 // Each test against the plainest reading of what it says it does, over small ledgers full of coincidences.
 import test from 'ava'
 import fc from 'fast-check'
-import type {Asked, Terms, TestKind} from '#modules/audit/analysis/analysis.ts'
+import type {AnalysisQuery, Terms, TestKind} from '#modules/audit/analysis/analysis.ts'
 import {emptyBook} from '#modules/audit/analysis/book.ts'
 import {hashOf, seriesReader, wordsOf} from '#modules/audit/analysis/document-number.ts'
 import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
@@ -114,7 +114,7 @@ const written = (hits: number[][]) => hits.map((lines) => lines.toSorted((a, b) 
 
 async function reader(t: Parameters<typeof fieldwork>[0]) {
   const {deps, engagementId, unit} = await fieldwork(t)
-  return async (kind: LedgerKind, rows: readonly PlainRow[], asked: readonly Asked[]) =>
+  return async (kind: LedgerKind, rows: readonly PlainRow[], asked: readonly AnalysisQuery[]) =>
     outcomesOf(deps.db, await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows), asked)
 }
 

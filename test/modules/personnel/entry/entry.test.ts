@@ -133,13 +133,13 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
       return
     }
     if (!target) return
-    const asked = {version: await version(target.id), reason: 'ตรวจพบภายหลัง'}
-    if (each.do === 'remove') await transact(deps, caller, (tx) => removeEntry(tx, place, target.id, asked))
+    const params = {version: await version(target.id), reason: 'ตรวจพบภายหลัง'}
+    if (each.do === 'remove') await transact(deps, caller, (tx) => removeEntry(tx, place, target.id, params))
     else if (each.do === 'end')
-      await transact(deps, caller, (tx) => endEntry(tx, place, target.id, {...asked, validTo: thai(day(each.to))}))
+      await transact(deps, caller, (tx) => endEntry(tx, place, target.id, {...params, validTo: thai(day(each.to))}))
     else
       await transact(deps, caller, (tx) =>
-        correctEntry(tx, place, target.id, sent({...bodyOf(kind, from, to, each.word), ...asked})),
+        correctEntry(tx, place, target.id, sent({...bodyOf(kind, from, to, each.word), ...params})),
       )
     target.until = now()
     if (each.do === 'end') ledger.push({...target, to: day(each.to), known: now(), until: null})

@@ -100,7 +100,7 @@ function walkOf(
   db: Reader,
   filter: BoardFilter,
   {unitId, state, grade}: {unitId: string; state: string; grade: Grade},
-  {today, from, limit}: Omit<Asked, 'severities'>,
+  {today, from, limit}: Omit<BoardQuery, 'severities'>,
 ): Piece {
   const {agency, what, origin, order} = filter
   const {severity, rank, between} = grade
@@ -131,40 +131,40 @@ const beyond = (day: string, {day: since, id}: BoardPlace): Piece =>
     : {text: `${day} >= ? and (${day} > ? or id > ?)`, values: [since, since, id]}
 
 /** `severities`: the office's words, the gravest first. */
-type Asked = {today: Day; from: BoardPlace | null; limit: number; severities: readonly string[]}
+type BoardQuery = {today: Day; from: BoardPlace | null; limit: number; severities: readonly string[]}
 
 /** One page of findings in the order asked for, continued after a place. */
 export const listBoard = (
   db: Reader,
   units: readonly string[],
   filter: BoardFilter,
-  asked: Asked,
-): Promise<BoardRow[]> => walks(db, units, filter, {...asked, columns: shown})
+  query: BoardQuery,
+): Promise<BoardRow[]> => walks(db, units, filter, {...query, columns: shown})
 
 /** The same, with everything the workbook shows. */
 export const boardToExport = (
   db: Reader,
   units: readonly string[],
   filter: BoardFilter,
-  asked: Asked,
-): Promise<ExportedFinding[]> => walks(db, units, filter, {...asked, columns: all})
+  query: BoardQuery,
+): Promise<ExportedFinding[]> => walks(db, units, filter, {...query, columns: all})
 
 async function walks<R extends BoardRow>(
   db: Reader,
   units: readonly string[],
   filter: BoardFilter,
-  {columns, severities, ...asked}: Asked & {columns: Columns},
+  {columns, severities, ...params}: BoardQuery & {columns: Columns},
 ): Promise<R[]> {
   // a reply can be owed for a finding that is closed
   const usual = filter.what === 'reply' ? boardStates : openStates
   const states = filter.state ? [filter.state] : usual
-  const grades = gradesOf(filter, severities).filter(({rank}) => asked.from === null || rank >= asked.from.rank)
+  const grades = gradesOf(filter, severities).filter(({rank}) => params.from === null || rank >= params.from.rank)
   const pieces = units.flatMap((unitId) =>
-    states.flatMap((state) => grades.map((grade) => walkOf(db, filter, {unitId, state, grade}, asked))),
+    states.flatMap((state) => grades.map((grade) => walkOf(db, filter, {unitId, state, grade}, params))),
   )
   if (pieces.length === 0) return []
   const merged = pieces.map(({text}, at) => `select * from (${text}) as walk${at}`).join(' union all ')
-  const {limit} = asked
+  const {limit} = params
   const day = filter.order === 'age' ? 'issuedOn' : 'dueOn'
   const query = cachedTextsQuery(`board|${isServer(db)}|${'respondedOn' in columns}|${merged}`, () => {
     const names = Object.entries(columns).map(([name, column]) => [name, `finding.${column}`])

@@ -17,8 +17,8 @@ export type FindingForm = {
 
 export const numeric = (day: string | null) => (day === null ? '' : formatDay(day, 'th', 'numeric'))
 
-export function findingForm(asked: FindingForm, formState: FormState, lang: Lang, t: Translate) {
-  const {place, row} = asked
+export function findingForm(params: FindingForm, formState: FormState, lang: Lang, t: Translate) {
+  const {place, row} = params
   const key = row ? 'edit' : 'new'
   const labels = {
     title: t(`finding.form.${key}.title`),
@@ -29,10 +29,10 @@ export function findingForm(asked: FindingForm, formState: FormState, lang: Lang
   return {
     ...formPage(
       {...labels, above, action, back, version: row?.version ?? 0},
-      fieldsOf(asked),
+      fieldsOf(params),
       formState,
       t,
-      row ? valuesOf(row, asked.cited) : {agencyId: asked.usualAgencyId, papers: []},
+      row ? valuesOf(row, params.cited) : {agencyId: params.usualAgencyId, papers: []},
     ),
     theirs: theirsOf(formState, lang, t),
   }

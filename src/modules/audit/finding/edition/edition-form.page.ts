@@ -32,9 +32,17 @@ export const withdrawalForm = (of: Of, formState: FormState, t: Translate) =>
   formPage(placeOf(of, 'withdrawal', t), [reason], formState, t)
 
 /** `from`: an amendment that was dropped, whose words the form begins with. */
-type Asked = Of & {severities: readonly string[]; usualDays: number; from: (FindingEditionTable & Content) | null}
+type EditionFormParams = Of & {
+  severities: readonly string[]
+  usualDays: number
+  from: (FindingEditionTable & Content) | null
+}
 
-export function amendmentForm({severities, usualDays, from, ...of}: Asked, formState: FormState, t: Translate) {
+export function amendmentForm(
+  {severities, usualDays, from, ...of}: EditionFormParams,
+  formState: FormState,
+  t: Translate,
+) {
   const {finding} = of
   const part = (name: string) => ({name, label: `finding.field.${name}`})
   const options = [...new Set([...severities, finding.severity])].map((word) => ({value: word, label: word}))

@@ -17,7 +17,7 @@ import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
 import {isSerious, severitiesOn} from '../severity.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import {editionLetter} from './edition.letter.ts'
-import {editionReviewAsked} from './edition.review.ts'
+import {requestedEditionReview} from './edition.review.ts'
 import {editionById, editions, editionsOf} from './edition.store.ts'
 import {
   type Amendment,
@@ -111,7 +111,7 @@ async function proposedEdition(
 }
 
 const wayFor = async (tx: Tx, {engagement, edition}: Held) =>
-  wayOf(await editionReviewAsked(tx.db, engagement, edition, tx.today), tx.actor.accountId)
+  wayOf(await requestedEditionReview(tx.db, engagement, edition, tx.today), tx.actor.accountId)
 
 /** The second person issues the edition to the agency. @throws Refusal forbidden: it is not for the actor to do so */
 export async function issueEdition(

@@ -5,7 +5,7 @@ import {addDays} from '#thai'
 import {type Crumb, type FormState, formModel} from '#web'
 import {isOver} from '../../engagement/engagement.ts'
 import type {PaperRef} from '../../paper-refs.ts'
-import {type ReviewAsked, reviewWays, wayOf} from '../../programme/review-way.ts'
+import {type ReviewParams, reviewWays, wayOf} from '../../programme/review-way.ts'
 import type {PageReader} from '../../reader.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {findingPath} from '../finding.ts'
@@ -72,20 +72,20 @@ export type EditionRead = {
   finding: FindingTable
   engagement: EngagementTable
   above: Crumb[]
-  asked: ReviewAsked & {byHead: boolean}
+  asked: ReviewParams & {byHead: boolean}
   accountId: string | null
   papers: PaperRef[]
 }
 
 /** One edition for the auditors, with the form by which the second person issues it. */
 export function editionPage(read: EditionRead, formState: FormState, reader: PageReader) {
-  const {edition, finding, engagement, asked} = read
+  const {edition, finding, engagement, asked: params} = read
   const {ability, t} = reader
   const path = editionPath(edition.id)
   const drafts = can(ability, 'draft', 'Finding', finding) && !isOver(engagement)
   const acts = drafts && edition.state === 'proposed'
   const governor = needsGovernor(engagement)
-  const issues = acts && !governor && wayOf(asked, read.accountId) !== null
+  const issues = acts && !governor && wayOf(params, read.accountId) !== null
   const title = editionName(edition, t)
   const letter = {name: 'letter', kind: 'text', label: 'edition.letter', optional: true, max: 120} as const
   const form = {fields: [letter], submission: newId(), version: edition.version}
@@ -119,11 +119,11 @@ export function editionPage(read: EditionRead, formState: FormState, reader: Pag
   }
 }
 
-function waitsFor({engagement, edition, asked}: EditionRead, t: Translate): string {
+function waitsFor({engagement, edition, asked: params}: EditionRead, t: Translate): string {
   if (needsGovernor(engagement)) return t('edition.waits.governor')
-  if (asked.byHead) return t('edition.waits.head')
-  if (reviewWays(asked).some(({way, open}) => way === 'colleague' && open)) return t('edition.waits.colleague')
-  return t('edition.waits.secondLook', {day: addDays(edition.proposedOn, asked.secondLookDays)})
+  if (params.byHead) return t('edition.waits.head')
+  if (reviewWays(params).some(({way, open}) => way === 'colleague' && open)) return t('edition.waits.colleague')
+  return t('edition.waits.secondLook', {day: addDays(edition.proposedOn, params.secondLookDays)})
 }
 
 function factsOf(edition: FindingEditionTable, t: Translate) {

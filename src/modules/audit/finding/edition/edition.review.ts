@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {officialsOf, signersOf} from '../../paper/signer.store.ts'
-import {isReviewer, type ReviewAsked} from '../../programme/review-way.ts'
+import {isReviewer, type ReviewParams} from '../../programme/review-way.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {impairmentsOf} from '../../team/impairment.store.ts'
 import type {FindingEditionTable} from '../tables.ts'
@@ -12,18 +12,18 @@ import type {FindingEditionTable} from '../tables.ts'
  * The head of the unit issued the finding, so he is one of the two unless he is impaired (`byHead`: it is for him to
  * issue). A peer from outside reads no findings.
  */
-export async function editionReviewAsked(
+export async function requestedEditionReview(
   db: Reader,
   engagement: EngagementTable,
   {proposedBy, proposedOn}: FindingEditionTable,
   today: Day,
-): Promise<ReviewAsked & {byHead: boolean}> {
+): Promise<ReviewParams & {byHead: boolean}> {
   const hands = proposedBy === null ? [] : [proposedBy]
   const all = await signersOf(db, engagement.unitId, today)
   const officials = all.flatMap(({officialId}) => officialId ?? [])
   const found = await impairmentsOf(db, engagement, officials, today)
   const auditors = all.filter(({officialId}) => !found.some((each) => each.bars && each.officialId === officialId))
-  const asked = {
+  const params = {
     auditors,
     preparerIds: [...hands, ...(await officialsOf(db, hands))],
     peers: [],
@@ -33,6 +33,6 @@ export async function editionReviewAsked(
   }
   const chiefs = await signersOf(db, engagement.unitId, today, ['chief-auditor'])
   const heads = auditors.filter(({accountId}) => chiefs.some((chief) => chief.accountId === accountId))
-  const byHead = heads.length > 0 && heads.every(({accountId}) => isReviewer(asked, accountId))
-  return {...asked, ...(byHead && {auditors: heads}), byHead}
+  const byHead = heads.length > 0 && heads.every(({accountId}) => isReviewer(params, accountId))
+  return {...params, ...(byHead && {auditors: heads}), byHead}
 }

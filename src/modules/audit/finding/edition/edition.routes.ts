@@ -35,7 +35,7 @@ import {
 import {editionLetter} from './edition.letter.ts'
 import {editionName, editionPage} from './edition.page.ts'
 import {editionPaper} from './edition.paper.ts'
-import {editionReviewAsked} from './edition.review.ts'
+import {requestedEditionReview} from './edition.review.ts'
 import {editionById, editionsOf} from './edition.store.ts'
 import {
   amendment,
@@ -138,7 +138,7 @@ async function revisable(ctx: Ctx, deps: Deps, {values}: FormState) {
 }
 
 async function showAmendment(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {rows, ...asked} = await revisable(ctx, deps, formState)
+  const {rows, ...params} = await revisable(ctx, deps, formState)
   const dropped = rows.find(({id}) => id === queryOf(ctx).from)
   const from = dropped ? {...dropped, ...contentOf(dropped)} : null
   const severities = await severitiesOn(deps.db, deps.clock.today())
@@ -147,7 +147,7 @@ async function showAmendment(ctx: Ctx, deps: Deps, formState: FormState): Promis
     ctx,
     deps,
     'form',
-    amendmentForm({...asked, severities, usualDays, from}, formState, translatorFor(ctx)),
+    amendmentForm({...params, severities, usualDays, from}, formState, translatorFor(ctx)),
     formState.status,
   )
 }
@@ -169,7 +169,7 @@ async function showEdition(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const found = await editionOf(ctx, deps)
   const read = {
     ...found,
-    asked: await editionReviewAsked(deps.db, found.engagement, found.edition, deps.clock.today()),
+    asked: await requestedEditionReview(deps.db, found.engagement, found.edition, deps.clock.today()),
     accountId: ctx.state.caller.actor.accountId,
     papers: await paperRefs(deps.db, editionSubject, found.edition.id),
   }
@@ -224,6 +224,6 @@ async function showNumbering(ctx: Ctx, deps: Deps, formState: FormState): Promis
 }
 
 async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const asked = {...(await placeBelow(ctx, deps, 'propose', formState)), routes: editionPaper.routes}
-  show(ctx, deps, 'form', proposalForm(asked, formState, translatorFor(ctx)), formState.status)
+  const params = {...(await placeBelow(ctx, deps, 'propose', formState)), routes: editionPaper.routes}
+  show(ctx, deps, 'form', proposalForm(params, formState, translatorFor(ctx)), formState.status)
 }

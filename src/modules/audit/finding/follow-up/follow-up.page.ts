@@ -12,7 +12,7 @@ import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
 import {agencyFiles, auditorFiles, isFollowedUp, notHeard} from './follow-up.ts'
 
-type Read = {
+type FollowUpPageData = {
   finding: FindingRow
   responses: FindingResponseTable[]
   steps: FollowUpTable[]
@@ -20,7 +20,10 @@ type Read = {
 }
 
 /** The agency's answer, the history of the follow-up, and what this reader can do next. */
-export function followUpPanel({finding, responses, steps, files}: Read, {ability, lang, today, t}: PageReader) {
+export function followUpPanel(
+  {finding, responses, steps, files}: FollowUpPageData,
+  {ability, lang, today, t}: PageReader,
+) {
   const path = findingPath(finding.id)
   const open = isFollowedUp(finding)
   const way = (action: Action<'Finding'>, end: string, holds: boolean) =>

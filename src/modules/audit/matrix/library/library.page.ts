@@ -54,9 +54,9 @@ function turn({id, risk, withdrawn}: MatrixTemplateTable, t: Translate) {
 }
 
 /** `own`: the row to change; `like`: a starting row of which the unit writes its own. */
-type Asked = {own?: MatrixTemplateTable; like?: RowTexts | undefined; subject?: string; subjects: string[]}
+type LibraryParams = {own?: MatrixTemplateTable; like?: RowTexts | undefined; subject?: string; subjects: string[]}
 
-export function templatePage({own, like, subject = '', subjects}: Asked, formState: FormState, t: Translate) {
+export function templatePage({own, like, subject = '', subjects}: LibraryParams, formState: FormState, t: Translate) {
   const key = own ? 'editTemplate' : like ? 'adaptTemplate' : 'newTemplate'
   const from = own ?? like
   const place = {

@@ -75,8 +75,8 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     throw forbidden()
   const {like, subject = ''} = queryOf(ctx)
   const subjects = (await libraryOf(deps.db, ability, null)).inUse.map((row) => row.subject)
-  const asked = own ? {own, subjects} : {like: startingRows().find(({id}) => id === like), subject, subjects}
-  show(ctx, deps, 'form', templatePage(asked, formState, translatorFor(ctx)), formState.status)
+  const params = own ? {own, subjects} : {like: startingRows().find(({id}) => id === like), subject, subjects}
+  show(ctx, deps, 'form', templatePage(params, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -1,16 +1,16 @@
 // The two plans and their reports as live pages.
-import type {Block, LiveAsked, LivePage} from '#services/live-pages'
+import type {Block, LivePage, LivePageRequest} from '#services/live-pages'
 import {formatBaht, formatDay} from '#thai'
 import {type Measure, measuresOf, type Plan, points, resultOf, resultParts} from './measure.ts'
 
-const ofPlan = async ({db, provinceId, fiscalYear}: LiveAsked, plan: Plan) =>
+const ofPlan = async ({db, provinceId, fiscalYear}: LivePageRequest, plan: Plan) =>
   (await measuresOf(db, provinceId, fiscalYear)).filter((measure) => measure.plan === plan)
 
 const total = (rows: Measure[], of: 'budget' | 'spent') => rows.reduce((sum, row) => sum + (row[of] ?? 0), 0)
 const short = (day: string) => formatDay(day, 'th', 'short')
 
-async function planOf(asked: LiveAsked, plan: Plan): Promise<Block[] | null> {
-  const [rows, {t}] = [await ofPlan(asked, plan), asked]
+async function planOf(context: LivePageRequest, plan: Plan): Promise<Block[] | null> {
+  const [rows, {t}] = [await ofPlan(context, plan), context]
   if (rows.length === 0) return null
   return [
     {
@@ -26,8 +26,8 @@ async function planOf(asked: LiveAsked, plan: Plan): Promise<Block[] | null> {
 /** Measures without a result stand in it too, once any has one. */
 const reportOf =
   (plan: Plan): LivePage =>
-  async (asked) => {
-    const [rows, {t}] = [await ofPlan(asked, plan), asked]
+  async (context) => {
+    const [rows, {t}] = [await ofPlan(context, plan), context]
     if (rows.every(({result}) => result === null)) return null
     const done = rows.filter(({doneOn}) => doneOn !== null).length
     const [budget, spent] = [total(rows, 'budget'), total(rows, 'spent')]
@@ -48,13 +48,13 @@ const reportOf =
     ]
   }
 
-export const antiCorruptionPlan: LivePage = (asked) => planOf(asked, 'anti-corruption')
+export const antiCorruptionPlan: LivePage = (context) => planOf(context, 'anti-corruption')
 export const antiCorruptionReport = reportOf('anti-corruption')
 export const integrityReport = reportOf('integrity')
 
-export const integrityMeasures: LivePage = async (asked) => {
-  const {db, provinceId, fiscalYear, t} = asked
-  const [plan, result] = [await planOf(asked, 'integrity'), await resultOf(db, provinceId, fiscalYear - 1)]
+export const integrityMeasures: LivePage = async (context) => {
+  const {db, provinceId, fiscalYear, t} = context
+  const [plan, result] = [await planOf(context, 'integrity'), await resultOf(db, provinceId, fiscalYear - 1)]
   if (!plan || !result) return plan
   return [
     {

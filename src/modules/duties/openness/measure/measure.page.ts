@@ -28,9 +28,9 @@ function badgeOf({doneOn, dueOn}: Measure, today: Day, t: Translate) {
 export const resultFacts = (result: Result, t: Translate) =>
   resultParts.map((part) => ({label: t(`measure.field.${part}`), value: points(result[part]), href: null, note: null}))
 
-type Read = {year: number; rows: Measure[]; result: Result | undefined; mayKeep: boolean; today: Day}
+type MeasurePageData = {year: number; rows: Measure[]; result: Result | undefined; mayKeep: boolean; today: Day}
 
-export function measuresPage({year, rows, result, mayKeep, today}: Read, t: Translate) {
+export function measuresPage({year, rows, result, mayKeep, today}: MeasurePageData, t: Translate) {
   const now = fiscalYearOf(today)
   return {
     title: t('measure.title', {year}),

@@ -42,7 +42,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     path: `${measuresPath}/result`,
     show: (ctx, formState) => showResult(ctx, deps, formState),
     async submit(ctx) {
-      const {unitId, year} = await askedIn(ctx, deps, 'keep', 0)
+      const {unitId, year} = await readRequest(ctx, deps, 'keep', 0)
       const {version, ...input} = readForm(resultInput, ctx.state.body)
       await transact(deps, callerOf(ctx), (tx) => recordResult(tx, {...input, unitId, fiscalYear: year}, version))
       return {location: measuresOfYear(year + 1), flash: {key: 'measure.said.result'}}
@@ -52,7 +52,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     path: `${measuresPath}/new`,
     show: (ctx, formState) => showForm(ctx, deps, formState, null),
     async submit(ctx) {
-      const {unitId, year} = await askedIn(ctx, deps, 'keep')
+      const {unitId, year} = await readRequest(ctx, deps, 'keep')
       const {version: _, ...input} = readMeasure(ctx, year, deps.clock.today())
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await measures.add(tx, 'keep', {...input, unitId, fiscalYear: year})
@@ -90,7 +90,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
 const yearsKept = 20
 
 /** This year where none is named. @throws Refusal not-found */
-async function askedIn(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
+async function readRequest(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
   const [unitId, now] = [await provinceUnit(db), fiscalYearOf(clock.today())]
   const year = Number(queryOf(ctx).year ?? now)
   const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsKept
@@ -105,7 +105,7 @@ async function measureIn(ctx: Ctx, {db}: Deps): Promise<Measure> {
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
-  const {unitId, year} = await askedIn(ctx, deps, 'read')
+  const {unitId, year} = await readRequest(ctx, deps, 'read')
   const [rows, result] = await Promise.all([measuresOf(deps.db, unitId, year), resultOf(deps.db, unitId, year - 1)])
   const mayKeep = can(ctx.state.caller.ability, 'keep', measureSubject, {unitId})
   const page = measuresPage({year, rows, result, mayKeep, today: deps.clock.today()}, translatorFor(ctx))
@@ -146,7 +146,7 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
 const field = fieldsIn('measure')
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState, row: Measure | null): Promise<void> {
-  const [t, year] = [translatorFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, deps, 'keep')).year]
+  const [t, year] = [translatorFor(ctx), row?.fiscalYear ?? (await readRequest(ctx, deps, 'keep')).year]
   const directory = await directoryFor(deps.db, ctx.state.caller.ability)
   const suggestions = [...directory.values()]
     .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
@@ -198,7 +198,7 @@ const score = requiredText(20)
 const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
 
 async function showResult(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{unitId, year}, t] = [await askedIn(ctx, deps, 'keep', 0), translatorFor(ctx)]
+  const [{unitId, year}, t] = [await readRequest(ctx, deps, 'keep', 0), translatorFor(ctx)]
   const row = await resultOf(deps.db, unitId, year)
   const fields = [
     ...resultParts.map((part) => field(part, 'number', {width: 'short'})),

@@ -5,15 +5,15 @@ import {stateBadge} from '../docket.page.ts'
 import {complaintsPath, docketPath} from '../docket.ts'
 import {docketTabs, mayEnter} from '../tabs.ts'
 import type {Listed} from './list.store.ts'
-import {type Asked, fieldsOf, listPath, listStates, lists, usualState} from './list.ts'
+import {fieldsOf, type ListQuery, listPath, listStates, lists, usualState} from './list.ts'
 
 const yearsOffered = 12
 
-const kept = (asked: Asked, ...names: string[]) =>
-  fieldsOf(asked).flatMap(([name, value]) => (names.includes(name) ? {name, value} : []))
+const kept = (params: ListQuery, ...names: string[]) =>
+  fieldsOf(params).flatMap(([name, value]) => (names.includes(name) ? {name, value} : []))
 
-function filtersOf(asked: Asked, today: Day, t: Translate) {
-  const {list, state, year} = asked
+function filtersOf(params: ListQuery, today: Day, t: Translate) {
+  const {list, state, year} = params
   const years = Array.from({length: yearsOffered}, (_, back) => String(fiscalYearOf(today) - back))
   const states = listStates.map((value) => ({value, label: t(`dockets.state.${value}`)}))
   const options = years.map((value) => ({value, label: value}))
@@ -21,34 +21,34 @@ function filtersOf(asked: Asked, today: Day, t: Translate) {
     {name: 'state', kind: 'radios', label: 'docket.field.state', options: states},
     {name: 'year', kind: 'select', label: 'dockets.year', options, blank: 'dockets.anyYear'},
   ] as const
-  const without = (changes: Partial<Asked>) => listPath({...asked, after: null, ...changes})
-  const usual = usualState(asked)
+  const without = (changes: Partial<ListQuery>) => listPath({...params, after: null, ...changes})
+  const usual = usualState(params)
   const chips = [
     ...(state === usual ? [] : [{label: t(`dockets.state.${state}`), href: without({state: usual})}]),
     ...(year === null ? [] : [{label: t('dockets.ofYear', {year}), href: without({year: null})}]),
   ]
   const form = formModel({fields, submission: null}, {state, year: String(year ?? '')}, [], t)
   return {
-    filters: {action: lists[list], count: chips.length, keep: kept(asked, 'q'), fields: form.list},
+    filters: {action: lists[list], count: chips.length, keep: kept(params, 'q'), fields: form.list},
     chips,
     clear: lists[list],
   }
 }
 
 /** The same whether there are none, or none that he may know of. */
-function emptyOf(asked: Asked, t: Translate) {
-  const other = asked.list === 'cases' ? 'complaints' : 'cases'
-  const elsewhere = {label: t(`dockets.searchIn.${other}`), href: listPath({...asked, list: other, after: null})}
-  return asked.q === ''
+function emptyOf(params: ListQuery, t: Translate) {
+  const other = params.list === 'cases' ? 'complaints' : 'cases'
+  const elsewhere = {label: t(`dockets.searchIn.${other}`), href: listPath({...params, list: other, after: null})}
+  return params.q === ''
     ? {why: t('dockets.none'), todo: t('dockets.onlyOwn'), action: null}
-    : {why: t('dockets.notFound', {q: asked.q}), todo: t('dockets.onlyOwn'), action: elsewhere}
+    : {why: t('dockets.notFound', {q: params.q}), todo: t('dockets.onlyOwn'), action: elsewhere}
 }
 
-export function listPage({rows, more}: Listed, asked: Asked, ability: Ability, today: Day, t: Translate) {
-  const {list, q, state, after} = asked
+export function listPage({rows, more}: Listed, params: ListQuery, ability: Ability, today: Day, t: Translate) {
+  const {list, q, state, after} = params
   const title = t(`docket.${list}`)
   const last = rows.at(-1)
-  const next = more && last ? listPath({...asked, after: {day: last.receivedOn, id: last.id}}) : null
+  const next = more && last ? listPath({...params, after: {day: last.receivedOn, id: last.id}}) : null
   return {
     title,
     crumbs: [{label: title, href: null}],
@@ -60,9 +60,9 @@ export function listPage({rows, more}: Listed, asked: Asked, ability: Ability, t
       q,
       label: t('list.search'),
       placeholder: t('dockets.sought'),
-      keep: kept(asked, 'year', 'state'),
+      keep: kept(params, 'year', 'state'),
     },
-    ...filtersOf(asked, today, t),
+    ...filtersOf(params, today, t),
     items: rows.map(({id, reference, kind, title, against, category, receivedOn, state, accused}) => ({
       id,
       href: docketPath(id),
@@ -75,7 +75,7 @@ export function listPage({rows, more}: Listed, asked: Asked, ability: Ability, t
       badge: stateBadge(state, t),
     })),
     next,
-    pager: {more: after !== null || next !== null, first: after && listPath({...asked, after: null}), next},
-    empty: emptyOf(asked, t),
+    pager: {more: after !== null || next !== null, first: after && listPath({...params, after: null}), next},
+    empty: emptyOf(params, t),
   }
 }

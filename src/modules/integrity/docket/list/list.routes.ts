@@ -4,7 +4,7 @@ import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
 import {hasLists} from '../tabs.ts'
 import {listPage} from './list.page.ts'
 import {listed} from './list.store.ts'
-import {type ListName, lists, readAsked} from './list.ts'
+import {type ListName, lists, parseQuery} from './list.ts'
 
 export function listRoutes(router: Routes, deps: Deps): void {
   for (const list of ['complaints', 'cases'] as const)
@@ -14,7 +14,7 @@ export function listRoutes(router: Routes, deps: Deps): void {
 async function showList(ctx: Ctx, deps: Deps, list: ListName): Promise<void> {
   const {ability} = ctx.state.caller
   if (!hasLists(ability)) throw notFound()
-  const asked = readAsked(list, queryOf(ctx))
-  const found = await listed(deps.db, ability, asked)
-  show(ctx, deps, 'integrity/docket/index', listPage(found, asked, ability, deps.clock.today(), translatorFor(ctx)))
+  const params = parseQuery(list, queryOf(ctx))
+  const found = await listed(deps.db, ability, params)
+  show(ctx, deps, 'integrity/docket/index', listPage(found, params, ability, deps.clock.today(), translatorFor(ctx)))
 }

@@ -3,12 +3,12 @@ import {type Ability, amongFew, cachedQuery, partOf, type Reader} from '#core'
 import {cacheFor} from '#lib'
 import {fiscalYearEnd, fiscalYearStart, writingsOf} from '#thai'
 import {may} from '../access.store.ts'
-import {type Asked, atOnce} from './list.ts'
+import {atOnce, type ListQuery} from './list.ts'
 
 type Values = Record<string, string | undefined>
 
 /** All that varies between two lists of one shape. A writing of the second word that is sought is `word 1 0`. */
-export function valuesOf({q, year, after}: Asked): Values {
+export function valuesOf({q, year, after}: ListQuery): Values {
   const words = q.split(' ').filter(Boolean)
   const writings = words.flatMap((word, at) =>
     writingsOf(word.toLowerCase()).map((each, nth) => [`word ${at} ${nth}`, partOf(each)]),
@@ -28,7 +28,12 @@ function bears(writings: readonly unknown[]) {
 }
 
 /** One more than a page shows, the latest first. Only the indexes that are in this order may find the rows. */
-export function listQuery(db: Reader, ability: Ability, {list, state}: Asked, {from, to, day, id, ...labels}: Values) {
+export function listQuery(
+  db: Reader,
+  ability: Ability,
+  {list, state}: ListQuery,
+  {from, to, day, id, ...labels}: Values,
+) {
   let query = db
     .selectFrom('docket')
     .where(amongFew(may(ability)))
@@ -68,16 +73,16 @@ export function listQuery(db: Reader, ability: Ability, {list, state}: Asked, {f
     .orderBy('docket.id', 'desc')
 }
 
-const queryFor = (ability: Ability, asked: Asked) =>
-  cachedQuery((db, values: Values) => listQuery(db, ability, asked, values))
+const queryFor = (ability: Ability, query: ListQuery) =>
+  cachedQuery((db, values: Values) => listQuery(db, ability, query, values))
 
 const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(12)
 
 /** A page of the dockets that he may know of, in one query. */
-export async function listed(db: Reader, ability: Ability, asked: Asked) {
-  const values = valuesOf(asked)
-  const shape = `${asked.list} ${asked.state} ${Object.keys(values)}`
-  const found = await cache(ability, shape, () => queryFor(ability, asked))(db, values)
+export async function listed(db: Reader, ability: Ability, query: ListQuery) {
+  const values = valuesOf(query)
+  const shape = `${query.list} ${query.state} ${Object.keys(values)}`
+  const found = await cache(ability, shape, () => queryFor(ability, query))(db, values)
   return {rows: found.slice(0, atOnce), more: found.length > atOnce}
 }
 

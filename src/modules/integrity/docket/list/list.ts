@@ -10,7 +10,7 @@ export const listStates = ['open', 'ended', 'all'] as const
 export const atOnce = 50
 const maxTextLength = 6
 
-export type Asked = {
+export type ListQuery = {
   list: ListName
   q: string
   state: (typeof listStates)[number]
@@ -19,10 +19,10 @@ export type Asked = {
 }
 
 /** Whoever searches, or asks for a year, means ended dockets too. */
-export const usualState = ({q, year}: Pick<Asked, 'q' | 'year'>) => (q === '' && year === null ? 'open' : 'all')
+export const usualState = ({q, year}: Pick<ListQuery, 'q' | 'year'>) => (q === '' && year === null ? 'open' : 'all')
 
 /** What cannot be read is left out. */
-export function readAsked(list: ListName, query: Record<string, string>): Asked {
+export function parseQuery(list: ListName, query: Record<string, string>): ListQuery {
   const words = cleanText((query.q ?? '').slice(0, 200)).split(' ')
   const sought = {
     q: words.slice(0, maxTextLength).join(' '),
@@ -33,7 +33,7 @@ export function readAsked(list: ListName, query: Record<string, string>): Asked 
   return {list, ...sought, state, after: isDay(day) ? {day, id} : null}
 }
 
-export function fieldsOf({q, year, state, after}: Asked): [string, string][] {
+export function fieldsOf({q, year, state, after}: ListQuery): [string, string][] {
   const fields = {
     q,
     year: String(year ?? ''),
@@ -43,7 +43,7 @@ export function fieldsOf({q, year, state, after}: Asked): [string, string][] {
   return Object.entries(fields).filter(([, value]) => value !== '')
 }
 
-export function listPath(asked: Asked): string {
-  const query = String(new URLSearchParams(fieldsOf(asked)))
-  return query === '' ? lists[asked.list] : `${lists[asked.list]}?${query}`
+export function listPath(params: ListQuery): string {
+  const query = String(new URLSearchParams(fieldsOf(params)))
+  return query === '' ? lists[params.list] : `${lists[params.list]}?${query}`
 }

@@ -34,7 +34,7 @@ const personOf = (row: HonouredRow, directory: Directory) => ({
 /** `/appraisal/honours`: the published names of a round, for everybody. */
 export function honoursPage(read: HonoursRead, reading: Reading) {
   const {round, honours, counts, grade, rows, directory} = read
-  const {asked, reader, rounds} = reading
+  const {asked: params, reader, rounds} = reading
   const {ability, t} = reader
   const title = t('calibration.honours.title')
   const keeps = can(ability, 'keep', roundSubject, round) && round.toldOn !== null
@@ -88,8 +88,8 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
     next,
     total: honours ? (counts.get(grade) ?? 0) : 0,
     pager: {
-      more: asked.after !== null || next !== null,
-      first: asked.after === null ? null : pathWith(honoursPath, {round: round.id, grade}),
+      more: params.after !== null || next !== null,
+      first: params.after === null ? null : pathWith(honoursPath, {round: round.id, grade}),
       next,
     },
   }

@@ -36,12 +36,12 @@ async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', roundSubject)) throw notFound()
   const reading = await readingOf(ctx, deps, 'results')
-  const {round, asked} = reading
+  const {round, asked: params} = reading
   if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('honours', reading.reader))
   const honours = (await honoursOf(db, round.id)) ?? null
-  const grade = publishedGrades.find((each) => each === asked.grade) ?? publishedGrades[0]
+  const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
   const keeps = can(ability, 'keep', roundSubject, round)
-  const after = asked.after === null ? null : await placeOfName(db, round.id, asked.after)
+  const after = params.after === null ? null : await placeOfName(db, round.id, params.after)
   const read = {
     round,
     honours,

@@ -24,7 +24,7 @@ export const honoursOf = (db: Reader, roundId: string): Promise<AppraisalHonours
 export const honoursHeld = (db: Writer, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
   lockRow(db, db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId)).executeTakeFirst()
 
-export type NamesAsked = {
+export type NamesQuery = {
   roundId: string
   grade: string
   after: {sortKey: string; id: string} | null
@@ -32,7 +32,7 @@ export type NamesAsked = {
 }
 
 /** Officials with a published grade, in the order of their names. Only their post and office go with the name. */
-export const honouredNames = (db: Reader, {roundId, grade, after, limit}: NamesAsked) =>
+export const honouredNames = (db: Reader, {roundId, grade, after, limit}: NamesQuery) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')

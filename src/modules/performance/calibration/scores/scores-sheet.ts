@@ -20,10 +20,10 @@ export const scoresSheet: SheetOf = async (deps, caller, {query, lang}) => {
   const {ability, actor} = caller
   const read = await readRound(deps, caller, query, 'results')
   if (!knowsScores(ability, read)) throw forbidden()
-  const {round, asked, screens} = read
+  const {round, asked: params, screens} = read
   const t = translator(lang)
   const directory = await directoryFor(db, ability)
-  const {unit, grade} = asked
+  const {unit, grade} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
   const rows = stretches((last: ScoredRow | null, limit) =>
     listScores(db, scoresWithin(ability, screens), {

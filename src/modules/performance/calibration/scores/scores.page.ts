@@ -33,10 +33,10 @@ export type ScoresRead = {
 }
 
 /** `/appraisal/scores`: all scores of a round, for the screening committee and HR. */
-export function scoresPage(read: ScoresRead, {asked, reader}: Reading) {
+export function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
   const {round, rows, onFirst, directory, readable, opinions, opines} = read
   const {ability, t} = reader
-  const {unit, grade} = asked
+  const {unit, grade} = params
   const fields = {round: round.id, unit, grade}
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)

@@ -26,11 +26,11 @@ async function showScores(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
   const reading = await readingOfScores(ctx, deps)
-  const {round, asked, screens} = reading
+  const {round, asked: params, screens} = reading
   if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('scores', reading.reader))
   const directory = await directoryFor(db, ability)
   const after = readCursor(queryOf(ctx).after)
-  const {unit, grade} = asked
+  const {unit, grade} = params
   const rows = await listScores(db, scoresWithin(ability, screens), {
     roundId: round.id,
     units: unit === null ? null : unitsOfOffice(directory, unit),

@@ -2,7 +2,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 
-export type ScoresAsked = {
+export type ScoresQuery = {
   roundId: string
   units: string[] | null
   grade: string | null
@@ -12,8 +12,8 @@ export type ScoresAsked = {
   limit: number
 }
 
-export const listScores = (db: Reader, within: Expression<SqlBool>, asked: ScoresAsked) => {
-  const {roundId, units, grade, after, officialId, limit} = asked
+export const listScores = (db: Reader, within: Expression<SqlBool>, query: ScoresQuery) => {
+  const {roundId, units, grade, after, officialId, limit} = query
   return db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')

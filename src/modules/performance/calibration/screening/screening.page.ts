@@ -9,7 +9,7 @@ import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
 import type {OpinionRow} from './screening.store.ts'
 import {answerPath, answers, opinionsPath, screeningPath} from './screening.ts'
 
-type Read = {
+type ScreeningPageData = {
   round: FollowedRound
   screening: AppraisalScreeningTable | null
   committee: string | null
@@ -25,7 +25,10 @@ const subjectOf = (row: OpinionRow, directory: Directory, {t}: PageReader): stri
 }
 
 /** The committee and its opinions, shown beside the chart of a round. */
-export function screeningShown({round, screening, committee, opinions, directory}: Read, reader: PageReader) {
+export function screeningShown(
+  {round, screening, committee, opinions, directory}: ScreeningPageData,
+  reader: PageReader,
+) {
   const {ability, t} = reader
   const keeps = can(ability, 'keep', roundSubject, round)
   return {

@@ -70,8 +70,9 @@ async function showOpinion(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const screening = await visibleScreening(db, ability, round.id)
   if (!screening) throw notFound()
   if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
-  const asked = formState.values ?? queryOf(ctx)
-  const idIn = (name: string) => (typeof asked[name] === 'string' && idPattern.test(asked[name]) ? asked[name] : null)
+  const params = formState.values ?? queryOf(ctx)
+  const idIn = (name: string) =>
+    typeof params[name] === 'string' && idPattern.test(params[name]) ? params[name] : null
   const [form, unit] = [idIn('form'), idIn('unit')]
   const name = form === null ? null : await nameOnForm(db, round.id, form)
   if (name === undefined) throw notFound()

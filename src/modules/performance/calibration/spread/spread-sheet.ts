@@ -17,18 +17,18 @@ export const spreadSheet: SheetOf = async (deps, caller, {query, lang}) => {
   const {ability} = caller
   const read = await readRound(deps, caller, query, 'results')
   if (!knowsScores(ability, read)) throw forbidden()
-  const {round, asked, screens} = read
+  const {round, asked: params, screens} = read
   const t = translator(lang)
-  const counts = await countScores(db, ability, {roundId: round?.id ?? '', by: asked.by, all: screens})
-  const assessors = asked.by === 'assessor' ? counts.map(({who}) => who) : []
+  const counts = await countScores(db, ability, {roundId: round?.id ?? '', by: params.by, all: screens})
+  const assessors = params.by === 'assessor' ? counts.map(({who}) => who) : []
   const directory = await directoryFor(db, ability)
   const names = await namesOf(db, assessors, [])
-  const groups = round ? groupsOf({round, counts, directory, names}, asked.by, {t}) : []
+  const groups = round ? groupsOf({round, counts, directory, names}, params.by, {t}) : []
   return {
-    ...sheetOfRound(round, {title: t('calibration.spread.title'), list: 'spread', t, more: {by: asked.by}}),
+    ...sheetOfRound(round, {title: t('calibration.spread.title'), list: 'spread', t, more: {by: params.by}}),
     sheet: t('calibration.spread.tab'),
     headings: [
-      t(`calibration.spread.who.${asked.by}`),
+      t(`calibration.spread.who.${params.by}`),
       t('calibration.column.count'),
       t('calibration.column.mean'),
       ...(round ? bandsOf(round) : []).map(({grade}) => grade),

@@ -74,13 +74,13 @@ export function groupsOf(
 }
 
 /** `/appraisal/calibration`: how the scores of a round spread over the grades, by office and by assessor. */
-export function spreadPage(read: SpreadRead, {asked, reader, rounds}: Reading) {
+export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Reading) {
   const {round, counts, forms} = read
   const {ability, t} = reader
   const bands = bandsOf(round)
   const all = spreadOf(counts, bands)
   const title = t('calibration.spread.title')
-  const groups = groupsOf(read, asked.by, reader, mostAssessors)
+  const groups = groupsOf(read, params.by, reader, mostAssessors)
   return {
     title,
     crumbs: [
@@ -118,10 +118,10 @@ export function spreadPage(read: SpreadRead, {asked, reader, rounds}: Reading) {
     by: groupings.map((by) => ({
       label: t(`calibration.spread.by.${by}`),
       href: pathWith(spreadPath, {round: round.id, by}),
-      current: by === asked.by,
+      current: by === params.by,
     })),
     byLabel: t('calibration.spread.byLabel'),
-    who: t(`calibration.spread.who.${asked.by}`),
+    who: t(`calibration.spread.who.${params.by}`),
     items: groups.map(({id, name, href, count, mean, grades}) => ({
       id,
       name,
@@ -133,10 +133,10 @@ export function spreadPage(read: SpreadRead, {asked, reader, rounds}: Reading) {
       grades: grades.flatMap((of, at) => (of > 0 ? `${bands[at]?.grade} ${of}` : [])).join(' · '),
     })),
     more:
-      asked.by === 'assessor' && groups.length === mostAssessors
+      params.by === 'assessor' && groups.length === mostAssessors
         ? t('calibration.spread.most', {count: mostAssessors})
         : null,
-    export: {href: pathWith(`${spreadPath}/export.xlsx`, {round: round.id, by: asked.by}), count: null},
+    export: {href: pathWith(`${spreadPath}/export.xlsx`, {round: round.id, by: params.by}), count: null},
     next: null,
     total: groups.length,
     screening: read.screening,

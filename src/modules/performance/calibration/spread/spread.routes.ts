@@ -27,11 +27,11 @@ async function showSpread(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   const reading = await readingOfScores(ctx, deps)
-  const {round, asked, screens} = reading
+  const {round, asked: params, screens} = reading
   if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('spread', reading.reader))
   const of = {roundId: round.id, all: screens}
-  const counts = await countScores(db, ability, {...of, by: asked.by})
-  const shown = asked.by === 'assessor' ? assessorGroups(counts, bandsOf(round)).slice(0, mostAssessors) : []
+  const counts = await countScores(db, ability, {...of, by: params.by})
+  const shown = params.by === 'assessor' ? assessorGroups(counts, bandsOf(round)).slice(0, mostAssessors) : []
   const directory = await directoryFor(db, ability)
   const read = {
     round,

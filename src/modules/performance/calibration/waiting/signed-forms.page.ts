@@ -16,10 +16,10 @@ export function signedFormsPage(
   step: SignedStep,
   rows: readonly FormToSign[],
   formState: FormState,
-  {asked, reader}: Reading,
+  {asked: params, reader}: Reading,
 ) {
   const {lang, today, t} = reader
-  const fields = {round: round.id, step, unit: asked.unit}
+  const fields = {round: round.id, step, unit: params.unit}
   const title = t(`calibration.signed.${step}.title`)
   const back = pathWith(waitingPath, fields)
   return formPage(
@@ -31,7 +31,7 @@ export function signedFormsPage(
         {label: t('appraisalRound.many'), href: appraisalsPath},
         {label: t(`calibration.progress.step.${step}`), href: back},
       ],
-      action: pathWith(signedPath, {...fields, after: asked.after}),
+      action: pathWith(signedPath, {...fields, after: params.after}),
       back,
     },
     [

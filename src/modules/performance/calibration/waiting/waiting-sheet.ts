@@ -18,10 +18,10 @@ export const waitingSheet: SheetOf = async (deps, caller, {query, lang}) => {
   const {db} = deps
   const {ability} = caller
   if (!followsForms(ability)) throw forbidden()
-  const {round, asked} = await readRound(deps, caller, query, 'progress')
+  const {round, asked: params} = await readRound(deps, caller, query, 'progress')
   const t = translator(lang)
   const directory = await directoryFor(db, ability)
-  const {step, unit} = asked
+  const {step, unit} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
   const title = t(`calibration.progress.step.${step}`)
   const rows = stretches((last: WaitingRow | null, limit) =>

@@ -26,9 +26,12 @@ export type WaitingRead = {
 }
 
 /** `/appraisal/waiting`: the forms that wait at a step, and whom they wait for. */
-export function waitingPage({round, rows, directory, readable, withAccount}: WaitingRead, {asked, reader}: Reading) {
+export function waitingPage(
+  {round, rows, directory, readable, withAccount}: WaitingRead,
+  {asked: params, reader}: Reading,
+) {
   const {ability, today, t} = reader
-  const {step, unit, after} = asked
+  const {step, unit, after} = params
   const shown = rows.slice(0, pageSize)
   const isWithoutAccount = (officialId: string | null) => officialId !== null && !withAccount.has(officialId)
   const fields = {round: round.id, step, unit}

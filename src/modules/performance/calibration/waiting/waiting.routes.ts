@@ -29,10 +29,10 @@ async function showWaiting(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!followsForms(ability)) throw notFound()
   const reading = await readingOf(ctx, deps, 'progress')
-  const {round, asked} = reading
+  const {round, asked: params} = reading
   if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
   const directory = await directoryFor(db, ability)
-  const {unit, step, after} = asked
+  const {unit, step, after} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
   const rows = await formsWaitingAt(db, ability, {roundId: round.id, step, units, after, limit: pageSize + 1})
   const readable = await readableForms(

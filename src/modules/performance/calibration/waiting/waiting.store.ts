@@ -19,10 +19,10 @@ function waitsAt(step: Step): Expression<SqlBool> {
 }
 
 /** `units`: only forms of these units. `after`: the last form of the page before. */
-export type Asked = {roundId: string; step: Step; units: string[] | null; after: string | null; limit: number}
+export type WaitingQuery = {roundId: string; step: Step; units: string[] | null; after: string | null; limit: number}
 
 /** The forms that wait at a step, each with its superiors by name or office. */
-export const formsWaitingAt = (db: Reader, ability: Ability, {roundId, step, units, after, limit}: Asked) =>
+export const formsWaitingAt = (db: Reader, ability: Ability, {roundId, step, units, after, limit}: WaitingQuery) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')
@@ -52,7 +52,7 @@ export const formsWaitingAt = (db: Reader, ability: Ability, {roundId, step, uni
 export const formsToSign = (
   db: Reader,
   ability: Ability,
-  {roundId, step, units, after, limit}: Asked & {step: SignedStep},
+  {roundId, step, units, after, limit}: WaitingQuery & {step: SignedStep},
 ) =>
   db
     .selectFrom('appraisal')

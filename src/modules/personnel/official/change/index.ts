@@ -1,5 +1,5 @@
 export {correctionPage, newOfficialPage, storedValues} from './change.page.ts'
 export {correctionSections} from './form.page.ts'
 export {type Body, circumstancesOf, readOfficialForm} from './form.ts'
-export {askedOfKinds, type Correction, planCorrection} from './plan.ts'
-export {askedSchema} from './step.ts'
+export {type Correction, changesByKind, planCorrection} from './plan.ts'
+export {changeSchema} from './step.ts'

@@ -5,14 +5,14 @@ import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
 import {derivedAnew, derivedOf, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
 import type {FormRead} from './form.ts'
-import {type Asked, type askedSchema, planStep, type Step} from './step.ts'
+import {type ChangeStepQuery, type changeSchema, planStep, type Step} from './step.ts'
 
-export type AskedOfKinds = Record<DatedKind, Asked>
+export type ChangesByKind = Record<DatedKind, ChangeStepQuery>
 
-export const askedOfKinds = (asked: ReturnType<typeof askedSchema.parse>): AskedOfKinds => ({
-  posting: {manner: asked.postingManner, since: asked.postingSince},
-  salary: {manner: asked.salaryManner, since: asked.salarySince},
-  status: {manner: asked.statusManner, since: asked.statusSince},
+export const changesByKind = (params: ReturnType<typeof changeSchema.parse>): ChangesByKind => ({
+  posting: {manner: params.postingManner, since: params.postingSince},
+  salary: {manner: params.salaryManner, since: params.salarySince},
+  status: {manner: params.statusManner, since: params.statusSince},
 })
 
 export type Correction = {
@@ -28,7 +28,7 @@ type Sent = {
   row: OfficialRow
   rows: DatedRows
   values: FormRead
-  asked: AskedOfKinds
+  asked: ChangesByKind
   today: Day
 }
 
@@ -43,13 +43,13 @@ export function planCorrection(
   const problems: Problem[] = []
   const steps: Correction['steps'] = []
   const linked = linkDays({...sent, values: withPostAsStored(sent)})
-  const {row, rows, today, asked, values: wanted} = linked
+  const {row, rows, today, asked: params, values: wanted} = linked
   for (const kind of datedKinds) {
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null)
     const isChanged = fieldsOfKind[kind].some((field) => wanted[field] !== row[field])
     const enteredOn = unread.has('enteredOn') ? row.enteredOn : wanted.enteredOn
     if (fieldsOfKind[kind].some((field) => unread.has(field))) continue
-    const plan = planStep({kind, rows: holding, asked: asked[kind], isChanged, today, enteredOn})
+    const plan = planStep({kind, rows: holding, asked: params[kind], isChanged, today, enteredOn})
     if ('problem' in plan) problems.push(plan.problem)
     else if (plan.step) steps.push({kind, step: plan.step, values: wanted})
   }
@@ -65,8 +65,8 @@ export function planCorrection(
  * the other follows.
  */
 function linkDays(sent: Sent): Sent {
-  const {row, values, asked, rows} = sent
-  const {manner, since} = asked.posting
+  const {row, values, asked: params, rows} = sent
+  const {manner, since} = params.posting
   const keepsDay = values.positionSince === row.positionSince
   const isMoved = postingFields.some((field) => values[field] !== row[field])
   if (manner === 'change')
@@ -75,7 +75,7 @@ function linkDays(sent: Sent): Sent {
   if (manner === null || row.positionSince === null || current?.validFrom !== row.positionSince) return sent
   if (keepsDay && since !== null) return {...sent, values: {...values, positionSince: since}}
   if (keepsDay || since !== null || (values.positionSince ?? '') > sent.today) return sent
-  return {...sent, asked: {...asked, posting: {manner, since: values.positionSince}}}
+  return {...sent, asked: {...params, posting: {manner, since: values.positionSince}}}
 }
 
 /** A change that counts from a future day leaves today's row as it is. */
@@ -96,11 +96,11 @@ function retirementOf(row: OfficialRow, {retiresOn}: FormRead, next: OfficialRow
 }
 
 /** The changed fields with their old and new values, and the day from which they count where that is recorded. */
-function toldOf({row, rows, asked, values}: Sent, steps: Correction['steps']) {
+function toldOf({row, rows, asked: params, values}: Sent, steps: Correction['steps']) {
   const {before, after} = fieldsChanged(row, rowOfToday(row, values, []))
   for (const {kind, step} of steps) {
     const current = rows[kind].find((each) => each.supersededAt === null && each.pending === 0)
-    const isChange = asked[kind].manner === 'change'
+    const isChange = params[kind].manner === 'change'
     if (!isChange && step.validFrom === current?.validFrom) continue
     if (!isChange) before[`${kind}Since`] = current?.validFrom ?? null
     after[`${kind}Since`] = step.validFrom

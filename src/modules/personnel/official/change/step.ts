@@ -11,12 +11,12 @@ export const manners = ['change', 'correction'] as const
 export type Manner = (typeof manners)[number]
 
 /** How the new values of one kind are meant, and from which day they count. */
-export type Asked = {manner: Manner | null; since: Day | null}
+export type ChangeStepQuery = {manner: Manner | null; since: Day | null}
 
 const manner = optionalChoice(manners)
 const since = optionalThaiDate()
 
-export const askedSchema = z.object({
+export const changeSchema = z.object({
   postingManner: manner,
   postingSince: since,
   salaryManner: manner,
@@ -32,7 +32,7 @@ export type StepContext = {
   kind: DatedKind
   /** The valid rows, latest first, including those that begin in the future. */
   rows: readonly Dated[]
-  asked: Asked
+  asked: ChangeStepQuery
   isChanged: boolean
   today: Day
   enteredOn: Day
@@ -43,12 +43,12 @@ const yearsAhead = 1
 
 /** The row to write; null for none. A `problem` belongs to the form's field for the manner or the day. */
 export function planStep(context: StepContext): {step: Step | null} | {problem: Problem} {
-  const {asked, isChanged, rows} = context
+  const {asked: params, isChanged, rows} = context
   const current = rows.find(({pending}) => pending === 0)
   if (!current) throw new Error('an official without a row that holds')
   if (!isChanged) return planUnchanged(context, current)
-  if (asked.manner === null) return refused(context, 'Manner', 'official.file.mannerMissing')
-  return asked.manner === 'change' ? planChange(context, current) : planCorrection(context, current)
+  if (params.manner === null) return refused(context, 'Manner', 'official.file.mannerMissing')
+  return params.manner === 'change' ? planChange(context, current) : planCorrection(context, current)
 }
 
 /** The values are the same, so only their first day can be corrected. */
@@ -61,8 +61,8 @@ function planUnchanged(context: StepContext, current: Dated) {
 
 /** Dated rows are written in order, so a change counts from the day of the latest one or later. */
 function planChange(context: StepContext, current: Dated) {
-  const {asked, today, rows, enteredOn} = context
-  const {since} = asked
+  const {asked: params, today, rows, enteredOn} = context
+  const {since} = params
   if (since === null) return refused(context, 'Since', 'official.file.sinceMissing')
   if (since > addYears(today, yearsAhead)) return refused(context, 'Since', 'official.file.sinceAhead', {day: since})
   if (since < enteredOn) return refused(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
@@ -74,8 +74,8 @@ function planChange(context: StepContext, current: Dated) {
 
 /** Replaces the valid row. Its first day stays, or is corrected if that keeps the rows in order. */
 function planCorrection(context: StepContext, current: Dated) {
-  const {asked, rows, today, enteredOn} = context
-  const moved = asked.since === current.validFrom ? null : asked.since
+  const {asked: params, rows, today, enteredOn} = context
+  const moved = params.since === current.validFrom ? null : params.since
   const earlier = rows.find((row) => row.pending === 0 && row !== current)?.validFrom ?? null
   if (moved !== null && moved > today) return refused(context, 'Since', 'official.file.sinceNotYet')
   if (moved !== null && moved < enteredOn)

@@ -10,7 +10,7 @@ import {pathOf} from '../../position/position-list.ts'
 import {mayPrintRecord} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
 import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
-import {type MomentAsked, momentFields, momentPage} from '../moment/moment.page.ts'
+import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
 import {levelName, officialPath, officialsPath, postName} from '../official.ts'
 import {toldFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
@@ -29,15 +29,15 @@ type May = (field: string) => boolean
 export type Shown = {revealed?: string; upload?: FormState}
 
 /** `GET /personnel/officials/:id`. It never holds a value that this reader may not see. */
-export function officialPage(file: OfficialFile, reader: FileReader, asked: MomentAsked, shown: Shown = {}) {
-  return {...sharedOf(file, file, null, reader, asked), ...presentOf(file, reader, shown)}
+export function officialPage(file: OfficialFile, reader: FileReader, params: MomentParams, shown: Shown = {}) {
+  return {...sharedOf(file, file, null, reader, params), ...presentOf(file, reader, shown)}
 }
 
 /** The same page as of a past day, with only what is known of that day and no actions. */
-export function officialPageThen(file: OfficialSummary, moment: Moment, reader: FileReader, asked: MomentAsked) {
+export function officialPageThen(file: OfficialSummary, moment: Moment, reader: FileReader, params: MomentParams) {
   const then = officialThen(file, moment, reader.today)
   const at = {...file, row: then, rows: datedThen(file.rows, moment)}
-  return {...sharedOf(file, at, moment, reader, asked), ...pastOf(then, at.rows.status, file.may, reader.lang)}
+  return {...sharedOf(file, at, moment, reader, params), ...pastOf(then, at.rows.status, file.may, reader.lang)}
 }
 
 /** `at` is the file that is shown, of today or of a past moment. Permissions always follow from today's. */
@@ -46,7 +46,7 @@ function sharedOf(
   at: OfficialSummary,
   then: Moment | null,
   {caller, lang, today}: FileReader,
-  asked: MomentAsked,
+  params: MomentParams,
 ) {
   const t = translator(lang)
   const {row, may} = at
@@ -71,7 +71,7 @@ function sharedOf(
     ],
     id: row.id,
     href: path,
-    moment: momentPage(asked, {action: path, back: path}, t),
+    moment: momentPage(params, {action: path, back: path}, t),
     state: row.status ? stateOf(row.status) : null,
     lead: [postName(row), at.directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),

@@ -60,12 +60,12 @@ async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
 async function showFile(ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown = {}, status = 200): Promise<void> {
   const {caller, lang} = ctx.state
   const reader = {caller, lang, today: deps.clock.today()}
-  const asked = readMoment(queryOf(ctx), reader.today)
-  const {moment} = asked
+  const params = readMoment(queryOf(ctx), reader.today)
+  const {moment} = params
   const pageOf = async () =>
     moment
-      ? officialPageThen(await readOfficialSummary(deps, caller, row, moment.asOf), moment, reader, asked)
-      : officialPage(await readOfficialFile(deps, caller, row, lang), reader, asked, shown)
+      ? officialPageThen(await readOfficialSummary(deps, caller, row, moment.asOf), moment, reader, params)
+      : officialPage(await readOfficialFile(deps, caller, row, lang), reader, params, shown)
   const [page] = await Promise.all([pageOf(), noteFileViewed(deps, caller, row)])
   show(ctx, deps, 'personnel/official/show', page, status)
 }

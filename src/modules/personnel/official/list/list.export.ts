@@ -19,27 +19,27 @@ import {type Filter, narrow, type Query, readFilter, scopeOf, unitsWithin} from 
 export const exportForms = ['xlsx', 'csv'] as const
 
 /** `query` holds the filters of the list, as in its address; without it everybody is exported. */
-type Asked = {asOf: Day; query?: Query; lang?: Lang; moment?: Moment | null}
+type ListQuery = {asOf: Day; query?: Query; lang?: Lang; moment?: Moment | null}
 
 /**
  * The officials that the caller may export, in name order, as of a day. The trail records how many.
  * @throws Refusal forbidden
  */
-export async function exportOfficials(deps: Deps, caller: Caller, asked: Asked) {
-  const taken = await takeSheet(deps, caller, await officialsOf(deps, caller, asked), {form: 'xlsx'})
+export async function exportOfficials(deps: Deps, caller: Caller, params: ListQuery) {
+  const taken = await takeSheet(deps, caller, await officialsOf(deps, caller, params), {form: 'xlsx'})
   return taken as NonNullable<typeof taken>
 }
 
 /** The same as a file, as of today or of the moment that the list shows. */
-export const officialsSheet: SheetOf = async (deps, caller, asked) => {
-  const {moment} = readMoment(asked.query, deps.clock.today())
-  return officialsOf(deps, caller, {...asked, asOf: moment?.asOf ?? deps.clock.today(), moment})
+export const officialsSheet: SheetOf = async (deps, caller, params) => {
+  const {moment} = readMoment(params.query, deps.clock.today())
+  return officialsOf(deps, caller, {...params, asOf: moment?.asOf ?? deps.clock.today(), moment})
 }
 
 async function officialsOf(
   deps: Deps,
   caller: Caller,
-  {asOf, query = {}, lang = 'th', moment = null}: Asked,
+  {asOf, query = {}, lang = 'th', moment = null}: ListQuery,
 ): Promise<Sheet> {
   const {ability} = caller
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
@@ -68,7 +68,7 @@ export function exportedBy(
   ability: Ability,
   unit: string,
   directory: Directory,
-  asked: Record<string, unknown> = {},
+  params: Record<string, unknown> = {},
 ): Sheet['told'] {
   const unitId = unitOf(ability, unit, directory)
   return (count) => ({
@@ -76,7 +76,7 @@ export function exportedBy(
     subject: 'Unit',
     subjectId: unitId,
     unitId,
-    after: {rows: count, ...asked},
+    after: {rows: count, ...params},
   })
 }
 

@@ -3,7 +3,7 @@ import {cacheFor} from '#lib'
 import type {Moment} from '../../entry/entry.ts'
 import {importsPath} from '../../import/import.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {type MomentAsked, momentFields, momentPage} from '../moment/moment.page.ts'
+import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
 import {levelName, officialsPath} from '../official.ts'
 import {atWork} from '../official-status.ts'
 import type {Kind, OfficialListRow} from '../search/index.ts'
@@ -89,9 +89,9 @@ function frameThen(filter: Filter, directory: Directory, moment: Moment): Frame 
 /** `exported`: how many of the listed officials may be exported. */
 type Can = {create: boolean; exported: number}
 
-export function officialsPage(read: OfficialsRead & {asked: MomentAsked}, can: Can, t: Translate) {
-  const {rows, filter, directory, total, earlier, later, asked} = read
-  const {moment} = asked
+export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: Can, t: Translate) {
+  const {rows, filter, directory, total, earlier, later, asked: params} = read
+  const {moment} = params
   const {query, search, filters, chips, clear} = moment
     ? frameThen(filter, directory, moment)
     : frameOf(filter, directory)
@@ -108,7 +108,7 @@ export function officialsPage(read: OfficialsRead & {asked: MomentAsked}, can: C
     chips,
     clear,
     moment: momentPage(
-      asked,
+      params,
       {
         action: officialsPath,
         back: pathOf(officialsPath, fieldsOf(filter)),
@@ -140,13 +140,13 @@ const exportOf = (query: string, count: number | null, t: Translate) =>
 
 /** What the list shows, in one sentence: who, how many, where, and in which order. */
 function sentenceOf(
-  {rows, filter, directory, total, earlier, later, asked}: OfficialsRead & {asked: MomentAsked},
+  {rows, filter, directory, total, earlier, later, asked: params}: OfficialsRead & {asked: MomentParams},
   t: Translate,
 ) {
   const who = filter.only.personnelType ?? t('personnel.official.list.everybody')
   const where = filter.unit === '' ? t('personnel.official.list.yourUnits') : (directory.get(filter.unit)?.label ?? '')
   const count = total ?? (earlier || later ? null : rows.length)
-  if (asked.moment && count === null) return t('entry.moment.sentence', {who, where})
+  if (params.moment && count === null) return t('entry.moment.sentence', {who, where})
   if (filter.text !== '')
     return count === null
       ? t('personnel.official.list.manyFound', {who, where, text: filter.text, count: pageSize})

@@ -71,8 +71,8 @@ async function byNationalId({db, keys}: Register, ability: Ability, filter: Filt
   if (!found || !can(ability, 'read', 'Official', found, 'nationalId')) return null
   const {only, unit} = filter
   const within = unit === '' ? null : unitsWithin(directory, unit)
-  const asked = {units: [], own: {id: found.id, within}, only, text: '', wide: false}
-  return listOfficials(db, {...asked, from: null, back: false, limit: 1})
+  const params = {units: [], own: {id: found.id, within}, only, text: '', wide: false}
+  return listOfficials(db, {...params, from: null, back: false, limit: 1})
 }
 
 /** How many of the listed officials an ability may export. */
@@ -85,9 +85,9 @@ export async function countToExport(
   return (await size(db, scope, filter, narrow(scope, filter, directory))).shown
 }
 
-type PlaceAsked = Pick<OfficialListQuestion, 'from' | 'back' | 'limit'>
+type PlaceQuery = Pick<OfficialListQuestion, 'from' | 'back' | 'limit'>
 
-async function readPage<Row>(list: (place: PlaceAsked) => Promise<Row[]>, from: Place | null, back: boolean) {
+async function readPage<Row>(list: (place: PlaceQuery) => Promise<Row[]>, from: Place | null, back: boolean) {
   const found = await list({from, back, limit: pageSize + 1})
   const more = found.length > pageSize
   const rows = more ? found.slice(0, pageSize) : found
@@ -138,9 +138,9 @@ export async function readOfficialsOn(
 ): Promise<OfficialsRead> {
   const directory = await directoryFor(db, ability)
   const filter = readFilter(query)
-  const asked = await questionOn(db, scopeOf(ability, 'read'), filter, directory)
+  const params = await questionOn(db, scopeOf(ability, 'read'), filter, directory)
   const {from, back} = readPlace(query)
-  const page = await readPage((place) => listOfficialsOn(db, {...asked, ...place}, moment), from, back)
+  const page = await readPage((place) => listOfficialsOn(db, {...params, ...place}, moment), from, back)
   return {...page, rows: await namedThen(db, ability, page.rows, moment), filter, directory, total: null}
 }
 
@@ -165,7 +165,7 @@ export async function questionOn(
   scope: Scope,
   filter: Filter,
   directory: Directory,
-): Promise<Omit<ThenQuestion, keyof PlaceAsked>> {
+): Promise<Omit<ThenQuestion, keyof PlaceQuery>> {
   const everywhere = {...filter, unit: '', only: {}, key: ''}
   const reach = narrow(scope, everywhere, directory)
   const {wide, shelves} = await wayTo(db, scope, everywhere, reach)

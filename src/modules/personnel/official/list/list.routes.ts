@@ -32,14 +32,14 @@ export function officialRoutes(router: Routes, deps: Deps): void {
 
 async function showOfficials(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const asked = readMoment(queryOf(ctx), deps.clock.today())
-  const {moment} = asked
+  const params = readMoment(queryOf(ctx), deps.clock.today())
+  const {moment} = params
   const read = moment
     ? await readOfficialsOn(deps, ability, queryOf(ctx), moment)
     : await readOfficials(deps, ability, queryOf(ctx))
   const exported = canSome(ability, 'export', 'Official') ? await countToExport(deps.db, ability, read) : 0
   const can = {create: moment === null && canSome(ability, 'create', 'Official'), exported}
-  show(ctx, deps, 'personnel/official/index', officialsPage({...read, asked}, can, translatorFor(ctx)))
+  show(ctx, deps, 'personnel/official/index', officialsPage({...read, asked: params}, can, translatorFor(ctx)))
 }
 
 /** The list loads the filters into its own page; without scripts they are a separate page. */

@@ -6,13 +6,13 @@ import type {Moment} from '../../entry/entry.ts'
 type Field = {typed: string; day: Day | null; problem: {key: string; values?: Record<string, string | number>} | null}
 
 /** `moment` is null for today, with today's knowledge. */
-export type MomentAsked = {asOf: Field; knownOn: Field; moment: Moment | null}
+export type MomentParams = {asOf: Field; knownOn: Field; moment: Moment | null}
 
 /**
  * Reads `asOf` and `knownOn` from an address, as Thai dates or ISO days. A day that cannot be read is reported and
  * ignored.
  */
-export function readMoment(query: Record<string, string | undefined>, today: Day): MomentAsked {
+export function readMoment(query: Record<string, string | undefined>, today: Day): MomentParams {
   const asOf = readField(query.asOf)
   const knownOn = readField(query.knownOn)
   const known = knownOn.day !== null && knownOn.day < today ? knownOn.day : null
@@ -35,7 +35,7 @@ export const momentFields = (moment: Moment | null): [string, string][] =>
 
 /** `keep`: other fields of the address. `back`: the same page as of today. */
 export function momentPage(
-  {asOf, knownOn, moment}: MomentAsked,
+  {asOf, knownOn, moment}: MomentParams,
   {action, back, keep = []}: {action: string; back: string; keep?: {name: string; value: string}[]},
   t: Translate,
 ) {

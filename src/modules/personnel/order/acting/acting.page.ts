@@ -1,16 +1,16 @@
 import {offices, type Translate} from '#core'
 import type {FieldDefinition, FormState, Option} from '#web'
-import {type LineAsked, lineFormPage} from '../line/line.page.ts'
+import {type LineParams, lineFormPage} from '../line/line.page.ts'
 import type {OrderTable} from '../tables.ts'
 
 /** The form for who acts, for which office, with which power and until when. */
 export function actingForm(
   order: OrderTable,
-  {matters, ...asked}: LineAsked & {matters: readonly Option[]},
+  {matters, ...params}: LineParams & {matters: readonly Option[]},
   formState: FormState,
   t: Translate,
 ) {
-  const {units} = asked
+  const {units} = params
   const mandate = (
     name: string,
     kind: FieldDefinition['kind'],
@@ -32,5 +32,5 @@ export function actingForm(
     mandate('limit', 'money', {optional: true}),
     mandate('agencies', 'checkboxes', {optional: true, options: units}),
   ]
-  return lineFormPage(order, asked, {title: t('order.line.title'), lead: t('order.line.lead'), fields}, formState, t)
+  return lineFormPage(order, params, {title: t('order.line.title'), lead: t('order.line.lead'), fields}, formState, t)
 }

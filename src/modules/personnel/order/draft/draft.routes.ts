@@ -15,7 +15,7 @@ import {
 import {readForm} from '#web/fields'
 import {beginWith} from '../line/line.actions.ts'
 import {officialToOrder} from '../line/line.store.ts'
-import {idAsked} from '../line/line.ts'
+import {requestedId} from '../line/line.ts'
 import {draftSeen, orderOf} from '../order.routes.ts'
 import {orderProvince, ordersToCorrect} from '../order.store.ts'
 import {orderKinds, orderPath, ordersPath} from '../order.ts'
@@ -79,7 +79,7 @@ async function submitNew(ctx: Ctx, deps: Deps, isRecorded: boolean): Promise<Don
     const id = isRecorded
       ? await recordOrder(tx, deps, province.id, readForm(recordedOrder, body))
       : await draftOrder(tx, province.id, province.name, readForm(newOrder, body))
-    return beginWith(tx, id, idAsked(body.official))
+    return beginWith(tx, id, requestedId(body.official))
   })
   return {location, flash: {key: `order.said.${isRecorded ? 'recorded' : 'drafted'}`}, created: true}
 }
@@ -88,11 +88,11 @@ async function submitNew(ctx: Ctx, deps: Deps, isRecorded: boolean): Promise<Don
 async function startOf(
   db: Reader,
   ability: Ability,
-  asked: Readonly<Record<string, unknown>>,
+  params: Readonly<Record<string, unknown>>,
   t: Translate,
 ): Promise<Start> {
-  const kind = orderKinds.find((each) => each === asked.kind)
-  const row = typeof asked.official === 'string' ? await officialToOrder(db, ability, asked.official) : null
+  const kind = orderKinds.find((each) => each === params.kind)
+  const row = typeof params.official === 'string' ? await officialToOrder(db, ability, params.official) : null
   if (!kind) return {values: {}, hidden: []}
   const subject = row ? `${t(`order.kind.${kind}`)} ${fullName(row)}` : ''
   return {values: {kind, subject}, hidden: row ? [{name: 'official', value: row.id}] : []}

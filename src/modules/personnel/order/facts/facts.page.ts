@@ -5,7 +5,7 @@ import type {OfficialRow} from '../../official/official-row.ts'
 import {administrations} from '../../position/position.ts'
 import {linePath, orderPath, orderPowers, ordersPath} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import type {Asked} from './facts.ts'
+import type {FactsKind} from './facts.ts'
 
 const notKnown = (t: Translate): Option => ({value: '', label: t('order.fact.unknown')})
 
@@ -61,7 +61,7 @@ const appointmentFields = (order: OrderTable, t: Translate): FieldDefinition[] =
   consentField(t),
 ]
 
-export type LineRead = {asked: Asked; line: OrderLineTable; order: OrderTable; official: OfficialRow | undefined}
+export type LineRead = {asked: FactsKind; line: OrderLineTable; order: OrderTable; official: OfficialRow | undefined}
 
 export function lineFactsPage({asked, line, order, official}: LineRead, formState: FormState, t: Translate) {
   const fields = asked === 'resignation' ? resignationFields(t) : appointmentFields(order, t)

@@ -6,17 +6,17 @@ import {appointmentFacts, resignationFacts} from '../line/line.ts'
 import {appoints, orderPowers, resigns} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
-export type Asked = 'appointment' | 'resignation'
+export type FactsKind = 'appointment' | 'resignation'
 
 /** Which facts are needed to judge a line; null if rules do not judge it. */
-export const askedOf = ({action}: Pick<OrderLineTable, 'action'>): Asked | null =>
+export const askedOf = ({action}: Pick<OrderLineTable, 'action'>): FactsKind | null =>
   appoints.includes(action) ? 'appointment' : resigns.includes(action) ? 'resignation' : null
 
 const version = z.coerce.number().int().catch(0)
 const ofOrder = {delegationCited: answer()}
 
 /** For the province's own orders it is clear whose power they use, so the form asks only about others. */
-export const lineFactsForm = (asked: Asked, {origin}: Pick<OrderTable, 'origin'>): z.ZodType<LineFacts> =>
+export const lineFactsForm = (asked: FactsKind, {origin}: Pick<OrderTable, 'origin'>): z.ZodType<LineFacts> =>
   (asked === 'resignation'
     ? z.object({version, ...resignationFacts})
     : z.object({

@@ -16,7 +16,7 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 type Values = NonNullable<FormState['values']>
 
 /** The officials found for a new line. `line` is the line to be changed, with the name of its official. */
-export type LineAsked = {
+export type LineParams = {
   q: string
   officials: readonly Option[]
   units: readonly Option[]
@@ -26,7 +26,7 @@ export type LineAsked = {
 /** What the forms of all lines share. `fields` are those that this kind of order needs besides the official. */
 export function lineFormPage(
   order: OrderTable,
-  {q, officials, line}: LineAsked,
+  {q, officials, line}: LineParams,
   {title, lead, fields: own}: {title: string; lead: string; fields: readonly FieldDefinition[]},
   formState: FormState,
   t: Translate,
@@ -107,7 +107,7 @@ function asked(fields: readonly FieldDefinition[], does: OrderAction | null): Fi
 export function lineForm(
   order: OrderTable,
   does: OrderAction | null,
-  found: LineAsked,
+  found: LineParams,
   formState: FormState,
   t: Translate,
 ) {

@@ -28,7 +28,7 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {addLine, changeLine, removeLine, withinOffice} from './line.actions.ts'
 import {lineForm} from './line.page.ts'
 import {readFound} from './line.store.ts'
-import {idAsked, type LineInput, newLine} from './line.ts'
+import {type LineInput, newLine, requestedId} from './line.ts'
 
 const lines = `${ordersPath}/:id/lines`
 
@@ -68,7 +68,7 @@ export async function showLine(
   const order = await seen(ctx, deps)
   const asked = ctx.query.q ?? ctx.state.body.q
   const q = typeof asked === 'string' ? asked.trim().slice(0, 100) : ''
-  const named = idAsked(ctx.query.official ?? ctx.state.body.officialId)
+  const named = requestedId(ctx.query.official ?? ctx.state.body.officialId)
   const official = row ? (await officialsByIds(deps.db, [row.officialId])).get(row.officialId) : undefined
   const found = {
     ...(await readFound(deps, ctx.state.caller.ability, q, named)),

@@ -98,5 +98,5 @@ export const storedLine = (line: NewLine): LinePayload => ({
 })
 
 /** The id that a request names, if it is one. */
-export const idAsked = (value: unknown): string | null =>
+export const requestedId = (value: unknown): string | null =>
   typeof value === 'string' && idPattern.test(value) ? value : null

@@ -5,7 +5,7 @@ import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import {type Choice, choiceNames, choices, fieldsOf, type OrderFilter, orderings, pageSize} from './list.ts'
 
-type Read = {
+type ListPageData = {
   rows: OrderTable[]
   counts: ReadonlyMap<string, number>
   filter: OrderFilter
@@ -15,7 +15,11 @@ type Read = {
   onFirst: boolean
 }
 
-export function ordersPage({rows, counts, filter, official, total, onFirst}: Read, {ability}: Caller, t: Translate) {
+export function ordersPage(
+  {rows, counts, filter, official, total, onFirst}: ListPageData,
+  {ability}: Caller,
+  t: Translate,
+) {
   const page = rows.slice(0, pageSize)
   const last = page.at(-1)
   const title = t('order.title')

@@ -7,7 +7,7 @@ import type {OrderTable} from '../tables.ts'
 import type {OrderFilter} from './list.ts'
 
 /** The orders that a reader may read and that match the filter. */
-function asked(db: Reader, ability: Ability, {text, year, officialId, only}: OrderFilter) {
+function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: OrderFilter) {
   let query = db.selectFrom('personnelOrder').where(visible(ability, 'read', 'Order', 'personnelOrder'))
   const {kind, state, origin} = only
   if (kind) query = query.where('kind', '=', kind as OrderTable['kind'])
@@ -58,7 +58,7 @@ export function listOrders(
   filter: OrderFilter,
   {from, limit}: {from: Place | null; limit: number},
 ): Promise<OrderTable[]> {
-  const query = asked(db, ability, filter).selectAll().orderBy('id', 'desc').limit(sql.lit(limit))
+  const query = filtered(db, ability, filter).selectAll().orderBy('id', 'desc').limit(sql.lit(limit))
   if (filter.ordering === 'recorded')
     return query.$if(from !== null, (all) => all.where('id', '<', from?.id ?? '')).execute()
   return query
@@ -74,7 +74,7 @@ export function listOrders(
 }
 
 export async function countOrders(db: Reader, ability: Ability, filter: OrderFilter): Promise<number> {
-  const {count} = await asked(db, ability, filter)
+  const {count} = await filtered(db, ability, filter)
     .select(({fn}) => fn.countAll<number>().as('count'))
     .executeTakeFirstOrThrow()
   return Number(count)

@@ -28,14 +28,14 @@ export async function orderShown(
 ) {
   const {db} = deps
   const {ability} = caller
-  const asked = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
-  const lines = await linesAfter(db, order.id, {...asked, text: searchText(asked.q), limit: linesShown + 1})
+  const params = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
+  const lines = await linesAfter(db, order.id, {...params, text: searchText(params.q), limit: linesShown + 1})
   const problems = await problemsNow(deps, order)
   const warnings = warnedStates.includes(order.state) ? await lineWarnings(db, order, await linesOf(db, order.id)) : []
   const named = [...lines, ...problems.slice(0, problemsShown), ...warnings].map(({officialId}) => officialId)
   const read: OrderRead = {
     order,
-    asked,
+    asked: params,
     lines,
     count: (await countLines(db, [order.id])).get(order.id) ?? 0,
     people: await officialsByIds(db, [...new Set(named)]),

@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
 import type {FieldDefinition, FormState} from '#web'
-import {type LineAsked, lineFormPage} from '../line/line.page.ts'
+import {type LineParams, lineFormPage} from '../line/line.page.ts'
 import type {OrderTable} from '../tables.ts'
 
 /** Whose contract is renewed and until when. */
-export function renewalForm(order: OrderTable, asked: LineAsked, formState: FormState, t: Translate) {
+export function renewalForm(order: OrderTable, params: LineParams, formState: FormState, t: Translate) {
   const fields: FieldDefinition[] = [
     {name: 'untilOn', kind: 'date', label: 'order.renewal.untilOn'},
     {
@@ -18,7 +18,7 @@ export function renewalForm(order: OrderTable, asked: LineAsked, formState: Form
   ]
   return lineFormPage(
     order,
-    asked,
+    params,
     {title: t('order.renewal.title'), lead: t('order.renewal.lead'), fields},
     formState,
     t,

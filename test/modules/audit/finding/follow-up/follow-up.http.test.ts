@@ -214,11 +214,11 @@ test('a finding of others is put right with a reason, of two who do it at once t
 test('the board pages through all of it in each order, with as many queries for one as for two hundred', async (t) => {
   const {auditor, contact, head, issued, rowOf, deps} = await auditedAgency(t)
   const row = await rowOf(await issued())
-  const asked = countQueries(deps)
+  const params = countQueries(deps)
   await read(auditor, '/audit/findings')
-  asked.reset()
+  params.reset()
   await read(auditor, '/audit/findings')
-  const one = asked.count()
+  const one = params.count()
   const grades = ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ', 'คำเดิม']
   await past(deps, async (db) => {
     for (let at = 0; at < 200; at++)
@@ -240,9 +240,9 @@ test('the board pages through all of it in each order, with as many queries for 
     const found: string[] = []
     let href: string | null = `/audit/findings?order=${order}`
     while (href) {
-      asked.reset()
+      params.reset()
       const page: {items: {id: string}[]; next: string | null} = await read(auditor, href)
-      t.true(asked.count() <= one + 1, `${order}: ${asked.count()}`)
+      t.true(params.count() <= one + 1, `${order}: ${params.count()}`)
       found.push(...page.items.map(({id}) => id))
       href = page.next
     }
@@ -265,9 +265,9 @@ test('the board pages through all of it in each order, with as many queries for 
   const {location} = await auditor.client.post('/audit/findings/export', form)
   t.regex(location ?? '', /^\/jobs\//)
   t.true((await auditor.client.get(location ?? '')).text.includes('จัดทำไฟล์ข้อตรวจพบที่ติดตาม'))
-  asked.reset()
+  params.reset()
   t.is((await head.client.get('/audits')).status, 200)
-  t.true(asked.count() <= 8, String(asked.count()))
+  t.true(params.count() <= 8, String(params.count()))
 })
 
 test('no sequence closes a finding that was not verified, nor judges one its agency may still answer, nor by an auditor who worked there within a year', async (t) => {

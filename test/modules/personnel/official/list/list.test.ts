@@ -344,14 +344,14 @@ test('walking along all names and along those of each unit show the same', async
         limit: fc.constantFrom(5, 51),
       }),
       async ({own, from, status, ...rest}) => {
-        const asked: Omit<OfficialListQuestion, 'wide'> = {
+        const params: Omit<OfficialListQuestion, 'wide'> = {
           ...rest,
           own: own ? {id: own.id, within: null} : null,
           from: from ? {id: from.id, sortKey: from.sortKey} : null,
           only: status ? {status} : {},
         }
-        const narrow = await listOfficials(deps.db, {...asked, wide: false})
-        t.deepEqual(await listOfficials(deps.db, {...asked, wide: true}), narrow)
+        const narrow = await listOfficials(deps.db, {...params, wide: false})
+        t.deepEqual(await listOfficials(deps.db, {...params, wide: true}), narrow)
       },
     ),
     {numRuns: 80},

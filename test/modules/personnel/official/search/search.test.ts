@@ -112,16 +112,16 @@ test('whoever a search finds on the shelves is found by looking at everybody, pa
         limit: fc.constantFrom(3, 51),
       }),
       async ({own, from, ...rest}) => {
-        const asked: OfficialListQuestion = {
+        const params: OfficialListQuestion = {
           ...rest,
           own: own && rest.units ? {id: own.id, within: null} : null,
           from: from ? {id: from.id, sortKey: from.sortKey} : null,
           only: {},
           wide: true,
         }
-        const everybody = await listOfficials(deps.db, asked)
+        const everybody = await listOfficials(deps.db, params)
         const shelves = await shelvesFor(deps.db, rest.text)
-        t.deepEqual(await listOfficials(deps.db, {...asked, shelves}), everybody)
+        t.deepEqual(await listOfficials(deps.db, {...params, shelves}), everybody)
         found += everybody.length
       },
     ),
@@ -136,9 +136,9 @@ test('who is written one by one is found as well, and what tells of it stays sma
     const values = {...row, surname: `ทอง${syllables[at % 12]}`}
     await write(deps, (tx) => changeOfficials(tx.db, [{row, values}], tx), row.id)
   }
-  const asked = {units: null, own: null, only: {}, from: null, back: false, limit: 100, wide: true, text: 'ทอง'}
+  const params = {units: null, own: null, only: {}, from: null, back: false, limit: 100, wide: true, text: 'ทอง'}
   const shelves = await shelvesFor(deps.db, 'ทอง')
-  t.is((await listOfficials(deps.db, {...asked, shelves})).length, 60)
+  t.is((await listOfficials(deps.db, {...params, shelves})).length, 60)
   const {rows: many} = await deps.db
     .selectFrom('officialTrigram')
     .select(({fn}) => fn.countAll<number>().as('rows'))
@@ -154,8 +154,8 @@ test('a search for part of a name reads no whole table', async (t) => {
   for (const text of ['สมชาย', 'สม', 'ส']) {
     const {db, plans} = watch(deps.db)
     const shelves = await shelvesFor(db, text)
-    const asked = {own: null, only: {}, from: null, back: false, limit: 51, wide: true, text, shelves}
-    for (const reach of [null, units]) await listOfficials(db, {...asked, units: reach})
+    const params = {own: null, only: {}, from: null, back: false, limit: 51, wide: true, text, shelves}
+    for (const reach of [null, units]) await listOfficials(db, {...params, units: reach})
     const told = (await plans()).flat()
     t.true(told.length >= 3)
     for (const step of told) t.notRegex(step, /^SCAN official|^official\w* (ALL|index) /, step)
