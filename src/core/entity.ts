@@ -11,22 +11,22 @@ import type {Tx} from './transaction.ts'
 import {
   anyTable,
   assertUnchanged,
+  type EventOptions,
   type More,
   type NewRow,
   type RowOf,
   type Table,
-  type Telling,
   withEvents,
 } from './with-events.ts'
 
 type Names = NonNullable<RecordKind['names']>
 
-type EntityOptions<T extends Table, S extends Subject> = Omit<Telling<T>, 'subject'> & {
+type EntityOptions<T extends Table, S extends Subject> = Omit<EventOptions<T>, 'subject'> & {
   subject: S
   /** The action that lets somebody see a record, where it is not `read`. */
   seenBy?: NoInfer<Action<S>>
   /** The action that lets somebody read its history and files, where it is another one. */
-  toldTo?: NoInfer<Action<S>>
+  historyReadBy?: NoInfer<Action<S>>
   /** The column by which people know a record, or what finds their names; null where it has none. */
   name: (keyof Database[T] & string) | Names | null
   /** What pages and the trail know of it; `readable` where no single action lets somebody read its history. */
@@ -50,7 +50,7 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
   const {name, page} = about
   const subject: Subject = about.subject
   const seenBy: Action = about.seenBy ?? 'read'
-  const toldTo: Action = about.toldTo ?? seenBy
+  const toldTo: Action = about.historyReadBy ?? seenBy
   const rows = withEvents(table, about)
   const seen = (db: Reader, ability: Ability, action: Action = seenBy) =>
     anyTable(db)

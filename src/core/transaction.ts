@@ -111,7 +111,7 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
   if (written.size > 0 && happenings.length + events.length === 0)
     throw new Error(`written without a trail record: ${[...written].join(', ')}`)
   await tx.flush()
-  await tellListeners(deps.listeners, tx, events)
+  await notifyListeners(deps.listeners, tx, events)
   if (caller.submission && typeof result === 'string')
     await db.updateTable('submission').set({location: result}).where('id', '=', caller.submission).execute()
   return result
@@ -120,7 +120,7 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
 const mostRounds = 10
 
 /** What a listener records and flushes is heard in turn. */
-async function tellListeners(listeners: readonly Listener[], tx: Tx, events: Recorded[]): Promise<void> {
+async function notifyListeners(listeners: readonly Listener[], tx: Tx, events: Recorded[]): Promise<void> {
   for (let round = 0; events.length > 0; round += 1) {
     if (round === mostRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
     const fresh = events.splice(0)

@@ -18,7 +18,7 @@ type Nullable<R> = {[K in keyof R]: null extends R[K] ? K : never}[keyof R]
 export type NewRow<T extends Table> = Omit<Database[T], Own | Nullable<Database[T]>> &
   Partial<Pick<Database[T], Exclude<Nullable<Database[T]>, Own>>>
 
-export type Telling<T extends Table> = {
+export type EventOptions<T extends Table> = {
   /** The record in whose history the events stand, by its name in abilities. */
   subject: string
   /** The column with that record's id, for rows that belong to another one. */
@@ -34,7 +34,7 @@ export type Telling<T extends Table> = {
   /** How the trail puts a column that is stored otherwise than people read it: a weight in hundredths of a percent. */
   say?: {readonly [K in keyof Database[T]]?: (is: NonNullable<Database[T][K]>, row: Database[T]) => unknown}
   /** Columns that follow from others; `all` where people may read that something happened, but not what was written. */
-  untold?: readonly (keyof Database[T])[] | 'all'
+  unlogged?: readonly (keyof Database[T])[] | 'all'
   /** Columns that hold a list as JSON. */
   lists?: readonly (keyof Database[T])[]
   /** Columns that may be many pages long: told by how many characters they have. */
@@ -58,7 +58,7 @@ const onEvent = ['id', ...usual]
 /** And for the unit of a new row, while a record that moves to another one tells both. */
 const placeOnEvent = ['unitId', 'provinceId']
 
-export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
+export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) {
   type Row = RowOf<T>
   const {
     subject,
@@ -68,7 +68,7 @@ export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
     as = {},
     say = {},
     known = [],
-    untold = [],
+    unlogged: untold = [],
     lists = [],
     long = [],
   } = telling

@@ -23,15 +23,15 @@ export type RefusalKind = keyof typeof statusOf
 
 export class Refusal extends Error {
   readonly kind: RefusalKind
-  readonly told: Message
+  readonly reason: Message
   readonly problems: Problem[]
   /** What the page needs to explain the refusal, such as the other person's version after a conflict. */
   readonly detail: Record<string, unknown>
 
-  constructor(kind: RefusalKind, told: Message, problems: Problem[] = [], detail: Record<string, unknown> = {}) {
-    super(`${kind}: ${told.key}`)
+  constructor(kind: RefusalKind, message: Message, problems: Problem[] = [], detail: Record<string, unknown> = {}) {
+    super(`${kind}: ${message.key}`)
     this.kind = kind
-    this.told = told
+    this.reason = message
     this.problems = problems
     this.detail = detail
   }

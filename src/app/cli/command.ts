@@ -79,6 +79,6 @@ export const t = translator(lang)
 
 /** A refusal in words, with each of its problems on a line. */
 export const refusalLines = (refusal: Refusal): string[] => [
-  t(refusal.told.key, refusal.told.values),
+  t(refusal.reason.key, refusal.reason.values),
   ...refusal.problems.map(({field, message}) => `  ${field}: ${t(message.key, message.values)}`),
 ]

@@ -21,11 +21,11 @@ async function main([name, ...args]: string[]): Promise<Exit> {
   try {
     return await command.run(args)
   } catch (error) {
-    return told(error, command)
+    return reportError(error, command)
   }
 }
 
-function told(error: unknown, command: Command): Exit {
+function reportError(error: unknown, command: Command): Exit {
   if (error instanceof WrongUse) return wrong(error.message, [command])
   if (error instanceof ConfigError) for (const line of error.wrong) tell(line)
   else if (error instanceof Refusal) for (const line of refusalLines(error)) tell(line)

@@ -3,7 +3,7 @@ import {readFile, stat} from 'node:fs/promises'
 import {z} from 'zod'
 import {checkFileSize} from '#lib/sheets'
 import type {Answers} from '#lib/tables'
-import type {ToldQuestion} from '#services/imports'
+import type {QuestionView} from '#services/imports'
 import {t, WrongUse} from './command.ts'
 
 /** A file over the limit is refused before it is in memory. */
@@ -36,7 +36,7 @@ export async function answersIn(file: string | undefined): Promise<Answers> {
 
 const mostChoices = 6
 
-export function questionLine({choices, ...question}: ToldQuestion): string {
+export function questionLine({choices, ...question}: QuestionView): string {
   const some = choices.length > mostChoices ? [...choices.slice(0, mostChoices), '…'] : choices
   return t('import.told.question', {...question, choices: some.join(' | ')})
 }

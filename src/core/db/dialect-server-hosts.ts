@@ -42,7 +42,7 @@ const passOver = (host: Host, error: unknown): void => {
   if (slow.test(String((error as {code?: string}).code))) host.awayUntil = Date.now() + passedOverMs
 }
 
-type Told = (error: unknown, ...rest: unknown[]) => void
+type Callback = (error: unknown, ...rest: unknown[]) => void
 type Ask = (text: unknown, ...rest: unknown[]) => unknown
 type Known = {usedAt: number; plainly: Ask}
 
@@ -51,13 +51,13 @@ const known = new WeakMap<PoolConnection, Known>()
 const noAnswer = () => Object.assign(new Error('the database does not answer'), {code: 'ETIMEDOUT'})
 
 /** Ends a connection whose answer does not come, and the wait for it. */
-function within(limit: number, connection: PoolConnection, told: Told): Told {
+function within(limit: number, connection: PoolConnection, told: Callback): Callback {
   const timer = setTimeout(() => {
     connection.destroy()
     end(noAnswer())
   }, limit)
   let isOver = false
-  const end: Told = (...said) => {
+  const end: Callback = (...said) => {
     clearTimeout(timer)
     if (!isOver) told(...said)
     isOver = true
@@ -77,7 +77,7 @@ function furnish(host: Host, connection: PoolConnection): Known {
     its.usedAt = Date.now()
     const run = typeof text === 'string' && isCached(text) ? execute : query
     if (typeof told !== 'function') return run(text, values)
-    const noted: Told = (error, ...rest) => {
+    const noted: Callback = (error, ...rest) => {
       if (error) passOver(host, error)
       told(error, ...rest)
     }
@@ -89,7 +89,7 @@ function furnish(host: Host, connection: PoolConnection): Known {
 }
 
 /** Calls back once the host has answered on this connection, if it has not done so lately. */
-function ready(host: Host, connection: PoolConnection, told: Told): void {
+function ready(host: Host, connection: PoolConnection, told: Callback): void {
   const its = known.get(connection) ?? furnish(host, connection)
   const rested = Date.now() - its.usedAt
   its.usedAt = Date.now()

@@ -24,7 +24,7 @@ async function whenFree<T>(since: number, act: () => T): Promise<T> {
   }
 }
 
-type Told = {resolve: () => void; reject: (error: unknown) => void}
+type Waiter = {resolve: () => void; reject: (error: unknown) => void}
 
 /** Looks like the error of a busy database, so that the whole change is tried again. */
 const undoneWithAnother = () => Object.assign(new Error('undone together with another change'), {errcode: 5})
@@ -81,7 +81,7 @@ function turns() {
 export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>, beforeCommit: () => void) {
   const queue = turns()
   let release = () => {}
-  let finished: Told[] = []
+  let finished: Waiter[] = []
   let rows = 0
 
   async function commitAll(): Promise<void> {

@@ -70,7 +70,7 @@ export async function answer<Input, Piece, Result>(
     port.postMessage({result}, handed(result))
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    port.postMessage({refused: {kind: error.kind, told: error.told}})
+    port.postMessage({refused: {kind: error.kind, told: error.reason}})
   }
 }
 

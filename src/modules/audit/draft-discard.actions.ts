@@ -14,7 +14,7 @@ import {itemsOf} from './plan/plan-item.store.ts'
  * The history of a deleted record can no longer be reached, so the unit's history says that it existed and why it was
  * deleted.
  */
-const toldOfUnit = (unitId: string, name: string | undefined, reason: string) => ({
+const eventOfUnit = (unitId: string, name: string | undefined, reason: string) => ({
   type: 'audit.draft.discarded',
   subject: 'AuditUnit',
   subjectId: unitId,
@@ -40,7 +40,7 @@ export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}
   if (gone) await plans.remove(tx, plan, 'discarded', payload)
   else plans.tell(tx, plan, 'edition-discarded', payload)
   await withdrawReturned(tx, 'AnnualAuditPlan', planId)
-  if (gone) tx.record(toldOfUnit(plan.unitId, name, reason))
+  if (gone) tx.record(eventOfUnit(plan.unitId, name, reason))
   return gone
 }
 
@@ -52,7 +52,7 @@ export async function discardLongTermDraft(tx: Tx, id: string, {reason, version}
   await deleteItemsOf(tx.db, id)
   await longTermPlans.remove(tx, row, 'discarded', {before: {items: items.length}, reason})
   await withdrawReturned(tx, 'LongTermAuditPlan', id)
-  tx.record(toldOfUnit(row.unitId, name, reason))
+  tx.record(eventOfUnit(row.unitId, name, reason))
 }
 
 /** @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
@@ -62,5 +62,5 @@ export async function discardCharterDraft(tx: Tx, id: string, {reason, version}:
   const name = (await charters.names(tx.db, [id], 'th')).get(id)
   await charters.remove(tx, row, 'discarded', {reason})
   await withdrawReturned(tx, 'AuditCharter', id)
-  tx.record(toldOfUnit(row.unitId, name, reason))
+  tx.record(eventOfUnit(row.unitId, name, reason))
 }

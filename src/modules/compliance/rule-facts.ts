@@ -9,17 +9,17 @@ import {
   type Version,
 } from '#core/rules'
 
-type Told = {demanded: readonly string[]; looked: readonly string[]}
+type RuleFacts = {demanded: readonly string[]; looked: readonly string[]}
 
-const known = new WeakMap<Rule, Told>()
+const known = new WeakMap<Rule, RuleFacts>()
 
 /** The facts of which a rule demands something. Whoever may see none of them learns nothing of its results. */
-export const demandedFacts = (rule: Rule): readonly string[] => toldOf(rule).demanded
+export const demandedFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).demanded
 
 /** All facts whose values may appear in a result of the rule, including its days; never confidential ones. */
-export const shownFacts = (rule: Rule): readonly string[] => toldOf(rule).looked
+export const shownFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).looked
 
-function toldOf(rule: Rule): Told {
+function ruleFactsOf(rule: Rule): RuleFacts {
   const told = known.get(rule)
   if (told) return told
   const {facts} = rule.subject

@@ -45,7 +45,7 @@ export const duties = entity('duty', {
   subject: dutySubject,
   event: 'duties.duty',
   name: namesFrom('duty', (row) => dutyName(row)),
-  untold: ['listHash', 'more'],
+  unlogged: ['listHash', 'more'],
   page: {
     label: 'duty.one',
     messages: 'duty',
@@ -66,7 +66,7 @@ export const items = entity('dutyItem', {
   event: 'duties.item',
   name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),
   lists: ['demands', 'met'],
-  untold: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId', 'doneBy', 'recordOn'],
+  unlogged: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId', 'doneBy', 'recordOn'],
   page: {label: 'dutyItem.one', messages: 'dutyItem', href: itemPath},
 })
 
@@ -76,7 +76,7 @@ export const evidence = withEvents('dutyEvidence', {
   event: 'duties.item',
   as: {title: 'evidence'},
   known: ['title'],
-  untold: ['dutyId', 'page'],
+  unlogged: ['dutyId', 'page'],
 })
 
 export const dutyRecords: Record<string, RecordKind> = {

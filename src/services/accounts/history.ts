@@ -35,13 +35,13 @@ export async function recordHistory(db: Reader, records: [subject: string, id: s
     })
 }
 
-type Told = {
+type HistoryEntry = {
   before?: Record<string, unknown> | undefined
   after?: Record<string, unknown> | undefined
   reason?: string | undefined
 }
 
-function noteOf({before, after, reason}: Told, t: (key: string) => string): string | null {
+function noteOf({before, after, reason}: HistoryEntry, t: (key: string) => string): string | null {
   const parts = [
     typeof after?.role === 'string' ? t(`role.${after.role}`) : null,
     typeof after?.unit === 'string' ? after.unit : null,

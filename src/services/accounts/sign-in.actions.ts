@@ -34,8 +34,8 @@ export const counted = (deps: Pick<Deps, 'keys'>, what: keyof typeof limits, tex
 })
 
 const wrong = () => {
-  const told = {key: 'identity.signIn.wrong'}
-  return new Refusal('invalid', told, [{field: '', message: told}])
+  const message = {key: 'identity.signIn.wrong'}
+  return new Refusal('invalid', message, [{field: '', message}])
 }
 
 /**

@@ -68,7 +68,7 @@ export const tokens = entity('apiToken', {
   name: 'name',
   own: ['recordedAt', 'recordedByName'],
   lists: ['areas'],
-  untold: ['tokenHash', 'knownAt', 'endedAt'],
+  unlogged: ['tokenHash', 'knownAt', 'endedAt'],
   page: {
     label: 'token.one',
     messages: 'token',

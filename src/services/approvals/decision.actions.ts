@@ -17,7 +17,7 @@ import {entitled, entitlement} from './entitled.ts'
 import {headNames, officeNames} from './office-names.ts'
 import {close, settle} from './settle.ts'
 import {postOf} from './signature.ts'
-import {moveOn, newStep, told} from './steps.ts'
+import {eventOf, moveOn, newStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 type Proposal = {matter: string; subjectId: string; route: string | null; note: string | null}
@@ -66,7 +66,7 @@ export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, not
   await insertSteps(tx.db, steps)
   await assertDecidable(tx, deps, steps)
   await moveOn(tx, deps, steps, tx.today)
-  tx.record({...told('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
+  tx.record({...eventOf('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
   return decision.id
 }
 
@@ -145,7 +145,7 @@ export async function recallPaper(
   tx.require('recall', 'Decision', decision)
   if (decision.state !== 'open' || decision.version !== version) throw conflict('decision.problem.movedOn')
   await close(tx, decision, 'recalled', tx.today)
-  tx.record({...told('recalled', decision), reason})
+  tx.record({...eventOf('recalled', decision), reason})
   const ended = {decisionId: id, state: 'recalled' as const, on: tx.today, office: null, words: reason}
   const kind = await paperKind(deps.modules, decision.matter)
   await kind.ended(tx, decision.subjectId, ended, deps)
@@ -159,7 +159,7 @@ export async function withdrawReturned(tx: Tx, subject: string, subjectId: strin
   const [latest] = await decisionsOf(tx.db, subject, subjectId)
   if (latest?.state !== 'returned') return
   await updateDecision(tx.db, latest, {state: 'withdrawn'})
-  tx.record(told('withdrawn', latest))
+  tx.record(eventOf('withdrawn', latest))
 }
 
 /** The same for a record that is given up or rewritten while its paper may still be on its way. */
@@ -168,12 +168,12 @@ export async function withdrawPaper(tx: Tx, subject: string, subjectId: string):
   const decision = open && (await lockedDecision(tx.db, open.id))
   if (decision?.state !== 'open') return withdrawReturned(tx, subject, subjectId)
   await close(tx, decision, 'recalled', tx.today)
-  tx.record(told('recalled', decision))
+  tx.record(eventOf('recalled', decision))
 }
 
 /** Notes that somebody has opened the paper; only then may he sign it together with others. */
 export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void> {
   if (tx.actor.accountId === null) return
   await keepReading(tx.db, decision.id, tx.actor.accountId, tx.now)
-  tx.record(told('read', decision))
+  tx.record(eventOf('read', decision))
 }

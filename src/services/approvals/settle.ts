@@ -10,7 +10,7 @@ import type {Entitled} from './entitled.ts'
 import {officeNames} from './office-names.ts'
 import type {Ending} from './paper.ts'
 import {postOf, signatureLines} from './signature.ts'
-import {moveOn, newStep, told} from './steps.ts'
+import {eventOf, moveOn, newStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export type Found = {decision: DecisionTable; steps: DecisionStepTable[]; step: DecisionStepTable}
@@ -53,7 +53,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
     recordedByName: tx.actor.name,
   })
   tx.record({
-    ...told(onPaper ? 'signed-on-paper' : 'signed', decision),
+    ...eventOf(onPaper ? 'signed-on-paper' : 'signed', decision),
     ...(signer.capacity === 'holder' ? {} : {actingFor: postOf(step.office, names)}),
     after: {office: step.office, outcome, signedBy: signer.name, capacity: signer.capacity, signedOn},
     ...(text === null ? {} : {reason: text}),

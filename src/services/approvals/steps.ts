@@ -8,7 +8,7 @@ import {entitled} from './entitled.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** A paper's event in the trail. */
-export const told = (verb: string, {id, unitId}: DecisionTable) => ({
+export const eventOf = (verb: string, {id, unitId}: DecisionTable) => ({
   type: `decision.paper.${verb}`,
   subject: 'Decision',
   subjectId: id,

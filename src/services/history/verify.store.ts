@@ -15,7 +15,7 @@ export const nextEvents = (db: Reader, after: string, limit: number): Promise<Ve
     .execute()
 
 /** Ids of rows after an id that no event is about; none of `table` may be without. */
-export async function untoldRows(
+export async function unloggedRows(
   db: Reader,
   {table, subject}: {table: string; subject: string},
   after: string,

@@ -2,7 +2,7 @@
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {decodeTime} from 'ulid'
 import {hashPayload, type Module, type Reader} from '#core'
-import {disposedAmong, nextEvents, untoldRows, type VerifiedEvent} from './verify.store.ts'
+import {disposedAmong, nextEvents, unloggedRows, type VerifiedEvent} from './verify.store.ts'
 
 /** The texts are the messages `trail.problem.<problem>`. */
 export type TrailProblem = 'payload-changed' | 'payload-added' | 'payload-gone' | 'time' | 'untold'
@@ -29,7 +29,7 @@ const tolerated = 1000
 export async function verifyTrail(db: Reader, modules: readonly Module[] = []): Promise<Verification> {
   const found: Verification = {events: 0, ok: true, problems: [], disposed: 0}
   for (const [subject, {table}] of modules.flatMap(({records = {}}) => Object.entries(records)))
-    if (table) await findUntold(db, {subject, table}, found)
+    if (table) await findUnlogged(db, {subject, table}, found)
   for (let after = ''; ; ) {
     const events = await nextEvents(db, after, atOnce)
     const last = events.at(-1)
@@ -42,9 +42,9 @@ export async function verifyTrail(db: Reader, modules: readonly Module[] = []): 
   }
 }
 
-async function findUntold(db: Reader, kind: {subject: string; table: string}, found: Verification): Promise<void> {
+async function findUnlogged(db: Reader, kind: {subject: string; table: string}, found: Verification): Promise<void> {
   for (let after = ''; ; ) {
-    const {untold, last} = await untoldRows(db, kind, after, atOnce)
+    const {untold, last} = await unloggedRows(db, kind, after, atOnce)
     if (!last) return
     after = last
     report(

@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import {type Answers, chosen, message, openQuestions, type Question, type Reading} from '#lib/tables'
 
 /** Each of the `choices` may be given as the answer; `rows` is how many wait for it. */
-export type ToldQuestion = {
+export type QuestionView = {
   id: string
   question: string
   column?: string
@@ -13,7 +13,7 @@ export type ToldQuestion = {
 }
 
 /** Those that are open. */
-export const toldQuestions = (reading: Reading, t: Translate): ToldQuestion[] =>
+export const questionViews = (reading: Reading, t: Translate): QuestionView[] =>
   openQuestions(reading).map(({id, asks, column, value, choices, rows}) => ({
     id,
     question: t(asks.key, asks.values),

@@ -70,7 +70,7 @@ async function ended(deps: Deps, lease: Lease, error: unknown): Promise<void> {
     await tryAgain(() => returnJob(deps.db, lease, soon, lease.attempts - 1))
     return
   }
-  if (error instanceof Refusal) return fail(deps, lease, error.told)
+  if (error instanceof Refusal) return fail(deps, lease, error.reason)
   deps.log.error({err: error, job: lease.id})
   if (lease.attempts >= mostAttempts) return fail(deps, lease, {key: 'job.error.fault', values: {id: lease.id}})
   const again = new Date(Date.parse(deps.clock.now()) + pauseAfter(lease.attempts)).toISOString()

@@ -11,7 +11,7 @@ export const mandates = entity('mandate', {
   as: {kind: 'mandateKind', agencies: 'agencyId', endedOn: 'day'},
   lists: ['agencies'],
   // who recorded and confirmed it, their events say; the papers it is for never change, and stand on its page
-  untold: ['matters', 'orderId', 'awaitsSecond', 'recordedBy', 'confirmedBy', 'confirmedByName', 'confirmedAt'],
+  unlogged: ['matters', 'orderId', 'awaitsSecond', 'recordedBy', 'confirmedBy', 'confirmedByName', 'confirmedAt'],
 })
 
 const withName = (db: Reader) =>

@@ -13,7 +13,7 @@ export const choices = entity('noticeChoice', {
   event: 'account.notice',
   name: null,
   own: ['version'],
-  untold: ['accountId'],
+  unlogged: ['accountId'],
   page: {
     label: 'notice.one',
     messages: 'notice',
@@ -48,11 +48,11 @@ export const withoutDigest = (db: Reader, day: Day, most: number) =>
     .limit(most)
     .execute()
 
-export const heldTold = (db: Writer, accountIds: string[]): Promise<NoticeToldTable[]> =>
+export const lockNotified = (db: Writer, accountIds: string[]): Promise<NoticeToldTable[]> =>
   lockRow(db, db.selectFrom('noticeTold').selectAll().where('accountId', 'in', accountIds)).execute()
 
 /** Of two programs that tell somebody for the first time, one fails here, and its mail with it. */
-export const keepTold = (db: Writer, row: NoticeToldTable, isThere: boolean) =>
+export const saveNotified = (db: Writer, row: NoticeToldTable, isThere: boolean) =>
   isThere
     ? db.updateTable('noticeTold').set(row).where('accountId', '=', row.accountId).execute()
     : db.insertInto('noticeTold').values(row).execute()

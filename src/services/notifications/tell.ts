@@ -6,7 +6,7 @@ import {hasMail, mailLink, queueMail} from '#services/mail'
 import {addDays, type Day, weekdayOf} from '#thai'
 import {pagesFirst} from '#web'
 import {changesMade, concernedBy, forgetChanges} from './concerned.store.ts'
-import {type Addressee, choicesOf, heldTold, keepTold, reachableOf, withoutDigest} from './notice.store.ts'
+import {type Addressee, choicesOf, lockNotified, reachableOf, saveNotified, withoutDigest} from './notice.store.ts'
 import {type Known, type Pace, toTell, usual, type Waiting} from './notice.ts'
 import {planDigests} from './planning.ts'
 import {waitingFor} from './waiting.ts'
@@ -58,7 +58,7 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
   for (const person of people) found.set(person.id, await lookAt(deps, person))
   const chosen = await choicesOf(deps.db, ids)
   await transact(deps, caller, async (tx) => {
-    const rows = await heldTold(tx.db, ids)
+    const rows = await lockNotified(tx.db, ids)
     for (const {id, lang} of people) {
       const [row, waiting] = [rows.find(({accountId}) => accountId === id), found.get(id)]
       const {known: was = null, digestOn = null} = row ?? {}
@@ -66,7 +66,8 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
       const told =
         waiting && toTell(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
       const known = told?.known ? JSON.stringify(told.known) : was
-      if (known !== was || morning) await keepTold(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
+      if (known !== was || morning)
+        await saveNotified(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
       if (!told || told.news.length === 0) continue
       const letter = letterOf(told, lang, (path) => mailLink(deps, path))
       await queueMail(tx, deps, {to: {accountId: id}, ...letter, secret: told.secret})

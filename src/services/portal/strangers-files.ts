@@ -45,7 +45,7 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
       ctx.req.setTimeout(silentMs)
       await readFiles(ctx, megabytes)
       ctx.req.setTimeout(0)
-      if (ctx.state.unread) throw new Refusal('invalid', ctx.state.unread.told, ctx.state.unread.problems)
+      if (ctx.state.unread) throw new Refusal('invalid', ctx.state.unread.reason, ctx.state.unread.problems)
       kept.take(ctx.state.address, Date.parse(clock.now()), size)
       return await keep()
     } finally {

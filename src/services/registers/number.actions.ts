@@ -20,7 +20,7 @@ export type WantedNumber =
 
 export type Which = {provinceId: string; code: string}
 
-export const told = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'unitId'>) => ({
+export const eventOf = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'unitId'>) => ({
   type: `registers.register.${verb}`,
   subject: 'Register',
   subjectId: id,
@@ -77,7 +77,7 @@ export async function takeFrom(
     ])
   if (number > register.lastNumber) await updateRegister(tx.db, register, {lastNumber: number})
   tx.record({
-    ...told('given', register),
+    ...eventOf('given', register),
     after: {number: writtenNumber({number, year: register.year}), numberManner: wanted.manner, label: holder.label},
     ...(reason === null ? {} : {reason}),
   })

@@ -1,7 +1,7 @@
 import {type Ability, can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
-import {kindOf, type NumberInput, numberRow, takeFrom, told, type WantedNumber} from './number.actions.ts'
+import {eventOf, kindOf, type NumberInput, numberRow, takeFrom, type WantedNumber} from './number.actions.ts'
 import {papersIn} from './outside.store.ts'
 import {
   heldRegister,
@@ -23,7 +23,7 @@ export async function beginYear(tx: Tx, provinceId: string, year: number): Promi
   for (const {code} of firstKinds) await kindOf(tx, {provinceId, code})
   for (const kind of await kindsOf(tx.db, provinceId)) {
     if (kind.closed === 1) continue
-    tx.record(told('begun', await heldRegister(tx.db, kind, year)))
+    tx.record(eventOf('begun', await heldRegister(tx.db, kind, year)))
   }
 }
 
@@ -51,7 +51,7 @@ export async function reserveNumbers(
     })),
   )
   await updateRegister(tx.db, register, {lastNumber: register.lastNumber + count})
-  tx.record({...told('reserved', register), after: {number: `${numbers[0]}–${numbers.at(-1)}`, label}})
+  tx.record({...eventOf('reserved', register), after: {number: `${numbers[0]}–${numbers.at(-1)}`, label}})
   return numbers
 }
 
@@ -61,7 +61,7 @@ export async function releaseNumber(tx: Tx, registerId: string, number: number):
   const known = await numberIn(tx.db, register.id, number)
   if (known?.state !== 'reserved') throw conflict('register.problem.changed')
   await updateNumber(tx.db, known, {state: 'released'})
-  tx.record({...told('released', register), after: {number: writtenNumber({number, year: register.year})}})
+  tx.record({...eventOf('released', register), after: {number: writtenNumber({number, year: register.year})}})
 }
 
 /** Gives a number to a paper that is kept outside this program. */
@@ -94,7 +94,7 @@ export async function settleStanding(
   const last = Math.max(0, ...(await papersIn(tx.db, register)).keys())
   if (lastNumber < last) throw invalidField('lastNumber', 'register.problem.belowRecorded', {last})
   await updateRegister(tx.db, register, {lastNumber, begunAfter: lastNumber})
-  tx.record({...told('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})
+  tx.record({...eventOf('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})
 }
 
 /** Adds another kind of numbered paper, with its register of the year. */
@@ -111,7 +111,7 @@ export async function addKind(
   const kind = {id, unitId: provinceId, code: id, nameTh, nameEn, closed: 0, recordedAt: tx.now, version: 1}
   await insertKind(tx.db, kind).execute()
   const register = await heldRegister(tx.db, kind, year)
-  tx.record({...told('kind-added', register), after: {name: nameTh}})
+  tx.record({...eventOf('kind-added', register), after: {name: nameTh}})
   return register.id
 }
 

@@ -66,7 +66,7 @@ async function sendForm(ctx: Ctx, {show, submit}: Pick<FormRoute, 'submit'> & Pa
     await show(ctx, {
       values: ctx.state.body,
       problems: [...error.problems, ...(error.kind === 'invalid' ? await wrongAttachments(ctx, error.problems) : [])],
-      refused: atFields ? null : error.told,
+      refused: atFields ? null : error.reason,
       detail: error.detail,
       status: statusOf[error.kind],
     })

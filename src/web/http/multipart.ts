@@ -26,7 +26,7 @@ function overLimit(large: readonly Named[], megabytes: number): Refusal {
   const problems = [...Map.groupBy(large, ({field}) => field)].map(
     ([field, files]): Problem => ({field, message: {key: 'file.overLimit', values: {name: namesOf(files)}}}),
   )
-  return new Refusal('too-large', tooLarge(megabytes).told, problems)
+  return new Refusal('too-large', tooLarge(megabytes).reason, problems)
 }
 
 /**

@@ -33,7 +33,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
     return {
       status: statusOf[error.kind],
       kind: error.kind,
-      message: t(error.told.key, error.told.values),
+      message: t(error.reason.key, error.reason.values),
       fields,
       problems,
     }

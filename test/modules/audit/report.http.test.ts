@@ -141,7 +141,7 @@ test('a report dated before fieldwork ended is refused, and so is one over a gat
     transact(deps, chief.caller, (tx) => proposeReport(tx, deps, engagementId, {route: null, note: null})),
     {instanceOf: Refusal},
   )
-  t.is(refused?.told.key, 'engagement.problem.blocked')
+  t.is(refused?.reason.key, 'engagement.problem.blocked')
   t.is((await office.engagement()).state, 'response', 'nothing of it stands')
 })
 

@@ -26,7 +26,7 @@ async function office(t: ExecutionContext) {
   const act = <T>(what: (tx: Tx) => Promise<T>) => transact(deps, caller, what)
   const refused = async (what: (tx: Tx) => Promise<unknown>) => {
     const error = await t.throwsAsync(act(what), {instanceOf: Refusal})
-    return [error?.kind, error?.told.key, ...(error?.problems ?? []).map(({field}) => field)]
+    return [error?.kind, error?.reason.key, ...(error?.problems ?? []).map(({field}) => field)]
   }
   const row = (id: string) => deps.db.selectFrom('position').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   return {deps, named, unitId, act, refused, row, ability: caller.ability}

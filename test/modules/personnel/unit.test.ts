@@ -36,7 +36,7 @@ async function refusal(t: ExecutionContext, promise: Promise<unknown>): Promise<
 }
 
 const keysOf = (error: Refusal) => [
-  error.told.key,
+  error.reason.key,
   ...error.problems.map(({field, message}) => `${field} ${message.key}`),
 ]
 
@@ -176,7 +176,7 @@ test('a unit with people or units in it is not closed, and says how many there a
   const close = (name: string) => doing(deps, caller, (tx) => closeUnit(tx, named(name).id, {since: today, version: 1}))
   const error = await refusal(t, close(health))
   t.is(error.kind, 'conflict')
-  t.deepEqual(error.told, {key: 'personnel.unit.notEmpty', values: {people: 1, posts: 0, units: 4}})
+  t.deepEqual(error.reason, {key: 'personnel.unit.notEmpty', values: {people: 1, posts: 0, units: 4}})
   await close(treasury)
   t.is((await unitsOn(deps.db, today)).length, 50)
   t.is((await unitsOn(deps.db, '2027-01-14')).length, 51)

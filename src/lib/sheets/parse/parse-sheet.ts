@@ -31,7 +31,7 @@ async function readBinary(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
   try {
     return await sheetsFromThread(new URL('./binary-workbook.worker.ts', import.meta.url), {bytes, most}, most.binaryMs)
   } catch (error) {
-    throw error instanceof Refusal && ['sheet.memory', 'sheet.inflatesTooFar'].includes(error.told.key)
+    throw error instanceof Refusal && ['sheet.memory', 'sheet.inflatesTooFar'].includes(error.reason.key)
       ? unreadBinary()
       : error
   }

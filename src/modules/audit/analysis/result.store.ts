@@ -10,7 +10,7 @@ export const results = withEvents('ledgerResult', {
   event: 'audit.analysis',
   own: ['recordedAt', 'recordedByName'],
   // told in words, by one event for all tests of a run
-  untold: 'all',
+  unlogged: 'all',
 })
 
 export type ListedResult = Omit<LedgerResultTable, 'hits'>

@@ -8,7 +8,7 @@ export const annualReports = entity('annualAuditReport', {
   name: 'fiscalYear',
   page: {label: 'annualReport.one', table: 'annual_audit_report', href: annualReportPath},
   // the event's type and day, and the paper as it went up
-  untold: ['state', 'notedOn', 'document', 'figures'],
+  unlogged: ['state', 'notedOn', 'document', 'figures'],
 })
 
 /** One for each year, the latest first. */

@@ -29,7 +29,7 @@ import {confirmResponse, giveResponse, removeFromResponse, returnResponse} from 
 import {
   currentOf,
   extensionInput,
-  progressTold,
+  progressInput,
   responseConfirmed,
   responseInput,
   responseReturned,
@@ -84,7 +84,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     },
     submit: (ctx) =>
       changeWithFiles(ctx, deps, 'auditee.said.progress', (tx, id, files) =>
-        reportProgress(tx, id, readForm(progressTold, ctx.state.body), files),
+        reportProgress(tx, id, readForm(progressInput, ctx.state.body), files),
       ),
   })
   formRoute(router, {

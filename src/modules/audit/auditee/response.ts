@@ -46,7 +46,7 @@ export type ResponseInput = z.output<typeof responseInput>
 export const responseConfirmed = z.object({version})
 export const responseReturned = z.object({words: requiredText(2000), version})
 
-export const progressTold = z.object({words: requiredText(8000), percent: wholeNumber(0, 100)})
+export const progressInput = z.object({words: requiredText(8000), percent: wholeNumber(0, 100)})
 export const extensionInput = z.object({newDueOn: thaiDate(), words: requiredText(4000)})
 
 /** The response that waits to be confirmed, and the latest confirmed one. */

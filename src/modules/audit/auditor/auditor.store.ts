@@ -14,7 +14,7 @@ const recorded = ['recordedAt', 'recordedByName'] as const
 
 export const duties = withEvents('auditorDuty', {...ofAuditor, as: {kind: 'dutyKind'}, known: ['what']})
 /** Their events say the hours. */
-export const trainings = withEvents('auditorTraining', {...ofAuditor, own: recorded, untold: ['minutes']})
+export const trainings = withEvents('auditorTraining', {...ofAuditor, own: recorded, unlogged: ['minutes']})
 export const acknowledgements = withEvents('auditorAcknowledgement', {
   ...ofAuditor,
   own: recorded,

@@ -3,26 +3,26 @@ import {decided} from '../approval.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../tables.ts'
 import {charterPath} from './audit-charter.ts'
 
-const told = {subject: 'AuditCharter', event: 'audit.charter'} as const
+const eventOptions = {subject: 'AuditCharter', event: 'audit.charter'} as const
 
 export const charters = entity('auditCharter', {
-  ...told,
+  ...eventOptions,
   // whoever sees a charter because it was published does not see its drafts
-  toldTo: 'inspect',
+  historyReadBy: 'inspect',
   name: namesFrom('auditCharter', ({edition}) => `กฎบัตรการตรวจสอบภายใน ฉบับที่ ${edition}`),
   page: {label: 'audit.record.charter', table: 'audit_charter', href: charterPath},
   as: {text: 'length'},
   long: ['text'],
-  untold: decided,
+  unlogged: decided,
 })
 
 export const reviews = withEvents('auditCharterReview', {
-  ...told,
+  ...eventOptions,
   of: 'charterId',
   own: ['recordedAt', 'recordedByName'],
   as: {result: 'reviewResult'},
   // stands in the event as its reason
-  untold: ['note'],
+  unlogged: ['note'],
 })
 
 /** All editions, the latest first. */

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {EngagementTable} from './tables.ts'
 
-const told = [
+const columns = [
   'id',
   'unitId',
   'title',
@@ -18,7 +18,10 @@ const told = [
 ] as const
 
 /** `completedOn`: the day the governor decided on the report or, for consulting, the day it was closed. */
-export type ToldEngagement = Pick<EngagementTable, 'id' | 'unitId' | 'title' | 'fiscalYear' | 'number' | 'kind'> & {
+export type CompletedEngagement = Pick<
+  EngagementTable,
+  'id' | 'unitId' | 'title' | 'fiscalYear' | 'number' | 'kind'
+> & {
   state: EngagementTable['state']
   agencyName: string
   completedOn: Day | null
@@ -30,12 +33,12 @@ const withAgencies = (db: Reader) =>
     .selectFrom('engagement')
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
-    .select(told.map((column) => `engagement.${column}` as const))
+    .select(columns.map((column) => `engagement.${column}` as const))
     .select(agencyColumns)
 
 type Row = Awaited<ReturnType<ReturnType<typeof withAgencies>['executeTakeFirstOrThrow']>>
 
-const toldOf = (row: Row): ToldEngagement => {
+const completedOf = (row: Row): CompletedEngagement => {
   const {reportDecidedOn, closedOn, agencyClosedOn: _, ...rest} = withAgency(row)
   return {...rest, completedOn: reportDecidedOn ?? closedOn}
 }
@@ -43,7 +46,12 @@ const toldOf = (row: Row): ToldEngagement => {
 /**
  * What an audit unit completed between two days (inclusive), ordered by id; never what was cancelled or destroyed.
  */
-export async function completedEngagements(db: Reader, unitId: string, from: Day, to: Day): Promise<ToldEngagement[]> {
+export async function completedEngagements(
+  db: Reader,
+  unitId: string,
+  from: Day,
+  to: Day,
+): Promise<CompletedEngagement[]> {
   const rows = await withAgencies(db)
     .where('engagement.unitId', '=', unitId)
     .where('engagement.state', '<>', 'cancelled')
@@ -53,12 +61,14 @@ export async function completedEngagements(db: Reader, unitId: string, from: Day
     )
     .orderBy('engagement.id')
     .execute()
-  return rows.map(toldOf).filter(({completedOn}) => completedOn !== null && from <= completedOn && completedOn <= to)
+  return rows
+    .map(completedOf)
+    .filter(({completedOn}) => completedOn !== null && from <= completedOn && completedOn <= to)
 }
 
 /** These engagements as they are now, whatever their state. */
-export async function engagementsById(db: Reader, ids: readonly string[]): Promise<Map<string, ToldEngagement>> {
+export async function engagementsById(db: Reader, ids: readonly string[]): Promise<Map<string, CompletedEngagement>> {
   if (ids.length === 0) return new Map()
   const rows = await withAgencies(db).where('engagement.id', 'in', ids).execute()
-  return new Map(rows.map((row) => [row.id, toldOf(row)]))
+  return new Map(rows.map((row) => [row.id, completedOf(row)]))
 }

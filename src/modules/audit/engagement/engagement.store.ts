@@ -15,7 +15,16 @@ export const engagements = entity('engagement', {
   },
   as: {kind: 'auditKind', state: 'engagementState', specialLetter: 'letter', noticeLetter: 'letter'},
   // the event's day and reason, where it came from, and the facts of the report
-  untold: [...stepDays, 'closedOn', 'cancelledOn', 'specialReason', 'cancelReason', 'planId', 'planItemId', 'atReport'],
+  unlogged: [
+    ...stepDays,
+    'closedOn',
+    'cancelledOn',
+    'specialReason',
+    'cancelReason',
+    'planId',
+    'planItemId',
+    'atReport',
+  ],
 })
 
 /** Each state an engagement has entered. The event of the engagement tells of it. */
@@ -32,7 +41,7 @@ export const objectives = withEvents('engagementObjective', {
   event: 'audit.engagement',
   own: ['version'],
   known: ['objective'],
-  untold: ['position'],
+  unlogged: ['position'],
 })
 
 export type EngagementRow = EngagementTable & {agencyName: string; agencyClosedOn: string | null}

@@ -16,7 +16,7 @@ export const ledgers = entity('ledger', {
   },
   as: {total: 'totalAmount', controlTotal: 'controlAmount'},
   // where it stands; how it was read; the event's type, actor and day
-  untold: ['engagementId', 'state', 'jobId', 'fields', 'sheets', 'confirmedOn', 'confirmedByName'],
+  unlogged: ['engagementId', 'state', 'jobId', 'fields', 'sheets', 'confirmedOn', 'confirmedByName'],
 })
 
 /** At most some hundred at a time, in the order of the file. */

@@ -4,10 +4,10 @@ import type {LongTermAuditPlanTable} from '../tables.ts'
 import {longTermPlanPath} from './long-term-audit-plan.ts'
 
 /** What the trail tells of a long-term plan, and of its items. */
-export const toldOf = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
+export const eventOptions = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
 
 export const longTermPlans = entity('longTermAuditPlan', {
-  ...toldOf,
+  ...eventOptions,
   name: namesFrom(
     'longTermAuditPlan',
     ({fromYear, toYear, edition}) => `แผนการตรวจสอบระยะยาว พ.ศ. ${fromYear}–${toYear} ฉบับที่ ${edition}`,
@@ -15,7 +15,7 @@ export const longTermPlans = entity('longTermAuditPlan', {
   page: {label: 'audit.record.longTerm', table: 'long_term_audit_plan', href: longTermPlanPath},
   as: {strategy: 'length'},
   long: ['strategy'],
-  untold: decided,
+  unlogged: decided,
 })
 
 const plans = (db: Reader) => db.selectFrom('longTermAuditPlan').selectAll('longTermAuditPlan')

@@ -1,16 +1,16 @@
 import {type Reader, withEvents} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {LongTermItemTable} from '../tables.ts'
-import {toldOf} from './long-term-audit-plan.store.ts'
+import {eventOptions} from './long-term-audit-plan.store.ts'
 
 export const items = withEvents('longTermItem', {
-  ...toldOf,
+  ...eventOptions,
   of: 'planId',
   own: ['version'],
   as: {agencyId: 'unitId', kind: 'auditKind'},
   known: ['what'],
   lists: ['years'],
-  untold: ['position'],
+  unlogged: ['position'],
 })
 
 export type LongTermItem = LongTermItemTable & {agencyName: string; agencyClosedOn: string | null}

@@ -11,11 +11,11 @@ export const rows = withEvents('matrixRow', {
   as: {subject: 'auditSubject', risk: 'matrixRisk', result: 'testResult'},
   known: ['risk'],
   // puts rows in order; the event says who and when
-  untold: ['position', 'hands', 'resultOn', 'resultByName', 'afterDraftOn'],
+  unlogged: ['position', 'hands', 'resultOn', 'resultByName', 'afterDraftOn'],
 })
 
 /** A finding is told by its id, so that the history names it only to those who may read it. */
-export const links = withEvents('matrixLink', {...history, own: [], untold: ['rowId', 'procedureId']})
+export const links = withEvents('matrixLink', {...history, own: [], unlogged: ['rowId', 'procedureId']})
 
 export const linksWhere = (
   db: Reader,

@@ -5,7 +5,7 @@ import {requireTeam} from '../team/team.ts'
 import {deleteReference, insertReference, referenceEnds, referencesAt} from './cross-reference.store.ts'
 import {writtenEngagement} from './working-paper.actions.ts'
 
-const told = (verb: string, {fromKind, fromId, unitId}: CrossReferenceTable) => ({
+const eventOf = (verb: string, {fromKind, fromId, unitId}: CrossReferenceTable) => ({
   type: `audit.working-paper.${verb}`,
   subject: fromKind === 'paper' ? 'WorkingPaper' : 'Finding',
   subjectId: fromId,
@@ -38,7 +38,7 @@ export async function addReference(tx: Tx, engagementId: string, fromId: string,
     recordedByName: tx.actor.name,
   }
   await insertReference(tx.db, row)
-  tx.record({...told('linked', row), after: {linkedTo: `${to.label} ${to.title}`}})
+  tx.record({...eventOf('linked', row), after: {linkedTo: `${to.label} ${to.title}`}})
 }
 
 /** Removes the reference between the two, whichever of them it started from. */
@@ -51,5 +51,5 @@ export async function removeReference(tx: Tx, engagementId: string, oneId: strin
   if (!row) throw conflict('paper.problem.notReferenced')
   const [other] = await referenceEnds(tx.db, tx.ability, engagementId, [otherId])
   await deleteReference(tx.db, row)
-  tx.record({...told('unlinked', row), before: {linkedTo: other ? `${other.label} ${other.title}` : otherId}})
+  tx.record({...eventOf('unlinked', row), before: {linkedTo: other ? `${other.label} ${other.title}` : otherId}})
 }

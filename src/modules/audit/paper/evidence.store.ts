@@ -7,7 +7,7 @@ export const evidence = withEvents('evidence', {
   own: ['recordedAt', 'recordedByName'],
   as: {name: 'file'},
   // where it stands; the file and the earlier edition, which are told by name
-  untold: ['engagementId', 'fileId', 'replacesId', 'replacedById'],
+  unlogged: ['engagementId', 'fileId', 'replacesId', 'replacedById'],
 })
 
 export const setReplacedBy = (db: Writer, id: string, replacedById: string | null) =>

@@ -7,7 +7,7 @@ export const notes = withEvents('reviewNote', {
   own: ['version'],
   known: ['note'],
   // where it stands; the event's actor and time
-  untold: [
+  unlogged: [
     'engagementId',
     'notedBy',
     'notedByName',

@@ -11,7 +11,7 @@ export const papers = entity('workingPaper', {
   page: {label: 'paper.one', table: 'working_paper', href: (id) => `/audit/papers/${id}`, confidential: true},
   as: {title: 'paperTitle'},
   // where it stands; told by name and in parts; the event's type, actor and day
-  untold: [
+  unlogged: [
     'engagementId',
     'referenceKey',
     'procedureId',

@@ -4,23 +4,23 @@ import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../tab
 import {planPath} from './annual-audit-plan.ts'
 
 /** What the trail tells of a plan, its editions and their items. */
-export const toldOf = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
+export const eventOptions = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
 
 export const plans = entity('annualAuditPlan', {
-  ...toldOf,
+  ...eventOptions,
   // whoever sees a plan because it was published does not see its drafts
-  toldTo: 'inspect',
+  historyReadBy: 'inspect',
   name: namesFrom('annualAuditPlan', ({fiscalYear}) => `แผนการตรวจสอบประจำปี พ.ศ. ${fiscalYear}`),
   page: {label: 'audit.record.plan', table: 'annual_audit_plan', href: planPath},
   own: ['recordedAt', 'recordedByName'],
 })
 
 export const editions = withEvents('planEdition', {
-  ...toldOf,
+  ...eventOptions,
   of: 'planId',
   as: {number: 'edition', longTermPlanId: 'longTermAuditPlanId'},
   // a change stands in the event with its reason
-  untold: [...decided, 'changeReason'],
+  unlogged: [...decided, 'changeReason'],
 })
 
 /** All plans the reader may read, the latest year first. */

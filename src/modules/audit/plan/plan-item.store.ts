@@ -2,16 +2,16 @@ import {type Ability, inBatches, type Reader, visible, type Writer, withEvents} 
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {AuditableTable, PlanItemTable} from '../tables.ts'
 import {lineOf} from '../universe/auditable.ts'
-import {toldOf} from './annual-audit-plan.store.ts'
+import {eventOptions} from './annual-audit-plan.store.ts'
 
 /** Their events are those of the plan, which an item knows by its edition. */
 export const items = withEvents('planItem', {
-  ...toldOf,
+  ...eventOptions,
   own: ['version'],
   as: {kind: 'auditKind', auditors: 'auditorId'},
   known: ['what'],
   lists: ['months', 'auditors'],
-  untold: ['editionId', 'lineageId', 'position'],
+  unlogged: ['editionId', 'lineageId', 'position'],
 })
 
 export type PlanItemRow = PlanItemTable & {agencyName: string; agencyClosedOn: string | null; risk: number | null}

@@ -10,7 +10,7 @@ export const bases = withEvents('planningBasis', {
   as: {fromYear: 'fiscalYear', sources: 'budgetSource'},
   lists: ['sources'],
   // the event says the weight of each factor, and the reason as its own
-  untold: ['factors', 'reason'],
+  unlogged: ['factors', 'reason'],
 })
 
 /** All planning bases of a unit, the latest first. */

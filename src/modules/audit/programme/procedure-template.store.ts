@@ -13,7 +13,7 @@ export const library = entity('procedureTemplate', {
   as: {subject: 'auditSubject', what: 'procedure'},
   known: ['subject'],
   // puts rows in order; the event's type
-  untold: ['sortKey', 'withdrawn'],
+  unlogged: ['sortKey', 'withdrawn'],
 })
 
 export const pageSize = 50

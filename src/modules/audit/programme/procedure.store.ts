@@ -10,7 +10,7 @@ export const procedures = withEvents('auditProcedure', {
   as: {subject: 'auditSubject', what: 'procedure', officialId: 'auditorId'},
   known: ['subject'],
   // puts rows in order; who wrote it is said by the event, and why it is left out is the event's reason
-  untold: ['position', 'draftedBy', 'redraftedBy', 'notDoneReason'],
+  unlogged: ['position', 'draftedBy', 'redraftedBy', 'notDoneReason'],
 })
 
 /** An event about the programme as a whole. */

@@ -9,7 +9,7 @@ export const reports = withEvents('engagementReport', {
   as: {summary: 'length'},
   long: ['summary'],
   // the event's type; the paper and what the governor decided about it
-  untold: ['state', 'disclosure', 'document', 'governorWords', 'decisionId'],
+  unlogged: ['state', 'disclosure', 'document', 'governorWords', 'decisionId'],
 })
 
 export const orders = withEvents('reportOrder', {
@@ -18,7 +18,7 @@ export const orders = withEvents('reportOrder', {
   event: 'audit.engagement',
   own: [],
   known: ['what'],
-  untold: ['position'],
+  unlogged: ['position'],
 })
 
 /** All editions, the latest first. */

@@ -13,7 +13,7 @@ export const requests = entity('documentRequest', {
   as: {deliveryNote: 'note'},
   known: ['what'],
   // where it stands, and the event's reason
-  untold: ['engagementId', 'withdrawnReason'],
+  unlogged: ['engagementId', 'withdrawnReason'],
 })
 
 /** The requests of one engagement, in the order they were made. */

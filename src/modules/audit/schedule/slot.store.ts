@@ -9,7 +9,7 @@ export const slots = withEvents('engagementSlot', {
   of: 'engagementId',
   event: 'audit.engagement',
   // told by name, and as the event's reason
-  untold: ['officialId', 'reason'],
+  unlogged: ['officialId', 'reason'],
 })
 
 /** The longest a slot can be: from the start of its engagement's year to the end of the next. */

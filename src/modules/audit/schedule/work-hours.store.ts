@@ -8,7 +8,7 @@ export const workHours = withEvents('workHours', {
   own: ['recordedAt', 'recordedByName'],
   as: {officialId: 'auditorId', what: 'workDone'},
   // told in hours
-  untold: ['minutes'],
+  unlogged: ['minutes'],
 })
 
 /** The minutes somebody worked on a day, on all engagements together. */

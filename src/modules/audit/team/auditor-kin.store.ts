@@ -8,7 +8,7 @@ export const kin = withEvents('auditorKin', {
   event: 'audit.auditor-kin',
   as: {endedOn: 'toDay'},
   // by whom the record is named
-  untold: ['officialId'],
+  unlogged: ['officialId'],
 })
 
 /** The relatives of one auditor, those who still work at the agency first. */

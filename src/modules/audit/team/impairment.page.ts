@@ -23,12 +23,12 @@ function lineOf(impairment: Impairment, {engagement, address: path, open, ownId}
   const may = (action: Action<'Impairment' | 'AuditorKin'>, subject: 'Impairment' | 'AuditorKin' = 'Impairment') =>
     can(ability, action, subject, whose)
   // only the auditor himself, the head of the unit and the governor see what he declared
-  const told = kind !== 'declared' || may('read') ? message : personal
+  const reason = kind !== 'declared' || may('read') ? message : personal
   const shown = kind === 'kin' && !may('read', 'AuditorKin') ? 'declared' : kind
   const isOwn = open && officialId === ownId
   return {
-    kind: t(`team.kind.${told === personal && shown === 'declared' ? 'personal' : shown}`),
-    text: t(told.key, told.values),
+    kind: t(`team.kind.${reason === personal && shown === 'declared' ? 'personal' : shown}`),
+    text: t(reason.key, reason.values),
     state: bars
       ? {label: t('team.bars'), tone: 'attention'}
       : disclosed

@@ -18,7 +18,7 @@ export const impairments = withEvents('impairment', {
   as: {declaredOn: 'day', endedOn: 'toDay', disclosedOn: 'day', disclosureLetter: 'letter'},
   known: ['what'],
   // where it stands and by whom it is named; the record it was found in; the event's reason
-  untold: ['engagementId', 'officialId', 'kind', 'reference', 'endReason'],
+  unlogged: ['engagementId', 'officialId', 'kind', 'reference', 'endReason'],
 })
 
 /** The impairments of these officials on a day, found or declared. */

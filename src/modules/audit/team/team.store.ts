@@ -9,7 +9,7 @@ export const members = withEvents('engagementMember', {
   event: 'audit.engagement',
   as: {role: 'teamRole'},
   // told by name, and as the event's reason
-  untold: ['officialId', 'reason'],
+  unlogged: ['officialId', 'reason'],
 })
 
 export const peers = withEvents('engagementPeer', {
@@ -19,7 +19,7 @@ export const peers = withEvents('engagementPeer', {
   as: {name: 'peer'},
   known: ['name'],
   // told by name, and as the event's reason
-  untold: ['accountId', 'reason'],
+  unlogged: ['accountId', 'reason'],
 })
 
 /** Whether an official is on the team on a day. */

@@ -38,7 +38,7 @@ export const tortsToHandOver = 'audit.torts-to-hand-over'
 export const cases = entity('tortCase', {
   subject: 'TortCase',
   event: 'audit.tort',
-  toldTo: 'confide',
+  historyReadBy: 'confide',
   name: caseNames,
   page: {
     label: 'tort.one',
@@ -67,7 +67,7 @@ export const steps = withEvents('tortStep', {
   own: ['recordedAt', 'recordedByName'],
   known: ['kind'],
   // the event's reason
-  untold: ['withdrawnReason'],
+  unlogged: ['withdrawnReason'],
 })
 
 export const stepFiles = 'TortStep'

@@ -125,14 +125,14 @@ async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
     trackOf: await readTrackRecords(deps.db, unit.id),
   }
   const sheet = universeSheet(filter.year, fetch, known, translatorFor(ctx))
-  const told = (count: number) => ({
+  const eventOf = (count: number) => ({
     type: 'audit.universe.exported',
     subject: 'Unit',
     subjectId: unit.id,
     unitId: unit.id,
     after: {rows: count, ...filter},
   })
-  const taken = await takeSheet(deps, caller, {...sheet, told}, {form: 'xlsx'})
+  const taken = await takeSheet(deps, caller, {...sheet, told: eventOf}, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = taken?.bytes
 }

@@ -13,7 +13,7 @@ export const auditables = entity('auditable', {
   page: {label: 'audit.record.auditable', table: 'auditable', href: auditablePath},
   as: {name: 'auditableName', kind: 'auditableKind'},
   // these follow from others; the event of an opinion, or of a score carried on, tells its risk and reason
-  untold: [
+  unlogged: [
     'sortKey',
     'withinRemit',
     'copiedFrom',

@@ -21,7 +21,7 @@ import {
 import {readUniverse, type UniverseRow, universeForm} from './universe-reading.ts'
 
 /** An imported file is temporary, so its history is kept with the audit unit. */
-const told = (verb: string, {unitId}: UniverseImportTable) => ({
+const eventOf = (verb: string, {unitId}: UniverseImportTable) => ({
   type: `audit.universe-import.${verb}`,
   subject: 'AuditUnit',
   subjectId: unitId,
@@ -78,7 +78,7 @@ async function keepImport(tx: Tx, {id, name, again, unitId, year}: Sent, table: 
   }
   if (before) await updateUniverseImport(tx.db, before, {content})
   else await insertUniverseImport(tx.db, row)
-  tx.record({...told('read', row), after: {file: row.fileName, fiscalYear: year, rows: rows.length}})
+  tx.record({...eventOf('read', row), after: {file: row.fileName, fiscalYear: year, rows: rows.length}})
 }
 
 const tooMuch = () => invalidField('file', 'audit.import.tooMuch', {most: mostRows.toLocaleString('en')})
@@ -107,7 +107,7 @@ export async function applyImport(tx: Tx, id: string, version: number | null): P
   await auditables.insertAll(tx, fresh)
   await countYear(tx.db, row.unitId, row.fiscalYear)
   await updateUniverseImport(tx.db, row, {state: 'applied'})
-  tx.record({...told('applied', row), after: {fiscalYear: row.fiscalYear, created: fresh.length}})
+  tx.record({...eventOf('applied', row), after: {fiscalYear: row.fiscalYear, created: fresh.length}})
   return {year: row.fiscalYear, count: fresh.length}
 }
 
@@ -116,6 +116,6 @@ export async function discardImport(tx: Tx, id: string): Promise<number> {
   tx.require('draft', 'Auditable', row)
   await dropTable(tx, id)
   await deleteUniverseImport(tx.db, id)
-  tx.record({...told('discarded', row), before: {file: row.fileName}})
+  tx.record({...eventOf('discarded', row), before: {file: row.fileName}})
   return row.fiscalYear
 }

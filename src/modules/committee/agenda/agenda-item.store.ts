@@ -23,7 +23,7 @@ export const items = entity('agendaItem', {
       return (field) => keeps || !forKeepers.has(field)
     },
   },
-  untold: [
+  unlogged: [
     // the events' types tell its state and their times the hours
     'state',
     'openedAt',

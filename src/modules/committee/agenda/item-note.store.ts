@@ -8,7 +8,7 @@ export const notes = withEvents('itemNote', {
   subject: 'ItemNote',
   event: 'committee.item-note',
   own: ['version'],
-  untold: 'all',
+  unlogged: 'all',
 })
 
 const own = (db: Reader, itemId: string, accountId: string) =>

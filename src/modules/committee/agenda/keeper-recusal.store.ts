@@ -10,7 +10,7 @@ export const keeperRecusals = withEvents('keeperRecusal', {
   of: 'itemId',
   event: 'committee.agenda-item',
   own: ['recordedAt', 'recordedByName'],
-  untold: ['accountId', 'ground', 'liftedAt'],
+  unlogged: ['accountId', 'ground', 'liftedAt'],
 })
 
 /** All committee secretaries, of every office. */

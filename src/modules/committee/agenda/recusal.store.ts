@@ -8,7 +8,7 @@ export const recusals = withEvents('recusal', {
   of: 'itemId',
   event: 'committee.agenda-item',
   own: ['recordedAt', 'recordedByName'],
-  untold: 'all',
+  unlogged: 'all',
 })
 
 /** All recusals ever recorded for these items, lifted ones included. */

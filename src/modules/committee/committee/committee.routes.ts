@@ -66,7 +66,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
 }
 
 /** The number of events in the history on the page; a link leads to the rest. */
-const told = 6
+const maxShown = 6
 
 const text = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
 
@@ -118,7 +118,7 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
     asked: params,
     office: (await directoryFor(deps.db, caller.ability)).get(row.unitId)?.label ?? null,
     panels: await panelsOf(deps, caller, {subject: 'Committee', id: row.id}, lang),
-    history: await timelineFor(deps, caller, 'Committee', row.id, lang, told),
+    history: await timelineFor(deps, caller, 'Committee', row.id, lang, maxShown),
   }
   show(ctx, deps, 'committee/committee/show', committeePage(read, around, reader))
 }

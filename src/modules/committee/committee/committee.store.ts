@@ -10,7 +10,7 @@ export const committees = entity('committee', {
   page: {label: 'committee.one', table: 'committee', href: committeePath},
   as: {kind: 'committeeKind'},
   // the event's reason
-  untold: ['closedReason'],
+  unlogged: ['closedReason'],
 })
 
 export type CommitteeFilter = {kind: string | null; closed: boolean; text: string}

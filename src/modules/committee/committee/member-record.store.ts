@@ -11,7 +11,7 @@ export const members = withEvents('committeeMember', {
   event: 'committee.member',
   as: {name: 'member', capacity: 'seatCapacity', fields: 'expertIn'},
   lists: ['fields'],
-  untold: [
+  unlogged: [
     // the name says who or which post it is, and his access has events of its own
     'positionId',
     'office',

@@ -19,7 +19,7 @@ export const meetings = entity('meeting', {
   },
   as: {heldOn: 'day', electronicControls: 'control', noticeLetter: 'publishedLetter', noticeSentOn: 'sentOn'},
   lists: ['electronicControls'],
-  untold: [
+  unlogged: [
     'committeeId',
     // the events' types tell the state, and their reasons why
     'state',
@@ -40,7 +40,7 @@ export const replies = withEvents('meetingReply', {
   event: 'committee.meeting',
   own: ['recordedAt', 'recordedByName'],
   // told by name
-  untold: ['memberId'],
+  unlogged: ['memberId'],
 })
 
 const withCommittee = (db: Reader) =>

@@ -14,7 +14,7 @@ export const allMinutes = entity('minutes', {
   page: {label: 'minutes.one', messages: 'minutes', table: 'minutes'},
   as: {sentOn: 'day', documentHash: 'contentHash'},
   // the event's type tells the state, and the document is the whole of the minutes
-  untold: ['meetingId', 'committeeId', 'state', 'document'],
+  unlogged: ['meetingId', 'committeeId', 'state', 'document'],
 })
 
 /** Somebody who reads the history of the minutes may be barred from the item that a remark is about. */
@@ -22,7 +22,7 @@ export const remarks = withEvents('minutesComment', {
   subject: minutesSubject,
   of: 'minutesId',
   event,
-  untold: 'all',
+  unlogged: 'all',
 })
 
 export const visibleMinutes = (db: Reader, ability: Ability, meetingId: string): Promise<MinutesTable | undefined> =>

@@ -10,7 +10,7 @@ export const allOffers = withEvents('agendaOffer', {
   subject: 'AgendaOffer',
   of: 'subjectId',
   event: 'committee.offer',
-  untold: 'all',
+  unlogged: 'all',
 })
 
 export const openOffersOfSecretOrders = (db: Reader, orderIds: string[] | null): Promise<OfferTable[]> =>

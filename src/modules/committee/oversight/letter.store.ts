@@ -7,7 +7,7 @@ export const letters = withEvents('oversightLetter', {
   of: 'projectId',
   event: 'committee.oversight',
   // the event's type says whether it is about a visit
-  untold: ['visitId'],
+  unlogged: ['visitId'],
 })
 
 /** Letters about these projects that the reader may see, the latest first. */

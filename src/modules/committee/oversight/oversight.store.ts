@@ -9,14 +9,14 @@ export const projects = entity('oversightProject', {
   name: 'name',
   page: {label: 'oversight.project.one', messages: 'oversight', table: 'oversight_project', href: projectPath},
   // its committee never changes, and it is removed on the day of the event
-  untold: ['committeeId', 'removedOn'],
+  unlogged: ['committeeId', 'removedOn'],
 })
 
 export const visits = withEvents('oversightVisit', {
   subject: projectSubject,
   of: 'projectId',
   event: 'committee.oversight',
-  untold: ['committeeId'],
+  unlogged: ['committeeId'],
 })
 
 const inPlan = (db: Reader, ability: Ability) =>

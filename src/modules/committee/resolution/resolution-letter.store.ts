@@ -7,7 +7,7 @@ export const letters = withEvents('resolutionLetter', {
   of: 'resolutionId',
   event: 'committee.resolution',
   // members may read the history, but not the letters; each edition that was sent is kept
-  untold: ['concerned', 'enclosure', 'text', 'signer'],
+  unlogged: ['concerned', 'enclosure', 'text', 'signer'],
 })
 
 /** A resolution with everything a letter says about it. */

@@ -11,7 +11,7 @@ export const resolutions = entity('resolution', {
   page: {label: 'resolution.one', messages: 'resolution', table: 'resolution', href: resolutionPath},
   own: ['recordedAt', 'recordedByName'],
   as: {text: 'what'},
-  untold: [
+  unlogged: [
     // it stays with its item, and is taken on the day of the event
     'itemId',
     'meetingId',
@@ -34,7 +34,7 @@ export const ballots = withEvents('ballot', {
   of: 'resolutionId',
   event,
   own: [],
-  untold: 'all',
+  unlogged: 'all',
 })
 
 export const tasks = withEvents('resolutionTask', {
@@ -42,7 +42,7 @@ export const tasks = withEvents('resolutionTask', {
   of: 'resolutionId',
   event,
   as: {who: 'name', doneOn: 'day'},
-  untold: ['committeeId', 'itemId'],
+  unlogged: ['committeeId', 'itemId'],
 })
 
 export const resolutionsOf = (db: Reader, ability: Ability, meetingId: string): Promise<ResolutionTable[]> =>

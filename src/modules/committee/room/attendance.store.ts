@@ -8,7 +8,7 @@ export const stays = withEvents('attendance', {
   of: 'meetingId',
   event: 'committee.meeting',
   own: ['version'],
-  untold: 'all',
+  unlogged: 'all',
 })
 
 /** All stays in the room during a meeting, in the order of arrival. */

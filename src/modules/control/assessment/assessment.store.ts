@@ -22,7 +22,7 @@ export const assessments = entity('controlAssessment', {
     )
   },
   lists: ['signature'],
-  untold: ['reportId'],
+  unlogged: ['reportId'],
   page: {label: 'control.assessment', messages: 'control', href: assessmentPath},
 })
 
@@ -31,7 +31,7 @@ export const controlRows = withEvents('controlRow', {
   of: 'assessmentId',
   event: 'control.assessment',
   known: ['risk'],
-  untold: ['findingId', 'earlierId'],
+  unlogged: ['findingId', 'earlierId'],
 })
 
 export const assessmentById = (db: Reader, id: string) =>

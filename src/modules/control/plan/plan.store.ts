@@ -7,7 +7,7 @@ export const plans = entity('riskPlan', {
   event: 'control.plan',
   name: namesFrom('riskPlan', ({fiscalYear}) => translator('th')('control.name.plan', {fiscalYear})),
   lists: ['signature'],
-  untold: ['content', 'figures'],
+  unlogged: ['content', 'figures'],
   page: {label: 'control.plan', messages: 'control', href: planPath},
 })
 

@@ -7,7 +7,7 @@ export const reports = entity('controlReport', {
   name: namesFrom('controlReport', ({fiscalYear}) => translator('th')('control.name.report', {fiscalYear})),
   lists: ['signature'],
   as: {dueOn: 'agenciesDueOn'},
-  untold: ['content'],
+  unlogged: ['content'],
   page: {label: 'control.report', messages: 'control', href: reportPath},
 })
 
@@ -17,7 +17,7 @@ export const reviews = entity('controlReview', {
   event: 'control.review',
   name: null,
   lists: ['signature'],
-  untold: ['reportId'],
+  unlogged: ['reportId'],
   page: {label: 'control.review', messages: 'control'},
 })
 

@@ -13,7 +13,7 @@ export const bars = withEvents('matterBar', {
   of: 'matterId',
   own: ['recordedAt', 'recordedByName'],
   as: {name: 'barredName'},
-  untold: ['post', 'agencyId', 'accountId', 'officialId', 'why'],
+  unlogged: ['post', 'agencyId', 'accountId', 'officialId', 'why'],
 })
 
 /** Each bar with each matter that it closes: its own, the one that this is joined to, and all joined to either. */

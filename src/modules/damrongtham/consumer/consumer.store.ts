@@ -9,11 +9,11 @@ declare module '#core' {
   }
 }
 
-const told = {subject: disputeSubject, event: 'damrongtham.consumer'} as const
+const eventOptions = {subject: disputeSubject, event: 'damrongtham.consumer'} as const
 
 // what people wrote stands in the rows alone, which go out of sight with their matter
 export const disputes = withEvents('consumerDispute', {
-  ...told,
+  ...eventOptions,
   lists: ['notices'],
   as: {price: 'priceAmount'},
   long: ['firmAddress', 'damage', 'wish', 'evidence', 'evidenceWanted', 'terms', 'opinion', 'decision'],
@@ -21,7 +21,7 @@ export const disputes = withEvents('consumerDispute', {
 })
 
 export const mediations = withEvents('mediation', {
-  ...told,
+  ...eventOptions,
   of: 'disputeId',
   own: ['recordedAt', 'recordedByName'],
   known: ['round'],

@@ -7,7 +7,7 @@ export const handovers = withEvents('handover', {
   event: 'damrongtham.matter',
   of: 'matterId',
   own: ['recordedAt', 'recordedByName'],
-  untold: 'all',
+  unlogged: 'all',
 })
 
 export const handoversOf = (db: Reader, docketId: string) =>

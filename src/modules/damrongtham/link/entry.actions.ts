@@ -15,20 +15,20 @@ import {originOf} from './link.store.ts'
 import {entrySubject, isSameBody} from './link.ts'
 import type {ActName, LinkTable} from './tables.ts'
 
-type Told = {onDay: Day; dueOn: Day | null; onPaper: boolean}
+type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
 
 /**
  * Any word from the agency shows that it has the letter. It gains no time by confirming late; only the centre can enter
  * a later receipt, from a paper that proves it.
  */
-function receiptOf(name: ActName, link: LinkTable, {onDay, onPaper}: Told, clock: LinkClock): Partial<LinkTable> {
+function receiptOf(name: ActName, link: LinkTable, {onDay, onPaper}: EntryDays, clock: LinkClock): Partial<LinkTable> {
   if (link.receivedOn !== null) return {}
   const deemedOn = link.countsFrom ?? onDay
   const countsFrom = (name === 'receipt' && onPaper) || onDay < deemedOn ? onDay : deemedOn
   return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
 }
 
-function changesOf(name: ActName, link: LinkTable, told: Told, clock: LinkClock): Partial<LinkTable> {
+function changesOf(name: ActName, link: LinkTable, told: EntryDays, clock: LinkClock): Partial<LinkTable> {
   const {onDay, dueOn} = told
   // a paper of an earlier day, entered late, takes no reminder back
   const news = onDay > (link.lastNewsOn ?? '')

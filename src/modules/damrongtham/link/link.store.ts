@@ -20,7 +20,7 @@ declare module '#core' {
   }
 }
 
-const told = {subject: linkSubject, event: 'damrongtham.link'} as const
+const eventOptions = {subject: linkSubject, event: 'damrongtham.link'} as const
 const yes = (is: number) => is === 1
 
 /**
@@ -28,19 +28,19 @@ const yes = (is: number) => is === 1
  * agency does; `attend`: it is one's daily work there. `keep` and `settle`: as of a matter.
  */
 export const links = entity('link', {
-  ...told,
+  ...eventOptions,
   seenBy: 'open',
-  toldTo: 'read',
+  historyReadBy: 'read',
   name: namesFrom('link', ({letter, agencyName}) => letter ?? agencyName),
   long: ['title', 'what', 'spot'],
-  untold: ['originId', 'year', 'number', 'signature'],
+  unlogged: ['originId', 'year', 'number', 'signature'],
   say: {exempt: yes, asked: yes, past: yes, hidden: yes},
   page: {
     label: 'link.one',
     messages: 'link',
     table: 'link',
     href: linkPath,
-    routine: [`${told.event}.viewed`],
+    routine: [`${eventOptions.event}.viewed`],
     abilities({allow, forbid, has, units, provinces, mandates}) {
       const centre = provinces('centre-head', 'centre-officer')
       const inPlace = mandates()
@@ -66,11 +66,11 @@ export const links = entity('link', {
 })
 
 export const entries = withEvents('linkEntry', {
-  ...told,
+  ...eventOptions,
   of: 'linkId',
   own: ['recordedAt', 'recordedByName'],
   long: ['words'],
-  untold: ['accountId', 'agencyId'],
+  unlogged: ['accountId', 'agencyId'],
   as: {agencyName: 'nextAgency', letter: 'reminderNumber'},
   say: {onPaper: yes},
 })

@@ -7,7 +7,7 @@ declare module '#core' {
   }
 }
 
-const told = {subject: matterSubject, event: 'damrongtham.matter'} as const
+const eventOptions = {subject: matterSubject, event: 'damrongtham.matter'} as const
 
 /**
  * `know`: it is counted for him, whomever it concerns. `list`: its number and days. `read`: all of it, which nobody may
@@ -16,11 +16,11 @@ const told = {subject: matterSubject, event: 'damrongtham.matter'} as const
  * `count`: numbers by agency and topic.
  */
 export const matters = entity('matter', {
-  ...told,
+  ...eventOptions,
   name: namesFrom('matter', matterNumber),
   // what people wrote stands in the matter alone, where it can be hidden or handed over
   long: ['title', 'what', 'spot'],
-  untold: ['searchText'],
+  unlogged: ['searchText'],
   say: {urgent: (is) => is === 1, mayShare: (is) => is === 1, centreOnly: (is) => is === 1},
   page: {
     label: 'matter.one',
@@ -45,10 +45,10 @@ export const matters = entity('matter', {
   },
 })
 
-export const petitioners = withEvents('petitioner', {...told, of: 'matterId', own: [], untold: 'all'})
+export const petitioners = withEvents('petitioner', {...eventOptions, of: 'matterId', own: [], unlogged: 'all'})
 
 export const notes = withEvents('matterNote', {
-  ...told,
+  ...eventOptions,
   of: 'matterId',
   own: ['recordedAt', 'recordedByName'],
   long: ['words'],

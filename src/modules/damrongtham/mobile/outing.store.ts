@@ -32,7 +32,7 @@ export const taken = withEvents('outingMatter', {
   of: 'matterId',
   event: 'damrongtham.matter',
   own: [],
-  untold: 'all',
+  unlogged: 'all',
 })
 
 export const outingsBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>

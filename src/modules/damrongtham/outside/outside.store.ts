@@ -15,7 +15,7 @@ export const outsideNumbers = withEvents('outsideNumber', {
   own: ['version'],
   as: {reference: 'outsideNumber'},
   known: ['systemName'],
-  untold: ['referenceKey', 'keyedVersion'],
+  unlogged: ['referenceKey', 'keyedVersion'],
 })
 
 export const layouts = entity('outsideLayout', {

@@ -26,18 +26,22 @@ export const manuals = entity('permissionManual', {
   page: {label: 'manual.one', messages: 'manual', href: manualPath, abilities: atTheCentre(manualSubject)},
 })
 
-const told = {subject: requestSubject, event: 'damrongtham.permission'} as const
+const eventOptions = {subject: requestSubject, event: 'damrongtham.permission'} as const
 
 export const requests = entity('permissionRequest', {
-  ...told,
+  ...eventOptions,
   name: namesFrom('permissionRequest', matterNumber),
   lists: ['gaps', 'lacking'],
   as: {manualId: 'permissionManualId'},
-  untold: ['contactSealed'],
+  unlogged: ['contactSealed'],
   page: {label: 'permission.one', messages: 'permission', href: requestPath, abilities: atTheCentre(requestSubject)},
 })
 
-export const delays = withEvents('permissionDelay', {...told, of: 'requestId', own: ['recordedAt', 'recordedByName']})
+export const delays = withEvents('permissionDelay', {
+  ...eventOptions,
+  of: 'requestId',
+  own: ['recordedAt', 'recordedByName'],
+})
 
 /** Everybody may read these. */
 export const currentManuals = (db: Reader) =>

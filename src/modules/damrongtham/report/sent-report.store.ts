@@ -13,7 +13,7 @@ export const sentReports = entity('centreReport', {
   event: 'damrongtham.report',
   name: 'memoNumber',
   // the papers that are kept with it have the numbers
-  untold: ['counts'],
+  unlogged: ['counts'],
   page: {
     label: 'centreReport.one',
     messages: 'centreReport',

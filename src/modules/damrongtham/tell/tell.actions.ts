@@ -15,12 +15,12 @@ import type {MatterTable} from '../matter/tables.ts'
 import {writeHelped} from '../telling/telling.actions.ts'
 import {thai} from '../telling/telling.ts'
 import {matterById, openUnder} from './tell.store.ts'
-import type {answerInput, Told} from './tell.ts'
+import type {answerInput, TellInput} from './tell.ts'
 
 const sameLetterDays = 30
 
 /** The same letter from the same sender is joined to the first at once. Either way he gets a code of his own. */
-export async function sendMatter(tx: Tx, deps: Deps, told: Told): Promise<{code: string}> {
+export async function sendMatter(tx: Tx, deps: Deps, told: TellInput): Promise<{code: string}> {
   const unitId = await provinceUnit(tx.db)
   if (unitId === null) throw notFound()
   const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = told

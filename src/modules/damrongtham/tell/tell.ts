@@ -41,7 +41,7 @@ export const tellInput = (lists: Lists) =>
     mayShare: flag(),
   })
 
-export type Told = z.output<ReturnType<typeof tellInput>>
+export type TellInput = z.output<ReturnType<typeof tellInput>>
 
 export const textInput = z.object({words: requiredText(longest)})
 export const answerInput = z.object({helped: choice(helpedAnswers), comment: optionalText(longest)})

@@ -59,14 +59,14 @@ export async function tell(tx: Tx, deps: Deps, id: string, input: z.output<typeo
   await writeTelling(tx, deps, matter, {what, way, onDay, words: text, letter: way === 'letter' ? letter : null}, alone)
 }
 
-type Told = Pick<TellingTable, 'what' | 'way' | 'onDay'> & {words: string; letter?: string | null}
+type TellingInput = Pick<TellingTable, 'what' | 'way' | 'onDay'> & {words: string; letter?: string | null}
 
 /** Of a locked matter. Unless it is for him `alone`, all that are joined to it get it too. Nobody reads another's name. */
 export async function writeTelling(
   tx: Tx,
   deps: Deps,
   matter: MatterTable,
-  {words: text, ...told}: Told,
+  {words: text, ...told}: TellingInput,
   alone = false,
 ) {
   const {id: matterId, unitId} = matter

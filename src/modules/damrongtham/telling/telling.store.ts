@@ -12,7 +12,7 @@ export const tellings = withEvents('telling', {
   of: 'matterId',
   own: ['recordedAt', 'recordedByName'],
   as: {what: 'told', way: 'replyWay', letter: 'toldLetter'},
-  untold: ['noteId', 'stands'],
+  unlogged: ['noteId', 'stands'],
 })
 
 export const tellingsOf = (db: Reader, matterIds: string[]) =>

@@ -81,7 +81,7 @@ export const participants = entity('courseParticipant', {
   event: 'development.participant',
   name: namedAfterOfficial('courseParticipant'),
   known: ['courseId'],
-  untold: ['officialId'],
+  unlogged: ['officialId'],
   page: {
     label: 'course.participant',
     messages: 'course',

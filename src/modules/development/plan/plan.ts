@@ -83,7 +83,7 @@ export const plans = entity('individualPlan', {
   subject: planSubject,
   event,
   name: namedAfterOfficial('individualPlan'),
-  untold: ['officialId', 'appraisalId', 'superiorId', 'upperId'],
+  unlogged: ['officialId', 'appraisalId', 'superiorId', 'upperId'],
   page: {label: 'individualPlan.one', messages: 'individualPlan', href: planPath, abilities},
 })
 

@@ -23,7 +23,7 @@ export const questions = entity('ethicsQuestion', {
   subject: questionSubject,
   event: 'duties.advice',
   name: null,
-  untold: 'all',
+  unlogged: 'all',
   page: {
     label: 'advice.one',
     href: questionPath,

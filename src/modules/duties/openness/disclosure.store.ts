@@ -7,10 +7,10 @@ const ofItem = {subject: itemSubject, of: 'itemId', event: 'duties.item'} as con
 export const disclosures = withEvents('disclosure', {
   ...ofItem,
   known: ['edition'],
-  untold: ['dutyId', 'state', 'title', 'pages', 'content'],
+  unlogged: ['dutyId', 'state', 'title', 'pages', 'content'],
 })
 
-export const scores = withEvents('disclosureScore', {...ofItem, untold: ['dutyId']})
+export const scores = withEvents('disclosureScore', {...ofItem, unlogged: ['dutyId']})
 
 const withoutContent = [
   'id',

@@ -20,7 +20,7 @@ export const assessments = withEvents('pmqaAssessment', {
       Object.entries<number>(JSON.parse(json)).map(([code, score]) => `${code}: ${formatScore(score)}`),
   },
   // the verb tells the state; score and indicator are told in words
-  untold: ['state', 'marks', 'indicatorId'],
+  unlogged: ['state', 'marks', 'indicatorId'],
 })
 
 export const answers = withEvents('pmqaAnswer', {
@@ -33,7 +33,7 @@ export const answers = withEvents('pmqaAnswer', {
     claims: (json) =>
       Object.entries(JSON.parse(json) as Claims).map(([point, by]) => (by ? point : `${point} (${thai('pmqa.bare')})`)),
   },
-  untold: ['dutyId'],
+  unlogged: ['dutyId'],
 })
 
 /** In four queries, however many years there are. */

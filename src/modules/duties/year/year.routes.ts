@@ -27,7 +27,7 @@ function newsOfList(deps: Deps, {kind, fiscalYear, listHash}: DutyTable): {chang
     return {changed: listFor(deps, kind, fiscalYear).head.listHash !== listHash, wrong: null}
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    return {changed: false, wrong: error.told}
+    return {changed: false, wrong: error.reason}
   }
 }
 

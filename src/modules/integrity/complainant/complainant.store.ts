@@ -16,7 +16,7 @@ const isSo = (flag: number) => flag === 1
 
 export const complainants = withEvents('complainant', {
   ...within,
-  untold: ['receiptHash', 'letterHash'],
+  unlogged: ['receiptHash', 'letterHash'],
   say: {identitySealed: () => true, wantsSecrecy: isSo, namesGovernor: isSo},
 })
 export const custodians = withEvents('custodian', within)

@@ -5,13 +5,13 @@ import {docketPath, docketSubject, stepSubject} from './docket.ts'
 import type {Dossier, Step} from './dossier.ts'
 import type {DocketTable} from './tables.ts'
 
-const told = {subject: docketSubject, event: 'integrity.docket'} as const
-const within = {...told, of: 'docketId', own: ['recordedAt', 'recordedByName']} as const
+const eventOptions = {subject: docketSubject, event: 'integrity.docket'} as const
+const within = {...eventOptions, of: 'docketId', own: ['recordedAt', 'recordedByName']} as const
 const digest = (json: string) => hash('sha256', json).slice(0, 16)
 
 /** What people wrote stands in the docket alone: it may tell who they are. */
 export const dockets = withEvents('docket', {
-  ...told,
+  ...eventOptions,
   long: ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses'],
   say: {anonymous: (is) => is === 1},
 })
@@ -32,10 +32,10 @@ export const docketRecords: Record<string, RecordKind> = {
   [docketSubject]: {
     label: 'docket.one',
     messages: 'docket',
-    event: told.event,
+    event: eventOptions.event,
     table: 'docket',
     confidential: true,
-    routine: [`${told.event}.viewed`],
+    routine: [`${eventOptions.event}.viewed`],
     href: docketPath,
     readable: (db, ability) => (maySome(ability) ? docketsFor(db, ability).select('docket.id') : null),
     async names(db, ids) {

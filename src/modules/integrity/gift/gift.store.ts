@@ -10,7 +10,7 @@ export const gifts = entity('gift', {
     items: (items) => itemsOf({items}).map(({what, value}) => `${what} ${formatBaht(value)} บาท`),
     ofGovernor: (is) => is === 1,
   },
-  untold: ['accountId', 'officialId', 'state'],
+  unlogged: ['accountId', 'officialId', 'state'],
   page: {label: 'gift.one', messages: 'gift', href: giftPath, confidential: true},
 })
 

@@ -6,10 +6,10 @@ import type {GiftPolicyTable} from './tables.ts'
 export const policies = entity('giftPolicy', {
   subject: policySubject,
   event: 'integrity.giftPolicy',
-  toldTo: 'inspect',
+  historyReadBy: 'inspect',
   name: namesFrom('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
   lists: ['signature'],
-  untold: ['state'],
+  unlogged: ['state'],
   page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: () => policiesPath},
 })
 

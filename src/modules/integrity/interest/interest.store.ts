@@ -17,7 +17,7 @@ export const postChanges = entity('postChange', {
   subject: postChangeSubject,
   event: 'integrity.postChange',
   name: 'name',
-  untold: ['officialId', 'orderId', 'state'],
+  unlogged: ['officialId', 'orderId', 'state'],
   page: {label: 'postChange.one', messages: 'postChange', href: postChangePath, confidential: true},
 })
 

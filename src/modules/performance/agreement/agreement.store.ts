@@ -24,7 +24,7 @@ export const agreements = entity('agreement', {
   as: {makerName: 'maker', receiverName: 'receiver', scale: 'scoreScale', signedOn: 'day'},
   say: {framework: (framework) => frameworkName(framework, 'th'), periods: (periods) => JSON.parse(periods).join(', ')},
   // the maker is told by name, the decision is a record of its own
-  untold: ['officialId', 'state', 'receiverSignedOn', 'decisionId'],
+  unlogged: ['officialId', 'state', 'receiverSignedOn', 'decisionId'],
 })
 
 const withUnits = (db: Reader) =>

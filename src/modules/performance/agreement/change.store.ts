@@ -8,7 +8,7 @@ export const changes = withEvents('agreementChange', {
   event: 'performance.agreement',
   as: {signedOn: 'day'},
   // the event's type and reason, the decision, and what the events of drafting tell step by step
-  untold: ['state', 'reason', 'decisionId', 'newEdition', 'oldEdition'],
+  unlogged: ['state', 'reason', 'decisionId', 'newEdition', 'oldEdition'],
 })
 
 /** Every change of an agreement, the latest first. */

@@ -31,7 +31,17 @@ export const forms = entity('appraisal', {
   page: {label: 'appraisal.one', href: formPath},
   as: {acknowledgedOn: 'day'},
   // officials may not read their scores here before they are told
-  untold: [...made, ...weights, ...superiors, 'state', 'resultsScore', 'behaviourScore', 'score', 'grade', 'scoredAt'],
+  unlogged: [
+    ...made,
+    ...weights,
+    ...superiors,
+    'state',
+    'resultsScore',
+    'behaviourScore',
+    'score',
+    'grade',
+    'scoredAt',
+  ],
 })
 
 /** The same rows for what only readers of the result may know. */
@@ -40,7 +50,7 @@ export const results = entity('appraisal', {
   subject: resultSubject,
   page: {label: 'appraisal.result', href: formPath},
   say: {...scores, score: formatWeight},
-  untold: [...made, ...weights, ...superiors, 'state', 'scoredAt'],
+  unlogged: [...made, ...weights, ...superiors, 'state', 'scoredAt'],
 })
 
 const ofResult = {subject: resultSubject, of: 'appraisalId', event} as const
@@ -53,7 +63,7 @@ export const shares = withEvents('appraisalShare', {
   own: ['version'],
   say: scores,
   // what officials write of themselves is for their assessor
-  untold: ['roundId', 'officialId', 'number', ...period, ...assessor, ...scored, 'selfComment', 'selfAssessedAt'],
+  unlogged: ['roundId', 'officialId', 'number', ...period, ...assessor, ...scored, 'selfComment', 'selfAssessedAt'],
 })
 
 export const reviews = withEvents('appraisalReview', {
@@ -61,7 +71,7 @@ export const reviews = withEvents('appraisalReview', {
   own: ['recordedAt', 'recordedByName'],
   as: {reviewedOn: 'day', step: 'reviewStep'},
   // the event's type and reason
-  untold: ['agrees', 'onPaper', 'reason'],
+  unlogged: ['agrees', 'onPaper', 'reason'],
 })
 
 export const developments = withEvents('appraisalDevelopment', {
@@ -77,5 +87,5 @@ export const grievances = entity('appraisalGrievance', {
   name: namedAfter('officialId', 'appraisalGrievance'),
   page: {label: 'appraisal.grievance.one'},
   // the form and its official give the record its name
-  untold: ['appraisalId', 'officialId'],
+  unlogged: ['appraisalId', 'officialId'],
 })

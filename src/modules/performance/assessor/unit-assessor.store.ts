@@ -10,7 +10,7 @@ export const unitAssessors = entity('unitAssessor', {
   name: namedAfter('unitId', 'unitAssessor'),
   page: {label: 'unitAssessor.one'},
   // the assessor is told by name, the reason as that of the event
-  untold: ['officialId', 'reason'],
+  unlogged: ['officialId', 'reason'],
 })
 
 /** The assessors named for units, the latest first. */

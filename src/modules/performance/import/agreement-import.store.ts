@@ -8,7 +8,7 @@ export const imports = withEvents('agreementImport', {
   event: 'performance.agreement-import',
   as: {fileName: 'file'},
   // the event's type, and rows whose effect has events of its own
-  untold: ['what', 'content', 'state'],
+  unlogged: ['what', 'content', 'state'],
 })
 
 /** A workbook of an agreement that the reader may see. */

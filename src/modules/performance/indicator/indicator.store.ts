@@ -16,7 +16,7 @@ export const indicators = withEvents('indicator', {
   known: ['name'],
   say: {weight: formatWeight, targets: (_, row) => targetsText(row, translator('th'))},
   // where it stands in the list, and what the event of handing it on tells
-  untold: ['number', 'parentId'],
+  unlogged: ['number', 'parentId'],
 })
 
 /** The indicators of an agreement, in order. */

@@ -11,7 +11,7 @@ export const results = withEvents('indicatorResult', {
   as: {value: 'result'},
   say: {value: formatValue, score: formatScore},
   // the indicator is told by name, the note as the event's reason
-  untold: ['indicatorId', 'note'],
+  unlogged: ['indicatorId', 'note'],
 })
 
 /** The results of all indicators of an agreement, period by period. */

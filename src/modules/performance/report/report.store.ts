@@ -10,7 +10,7 @@ export const reports = withEvents('agreementReport', {
   event: 'performance.agreement',
   say: {score: formatScore},
   // the event's type and time, and the results as they were then
-  untold: ['endsOn', 'scale', 'progress', 'sentOn'],
+  unlogged: ['endsOn', 'scale', 'progress', 'sentOn'],
 })
 
 /** The reports of an agreement, one for each period, in order. */

@@ -37,7 +37,7 @@ export const rounds = entity('appraisalRound', {
     },
   },
   // the event's type and time
-  untold: ['probationBehaviourWeight', 'state', 'decisionId', 'approvedOn', 'openedAt', 'toldOn'],
+  unlogged: ['probationBehaviourWeight', 'state', 'decisionId', 'approvedOn', 'openedAt', 'toldOn'],
 })
 
 const visibleRows = (db: Reader, ability: Ability) =>

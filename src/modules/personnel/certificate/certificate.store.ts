@@ -8,7 +8,7 @@ export const certificates = withEvents('certificate', {
   own: ['version'],
   as: {issuedOn: 'day'},
   // the event's type, time, actor and reason; the number is told with its year, the text stands on the certificate
-  untold: ['state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName', 'reason', 'numberYear', 'said'],
+  unlogged: ['state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName', 'reason', 'numberYear', 'said'],
 })
 
 const allCertificates = (db: Reader) =>

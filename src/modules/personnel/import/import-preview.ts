@@ -72,7 +72,7 @@ async function readOrRefuse(
     return await readOfficialsFile(bytes, options)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    const problem: CellProblem = {row: 0, column: '', value: '', problem: error.told, hint: null}
+    const problem: CellProblem = {row: 0, column: '', value: '', problem: error.reason, hint: null}
     return {
       read: 0,
       rows: [],

@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import type {Message} from '#lib'
 import {type CellProblem, type Remark, rowAt} from '#lib/tables'
-import {type ToldQuestion, toldQuestions} from '#services/imports'
+import {type QuestionView, questionViews} from '#services/imports'
 import {headingOf} from '../workbook/columns.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import type {ImportCounts} from './import.ts'
@@ -20,7 +20,7 @@ export type ImportReport = ImportCounts & {
   problems: (Place & {column: string; value: string; problem: string; hint: string})[]
   warnings: (Partial<Place> & {column?: string; problem: string})[]
   changes: (Place & {column: string; before: string | null; after: string | null})[]
-  questions: ToldQuestion[]
+  questions: QuestionView[]
 }
 
 export type Reporting = {report: ImportReport; add(planned: readonly Planned[]): void; finish(): ImportReport}
@@ -45,7 +45,7 @@ export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, 
     problems: reading.problems.map(problemOf),
     warnings: [...reading.table.remarks, ...reading.warnings].map(warningOf),
     changes: [],
-    questions: toldQuestions(reading.table, t),
+    questions: questionViews(reading.table, t),
   }
   const cleared = clearing(namesOf)
   return {

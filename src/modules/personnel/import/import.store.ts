@@ -12,7 +12,7 @@ export const imports = entity('import', {
   name: null,
   page: {label: 'import.record', href: importPath, confidential: true},
   // the import is deleted with its file after some days
-  untold: 'all',
+  unlogged: 'all',
 })
 
 export const insertImport = (db: Writer, row: ImportTable) => db.insertInto('import').values(row).execute()

@@ -10,7 +10,7 @@ import {withEducation} from '../entry/education.ts'
 import {type Body, storedValues} from '../official/change/index.ts'
 import {correctOfficial, createOfficial} from '../official/official.actions.ts'
 import {officialOf} from '../official/official-batch.store.ts'
-import {datedKinds, fieldsOfKind, toldFields} from '../official/official-correction.ts'
+import {datedKinds, fieldsOfKind, loggedFields} from '../official/official-correction.ts'
 import {visibleOfficial, visibleOfficialHeld} from '../official/official-file.store.ts'
 import {atWork, leftService} from '../official/official-status.ts'
 import {confirmation} from '../official/unusual.ts'
@@ -90,10 +90,10 @@ async function takeTheirs(tx: Tx, keys: Keys, rows: Difference[], decision: Deci
 }
 
 /** What the form of the official would have said, under his name. */
-function problemsOf({name, about}: Difference, {problems, told}: Refusal): Problem[] {
+function problemsOf({name, about}: Difference, {problems, reason: message}: Refusal): Problem[] {
   const own = problems.filter(({field}) => field !== confirmation)
-  const all = (own.length > 0 ? own : [{field: '', message: told}]).map(({field, message}) => {
-    const isNamed = field === 'nationalId' || toldFields.some((each) => each === field)
+  const all = (own.length > 0 ? own : [{field: '', message}]).map(({field, message}) => {
+    const isNamed = field === 'nationalId' || loggedFields.some((each) => each === field)
     const key = isNamed ? 'comparison.problem.ofField' : 'comparison.problem.ofPerson'
     // there is no field here that could be filled in
     const isLacking = ['form.required', 'form.choiceRequired'].includes(message.key) && isNamed

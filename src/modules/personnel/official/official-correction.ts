@@ -11,7 +11,7 @@ export const fieldsOfKind = {
 export const datedKinds = Object.keys(fieldsOfKind) as DatedKind[]
 
 /** The fields that the trail records, in the order of the file. */
-export const toldFields = [
+export const loggedFields = [
   'title',
   'firstName',
   'surname',
@@ -42,15 +42,15 @@ export const toldFields = [
 const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceExcused'])
 
 /** A value as events store it: flags as true and false. */
-export function told(field: (typeof toldFields)[number], row: OfficialRow): string | number | boolean | null {
+export function loggedValue(field: (typeof loggedFields)[number], row: OfficialRow): string | number | boolean | null {
   const value = row[field]
   return flags.has(field) && value !== null ? value === 1 : value
 }
 
 /** What an event says of a change to an official: the fields that are others now. */
 export function fieldsChanged(row: OfficialRow, next: OfficialRow) {
-  const changed = toldFields.filter((field) => row[field] !== next[field])
+  const changed = loggedFields.filter((field) => row[field] !== next[field])
   const of = (one: OfficialRow): Record<string, unknown> =>
-    Object.fromEntries(changed.map((field) => [field, told(field, one)]))
+    Object.fromEntries(changed.map((field) => [field, loggedValue(field, one)]))
   return {before: of(row), after: of(next)}
 }

@@ -21,7 +21,7 @@ import {
 } from './change/index.ts'
 import {keepCircumstances} from './judged/judged.past.store.ts'
 import {insertOfficials, officialsByIndex} from './official-batch.store.ts'
-import {fieldsChanged, told, toldFields} from './official-correction.ts'
+import {fieldsChanged, loggedFields, loggedValue} from './official-correction.ts'
 import {datedRowsOf, insertDated, updateOfficial, visibleOfficial, visibleOfficialHeld} from './official-file.store.ts'
 import {
   derivedOf,
@@ -54,7 +54,7 @@ export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<st
   const row = {...newRow(keys, newId(), official, tx.now), ...circumstancesOf(values)}
   row.retiresOn = values.retiresOn ?? derivedOf(row).retiresOn
   await unlessIdTaken(insertOfficials(tx.db, [row], tx))
-  const after = Object.fromEntries(toldFields.map((field) => [field, told(field, row)]))
+  const after = Object.fromEntries(loggedFields.map((field) => [field, loggedValue(field, row)]))
   tx.record({...happened('created', row), after: {...after, nationalId: row.nationalIdSealed}})
   return row.id
 }

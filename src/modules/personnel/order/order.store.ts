@@ -41,7 +41,7 @@ export const orders = entity('personnelOrder', {
     correctsOrderId: 'orderId',
   },
   // the event's type, time and actor; the page says why an order is held up, and how it cites a resolution
-  untold: ['origin', 'issued', 'state', 'heldUp', 'appliedAt', 'recordedBy', 'resolutionId'],
+  unlogged: ['origin', 'issued', 'state', 'heldUp', 'appliedAt', 'recordedBy', 'resolutionId'],
 })
 
 export const orderLines = withEvents('personnelOrderLine', {
@@ -61,7 +61,7 @@ export const orderLines = withEvents('personnelOrderLine', {
     untilOn: 'toDay',
   },
   // not every reader of an order may see what its people are paid; the power or contract that a line gives has events
-  untold: ['backId', 'place', 'action', 'toPositionId', 'toSalary', 'details', 'heldBefore', 'appliedAt'],
+  unlogged: ['backId', 'place', 'action', 'toPositionId', 'toSalary', 'details', 'heldBefore', 'appliedAt'],
 })
 
 /** The ids of the orders that somebody with this ability may draft. */

@@ -9,7 +9,7 @@ export const certifications = withEvents('officialCertification', {
   event: 'personnel.official',
   own: [],
   // the event's time and actor
-  untold: ['certifiedOn', 'certifiedAt', 'certifiedByName'],
+  unlogged: ['certifiedOn', 'certifiedAt', 'certifiedByName'],
 })
 
 export const correctionRequests = withEvents('correctionRequest', {
@@ -18,7 +18,7 @@ export const correctionRequests = withEvents('correctionRequest', {
   own: ['version'],
   as: {about: 'requestAbout'},
   // the event's type, time and actor; the values he wants stand in the form that answers him
-  untold: ['entryId', 'asked', 'state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName'],
+  unlogged: ['entryId', 'asked', 'state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName'],
 })
 
 export const lastCertification = (db: Reader, officialId: string): Promise<CertificationTable | undefined> =>

@@ -11,7 +11,7 @@ export const positionImports = entity('positionImport', {
   page: {label: 'positionImport.record', href: positionImportPath},
   as: {fileName: 'file'},
   // the event's type, time and actor; each post that is added has an event of its own
-  untold: ['accountId', 'accountName', 'state', 'jobId', 'content', 'uploadedAt', 'appliedAt'],
+  unlogged: ['accountId', 'accountName', 'state', 'jobId', 'content', 'uploadedAt', 'appliedAt'],
 })
 
 /** The numbers that are in use already, by kind, department and number, also for posts that the reader may not see. */

@@ -76,10 +76,10 @@ export function checkPositionRows(
   for (const each of rows) {
     const {place: row, written} = each
     const read = newPosition.safeParse(givenIn(each))
-    const problems = rowProblems(each, read.success || each.alone ? [] : zodProblems(read.error).map(told))
+    const problems = rowProblems(each, read.success || each.alone ? [] : zodProblems(read.error).map(rowProblem))
     const {since} = read.success ? read.data : {since: null}
     if (since !== null && since > today)
-      problems.push(told({field: 'since', message: {key: 'position.problem.dayAhead', values: {today}}}))
+      problems.push(rowProblem({field: 'since', message: {key: 'position.problem.dayAhead', values: {today}}}))
     if (read.success) {
       const key = postKey(read.data)
       const before = seen.get(key)
@@ -100,7 +100,7 @@ const inNumber = (why: 'twice' | 'used', values: Message['values']): RowProblem 
   todo: {key: `positionImport.todo.${why}`},
 })
 
-const told = ({field, message}: Problem): RowProblem => ({
+const rowProblem = ({field, message}: Problem): RowProblem => ({
   column: importColumns[field as ImportField] ?? '',
   problem: message,
   todo: {key: `positionImport.todo.${todoOf(field, message.key)}`},

@@ -20,7 +20,7 @@ export const positions = entity('position', {
   },
   page: {label: 'position.record', table: 'position', href: positionPath},
   as: {kind: 'personnelType', number: 'positionNumber', title: 'positionTitle', unitId: 'unitId'},
-  untold: ['numberKey', 'sortKey', 'searchText', 'changedAt'],
+  unlogged: ['numberKey', 'sortKey', 'searchText', 'changedAt'],
 })
 
 const states = (db: Reader, positionId: string) =>

@@ -2,7 +2,7 @@ import {type Caller, canSome, type Deps, type Translate, type Tx, transact} from
 import {forbidden, invalid, newId, type Problem} from '#lib'
 import type {Answers, Table} from '#lib/tables'
 import {renewAbilities} from '#services/accounts'
-import {answeredBy, answersOf, type Intake, refuseUnread, remember, tableIn, toldQuestions} from '#services/imports'
+import {answeredBy, answersOf, type Intake, questionViews, refuseUnread, remember, tableIn} from '#services/imports'
 import {unitLookup} from '../workbook/unit-lookup.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
 import {placeProblems, type Unit, unitsPath} from './unit.ts'
@@ -38,7 +38,7 @@ export async function importUnits(
   const {office} = await unitsIntake(deps, caller)
   const table = await tableIn(deps, file.bytes, unitsForm, {...(await answersOf(deps.db, office)), ...file.answers})
   const answered = answeredBy(file.answers, table.reading)
-  const questions = toldQuestions(table.reading, t)
+  const questions = questionViews(table.reading, t)
   const warnings = table.reading.remarks.map(({problem}) => ({problem: t(problem.key, problem.values)}))
   if (questions.length > 0) return {added: 0, known: 0, questions, warnings}
   refuseUnread(table)

@@ -22,7 +22,7 @@ export type UnitLine = {
 }
 
 type Line = UnitLine & {row: number}
-type Told = {row: number; reason: string; values?: Message['values']; other?: number}
+type RowProblemAt = {row: number; reason: string; values?: Message['values']; other?: number}
 
 /**
  * The units, sorted so that each comes after those it names.
@@ -52,7 +52,7 @@ const lineOf = ({place, values}: TableRow<UnitField>): Line => ({
 
 const longest = 255
 
-function* wrongCells({place: row, values, written, problems}: TableRow<UnitField>): Generator<Told> {
+function* wrongCells({place: row, values, written, problems}: TableRow<UnitField>): Generator<RowProblemAt> {
   for (const {field, heading: column} of unitsForm.columns) {
     const text = values[field] ?? ''
     const value = cleanCell(written[field])
@@ -80,8 +80,8 @@ export function registered(known: readonly Unit[]): (name: string) => Unit[] {
 }
 
 /** Finds repeated lines. Units may share a name if their parents differ, but abbreviations must be unique. */
-function repeated(lines: readonly Line[]): Told[] {
-  const problems: Told[] = []
+function repeated(lines: readonly Line[]): RowProblemAt[] {
+  const problems: RowProblemAt[] = []
   const names = new Map<string, number>()
   const abbreviations = new Map<string, number>()
   for (const line of lines) {
@@ -102,11 +102,11 @@ function byName(lines: readonly Line[]): Map<string, Line[]> {
   return Map.groupBy(lines, ({name}) => bare(name))
 }
 
-function unknownUnits(lines: readonly Line[], known: readonly Unit[]): Told[] {
+function unknownUnits(lines: readonly Line[], known: readonly Unit[]): RowProblemAt[] {
   const inRegister = registered(known)
   const named = byName(lines)
   return lines.flatMap(({row, parent, reportsTo}) =>
-    [parent, reportsTo].flatMap((name): Told[] => {
+    [parent, reportsTo].flatMap((name): RowProblemAt[] => {
       if (name === null) return []
       const count = (named.get(bare(name)) ?? inRegister(name)).length
       if (count === 1) return []
@@ -145,7 +145,7 @@ function isCircular(line: Line, above: (line: Line) => Line | null, most: number
   return false
 }
 
-function refusal(told: readonly Told[], sheets: readonly string[]): Refusal {
+function refusal(told: readonly RowProblemAt[], sheets: readonly string[]): Refusal {
   const problems: Problem[] = told.map(({row, reason, values, other = row}) => ({
     field: rowsNamed([row], sheets),
     message: {

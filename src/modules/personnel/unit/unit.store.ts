@@ -104,7 +104,7 @@ export const unitRows = withEvents('unit', {
   event: 'personnel.unit',
   own: ['version'],
   as: {kind: 'unitKind'},
-  untold: ['openedOn'],
+  unlogged: ['openedOn'],
 })
 
 /** Adds units with their first state. Each must come after the one it belongs to. */

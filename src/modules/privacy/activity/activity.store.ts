@@ -16,7 +16,7 @@ export const activities = entity('processingActivity', {
   subject: activitySubject,
   event: 'privacy.processing',
   name: 'name',
-  untold: ['code'],
+  unlogged: ['code'],
   say: {ended: Boolean},
   page: {
     label: 'processing.one',

@@ -14,7 +14,7 @@ export const breaches = entity('dataBreach', {
   seenBy: 'know',
   name: 'title',
   lists: ['kinds'],
-  untold: ['partsMissing'],
+  unlogged: ['partsMissing'],
   page: {
     label: 'dataBreach.one',
     messages: 'dataBreach',

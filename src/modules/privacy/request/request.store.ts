@@ -18,7 +18,7 @@ export const requests = entity('dataRequest', {
   seenBy: 'know',
   name: namesFrom('dataRequest', ({kind, applicant}) => `${translator('th')(`dataRequest.kind.${kind}`)} ${applicant}`),
   // the trail is kept for ever, and what a person wrote is not
-  untold: ['officialId', 'applicant', 'contact', 'words', 'identifiedBy', 'answer'],
+  unlogged: ['officialId', 'applicant', 'contact', 'words', 'identifiedBy', 'answer'],
   page: {
     label: 'dataRequest.one',
     messages: 'dataRequest',

@@ -59,10 +59,10 @@ export const periods = entity('retentionPeriod', {
   page: {label: 'retention.one', messages: 'retention', href: () => retentionPath, abilities},
 })
 
-const told = {subject: disposalSubject, event: 'privacy.disposal'} as const
+const eventOptions = {subject: disposalSubject, event: 'privacy.disposal'} as const
 
 export const disposals = entity('disposal', {
-  ...told,
+  ...eventOptions,
   name: namesFrom('disposal', listNumber),
   say: {kind: kindInWords},
   page: {
@@ -70,23 +70,23 @@ export const disposals = entity('disposal', {
     messages: 'disposal',
     table: 'disposal',
     href: disposalPath,
-    routine: [`${told.event}.listed`, `${told.event}.settled`],
+    routine: [`${eventOptions.event}.listed`, `${eventOptions.event}.settled`],
   },
 })
 
 export const lines = withEvents('disposalLine', {
-  ...told,
+  ...eventOptions,
   of: 'disposalId',
   own: [],
   known: ['reference'],
-  untold: ['recordId'],
+  unlogged: ['recordId'],
 })
 
 export const holds = entity('legalHold', {
   subject: holdSubject,
   event: 'privacy.hold',
   name: namesFrom('legalHold', (row) => holdName(row, translator('th'))),
-  untold: ['recordId', 'placedBy'],
+  unlogged: ['recordId', 'placedBy'],
   say: {kind: kindInWords},
   page: {label: 'hold.one', messages: 'hold', table: 'legal_hold', href: holdPath},
 })

@@ -3,12 +3,12 @@ import {assessmentPath, assessmentSubject, selfKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** What the trail tells of an assessment, and of the rows that belong to it. */
-export const toldOf = {subject: assessmentSubject, event: 'quality.assessment'} as const
+export const eventOptions = {subject: assessmentSubject, event: 'quality.assessment'} as const
 
 export const assessments = entity('qualityAssessment', {
-  ...toldOf,
+  ...eventOptions,
   // external assessors find only their own notes in the trail
-  toldTo: 'inspect',
+  historyReadBy: 'inspect',
   name: 'fiscalYear',
   page: {
     label: 'quality.record.assessment',
@@ -21,7 +21,7 @@ export const assessments = entity('qualityAssessment', {
   },
   as: {sentLetter: 'letter'},
   // the type of an event says the state; `document` is the report as it went up; a conclusion is told in words
-  untold: ['kind', 'onPaper', 'state', 'document', 'conclusion'],
+  unlogged: ['kind', 'onPaper', 'state', 'document', 'conclusion'],
 })
 
 /** The latest year comes first. */

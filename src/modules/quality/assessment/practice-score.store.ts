@@ -1,12 +1,12 @@
 import {type Reader, type Writer, withEvents} from '#core'
-import {toldOf} from './assessment.store.ts'
+import {eventOptions} from './assessment.store.ts'
 import type {PracticeScoreTable} from './tables.ts'
 
 export const scores = withEvents('practiceScore', {
-  ...toldOf,
+  ...eventOptions,
   of: 'assessmentId',
   known: ['practice'],
-  untold: ['answeredByName'],
+  unlogged: ['answeredByName'],
 })
 
 /** The scores of several assessments, in no particular order. */

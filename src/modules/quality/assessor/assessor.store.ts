@@ -9,7 +9,7 @@ export const assessors = entity('assessor', {
   page: {label: 'assessor.record.assessor', messages: 'assessor', href: assessorPath},
   lists: ['qualifications'],
   // his relatives, and people who only have his name, are nobody's business in the trail
-  untold: ['kin', 'namesakes'],
+  unlogged: ['kin', 'namesakes'],
 })
 
 /** By name. An office knows a few dozen. */

@@ -1,14 +1,14 @@
 // The part that each assessor has in an assessment.
 import {type Reader, type Writer, withEvents} from '#core'
-import {toldOf} from '../assessment/assessment.store.ts'
+import {eventOptions} from '../assessment/assessment.store.ts'
 import type {AssessmentAssessorTable} from './tables.ts'
 
 export const selections = withEvents('assessmentAssessor', {
-  ...toldOf,
+  ...eventOptions,
   of: 'assessmentId',
   as: {role: 'teamRole', endedOn: 'day'},
   // the events name the assessor and have the reason; his account has events of its own
-  untold: ['assessorId', 'accountId', 'reason', 'endReason'],
+  unlogged: ['assessorId', 'accountId', 'reason', 'endReason'],
 })
 
 /** Everybody who has or had a part in these assessments, by his first day. */

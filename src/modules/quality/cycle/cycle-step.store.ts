@@ -1,13 +1,13 @@
 import {type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
-import {toldOf} from '../assessment/assessment.store.ts'
+import {eventOptions} from '../assessment/assessment.store.ts'
 import type {CycleStepTable} from './tables.ts'
 
 export const steps = withEvents('cycleStep', {
-  ...toldOf,
+  ...eventOptions,
   of: 'assessmentId',
   known: ['name'],
-  untold: ['place', 'ownerId'],
+  unlogged: ['place', 'ownerId'],
 })
 
 /** In the order in which they are due. */

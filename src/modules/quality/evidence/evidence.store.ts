@@ -6,12 +6,12 @@ import type {StandardEvidenceTable} from './tables.ts'
 export const evidence = entity('standardEvidence', {
   subject: evidenceSubject,
   event: 'quality.evidence',
-  toldTo: 'inspect',
+  historyReadBy: 'inspect',
   name: 'standard',
   page: {label: 'quality.record.evidence', messages: 'readiness'},
   known: ['standard'],
   // the event of a withdrawal has its reason, and who did it
-  untold: ['withdrawnReason', 'withdrawnByName'],
+  unlogged: ['withdrawnReason', 'withdrawnByName'],
 })
 
 /** The evidence of an audit unit, newest first. */

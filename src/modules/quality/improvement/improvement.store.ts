@@ -3,22 +3,22 @@ import type {Day} from '#thai'
 import {improvementPath, improvementSubject} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
-const told = {subject: improvementSubject, event: 'quality.improvement'} as const
+const eventOptions = {subject: improvementSubject, event: 'quality.improvement'} as const
 
 export const improvements = entity('improvementAction', {
-  ...told,
+  ...eventOptions,
   name: 'practice',
   page: {label: 'improvement.one', messages: 'improvement', href: improvementPath, confidential: true},
   // the follow-up that changes these has its day, and the type of its event says the state
-  untold: ['ownerId', 'state', 'doneOn', 'closedOn'],
+  unlogged: ['ownerId', 'state', 'doneOn', 'closedOn'],
 })
 
 export const followUps = withEvents('improvementFollowUp', {
-  ...told,
+  ...eventOptions,
   of: 'actionId',
   own: ['recordedAt', 'recordedByName'],
   as: {onDay: 'day'},
-  untold: ['kind'],
+  unlogged: ['kind'],
 })
 
 /** Improvements in these states, by the day they are due; those without a day come first. */

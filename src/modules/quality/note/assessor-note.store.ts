@@ -9,7 +9,7 @@ export const notes = entity('assessorNote', {
   page: {label: 'assessor.record.note'},
   own: ['version'],
   // the trail records that a note was written, but not what it says
-  untold: ['assessmentId', 'accountId', 'about', 'words', 'writtenAt'],
+  unlogged: ['assessmentId', 'accountId', 'about', 'words', 'writtenAt'],
 })
 
 /** The reader's own notes about an assessment, latest first. */

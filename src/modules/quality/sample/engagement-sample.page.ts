@@ -1,5 +1,5 @@
 import {type Action, can, type Translate} from '#core'
-import {engagementPath, type PageReader, type ToldEngagement} from '#modules/audit'
+import {type CompletedEngagement, engagementPath, type PageReader} from '#modules/audit'
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {type FieldDefinition, type FormState, formPage} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
@@ -13,7 +13,7 @@ type EngagementSamplePageData = {
   assessment: QualityAssessmentTable
   sample: EngagementSampleTable | null
   rows: readonly SampledEngagementTable[]
-  engagements: ReadonlyMap<string, ToldEngagement>
+  engagements: ReadonlyMap<string, CompletedEngagement>
 }
 
 const stratumText = (strata: EngagementSampleTable['strata'], stratum: string, t: Translate): string =>
@@ -167,7 +167,7 @@ export function drawForm({assessment, before}: Drawing, formState: FormState, re
 
 export function addForm(
   assessment: QualityAssessmentTable,
-  open: readonly ToldEngagement[],
+  open: readonly CompletedEngagement[],
   formState: FormState,
   reader: PageReader,
 ) {
@@ -180,7 +180,7 @@ export function addForm(
   )
 }
 
-type Replacing = {assessment: QualityAssessmentTable; row: SampledEngagementTable; engagement: ToldEngagement}
+type Replacing = {assessment: QualityAssessmentTable; row: SampledEngagementTable; engagement: CompletedEngagement}
 
 export function replacementForm({assessment, row, engagement}: Replacing, formState: FormState, reader: PageReader) {
   const key = row.stratum === null ? 'drop' : 'replace'

@@ -1,20 +1,20 @@
 import {type Reader, type Writer, withEvents} from '#core'
-import {toldOf} from '../assessment/assessment.store.ts'
+import {eventOptions} from '../assessment/assessment.store.ts'
 import type {EngagementSampleTable, SampledEngagementTable} from './tables.ts'
 
 export const samples = withEvents('engagementSample', {
-  ...toldOf,
+  ...eventOptions,
   of: 'assessmentId',
   as: {size: 'sampled'},
   // the event has the reason, and says how many were completed
-  untold: ['population', 'populationHash', 'reason'],
+  unlogged: ['population', 'populationHash', 'reason'],
 })
 
 export const sampled = withEvents('sampledEngagement', {
-  ...toldOf,
+  ...eventOptions,
   of: 'assessmentId',
   own: ['recordedAt', 'recordedByName'],
-  untold: ['stratum', 'dropped', 'reason'],
+  unlogged: ['stratum', 'dropped', 'reason'],
 })
 
 /** The ids of the engagements that assessors look into, by assessment. */

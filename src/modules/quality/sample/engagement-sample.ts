@@ -1,7 +1,7 @@
 // Which engagements assessors look into. They are drawn by strata from those completed, so that anybody can repeat the
 // draw.
 import {z} from 'zod'
-import {drawSample, hashOfLines, type ToldEngagement} from '#modules/audit'
+import {type CompletedEngagement, drawSample, hashOfLines} from '#modules/audit'
 import {choice, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
 import {assessmentPath} from '../assessment/assessment.ts'
 
@@ -32,7 +32,7 @@ export const askedFor = z.object({engagementId: requiredText(26), reason: requir
 export type Member = {id: string; stratum: string}
 
 /** The population as it is stored, ordered by id. */
-export const populationOf = (completed: readonly ToldEngagement[], strata: Strata): Member[] =>
+export const populationOf = (completed: readonly CompletedEngagement[], strata: Strata): Member[] =>
   completed
     .map(({id, kind, fiscalYear}) => ({id, stratum: strata === 'kind' ? kind : String(fiscalYear)}))
     .sort((a, b) => (a.id < b.id ? -1 : 1))

@@ -6,7 +6,7 @@ import {addDays} from '#thai'
 import {type EditionFile, editionSchema} from './edition-file.ts'
 
 export type EditionText = {path: string; text: string}
-type Told = {file: EditionFile; report: Report}
+type EditionContext = {file: EditionFile; report: Report}
 
 /** @throws CatalogueError naming every wrong file and property */
 export const loadEditions = (dir: string) =>
@@ -30,7 +30,7 @@ export function readEditions(texts: readonly EditionText[]) {
   return read.map(({file}) => editionOf(file, read))
 }
 
-function readFile(path: string, text: string, report: Report): Told | null {
+function readFile(path: string, text: string, report: Report): EditionContext | null {
   let raw: unknown
   try {
     raw = JSON.parse(text)
@@ -49,7 +49,7 @@ function readFile(path: string, text: string, report: Report): Told | null {
 }
 
 /** Checks that codes are unique, and that every group and part that is named exists. */
-function checkCodes({file, report}: Told): void {
+function checkCodes({file, report}: EditionContext): void {
   once(file.parts, 'parts', report)
   once(file.groups, 'groups', report)
   once(file.standards, 'standards', report)
@@ -65,7 +65,7 @@ function checkCodes({file, report}: Told): void {
   if (!file.scale.conclusion.bands.some(({from}) => from === 0)) report('scale.conclusion.bands', 'noLowestBand')
 }
 
-function checkCrosswalk({file, report}: Told, all: readonly Told[]): void {
+function checkCrosswalk({file, report}: EditionContext, all: readonly EditionContext[]): void {
   const other = all.find((each) => each.file.edition === file.crosswalkTo)?.file
   if (file.crosswalkTo !== null && !other)
     known(
@@ -81,7 +81,7 @@ function checkCrosswalk({file, report}: Told, all: readonly Told[]): void {
 }
 
 /** Checks that the office is assessed by only one edition on any day. */
-function checkPeriod({file, report}: Told, all: readonly Told[]): void {
+function checkPeriod({file, report}: EditionContext, all: readonly EditionContext[]): void {
   if (file.to !== null && file.to < file.from) report('to', 'endsBeforeStart', {from: file.from, to: file.to})
   const earlier = all
     .filter((each) => each.file.use === 'assessment' && file.use === 'assessment' && each.file !== file)
@@ -108,7 +108,7 @@ function known(code: string, codes: readonly string[], property: string, report:
  * scored as a whole, so that every standard has at least one practice. `groups`: principles, or standards numbered in
  * the same hundreds; `parts`: domains or series. A code is unique only within its edition.
  */
-function editionOf({crosswalkTo, standards, ...file}: EditionFile, all: readonly Told[]) {
+function editionOf({crosswalkTo, standards, ...file}: EditionFile, all: readonly EditionContext[]) {
   const pointing = all.map((each) => each.file).find((each) => each.crosswalkTo === file.edition)
   return {
     ...file,

@@ -85,7 +85,7 @@ async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<v
     const page = {
       title: t('signOn.fault.title'),
       crumbs: [],
-      refused: refusedNotice({refused: refusal.told}, t),
+      refused: refusedNotice({refused: refusal.reason}, t),
       name,
       again: signOnPath(to),
       password: `/sign-in?to=${encodeURIComponent(to)}`,

@@ -44,7 +44,7 @@ export const tableAnswers = entity('tableAnswer', {
   known: ['written'],
   say: {answer: (_, row) => meaningOf(row, translator('th'))},
   // they follow from the word and from who answered
-  untold: ['area', 'mark', 'question', 'choices'],
+  unlogged: ['area', 'mark', 'question', 'choices'],
   page: {label: 'table.answer.one', messages: 'table', href: answerPath},
 })
 

@@ -175,5 +175,5 @@ async function fileSent(ctx: Ctx) {
 /** Shows problems with the whole file at its field. */
 const atFile = <T>(read: () => Promise<T>): Promise<T> =>
   read().catch((error) => {
-    throw error instanceof Refusal ? invalidField('file', error.told.key, error.told.values) : error
+    throw error instanceof Refusal ? invalidField('file', error.reason.key, error.reason.values) : error
   })

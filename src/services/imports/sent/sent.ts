@@ -42,7 +42,7 @@ export const sentTables = entity('sentTable', {
   own: ['version'],
   name: null,
   // names and values from the file
-  untold: 'all',
+  unlogged: 'all',
   page: {label: 'table.sent.one', href: sentPath, confidential: true},
 })
 

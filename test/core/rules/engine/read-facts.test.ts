@@ -64,7 +64,7 @@ test('an unknown rule is refused, naming the nearest', async (t) => {
   const error = await t.throwsAsync(evaluate(sound, 'interior/answerd', {asOf: '2027-01-15', facts: {}, calendar}), {
     instanceOf: Refusal,
   })
-  t.deepEqual(error!.told, {
+  t.deepEqual(error!.reason, {
     key: 'rules.input.unknownRuleNear',
     values: {rule: 'interior/answerd', meant: 'interior/answered'},
   })

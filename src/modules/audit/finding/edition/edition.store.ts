@@ -7,7 +7,7 @@ export const editions = withEvents('findingEdition', {
   event: 'audit.finding',
   known: ['edition'],
   // the event's type, its changes, its reason and its actor
-  untold: ['state', 'content', 'reason', 'droppedWords', 'proposedBy'],
+  unlogged: ['state', 'content', 'reason', 'droppedWords', 'proposedBy'],
 })
 
 export const editionById = (db: Reader, id: string): Promise<FindingEditionTable | undefined> =>

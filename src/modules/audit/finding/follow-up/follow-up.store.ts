@@ -13,7 +13,7 @@ export const followUps = withEvents('followUp', {
   own: ['recordedAt', 'recordedByName'],
   as: {returned: 'returnedAmount'},
   // the event's type, its reason and its actor
-  untold: ['kind', 'words', 'accountId', 'officialId'],
+  unlogged: ['kind', 'words', 'accountId', 'officialId'],
 })
 
 export const answers = withEvents('findingResponse', {
@@ -21,7 +21,7 @@ export const answers = withEvents('findingResponse', {
   of: 'findingId',
   event: 'audit.finding',
   own: ['recordedAt', 'version'],
-  untold: ['givenBy', 'returnedWords'],
+  unlogged: ['givenBy', 'returnedWords'],
 })
 
 export type FindingRow = FindingTable & {

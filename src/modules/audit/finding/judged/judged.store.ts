@@ -39,11 +39,11 @@ export async function findingFacts(db: Reader, which: Which): Promise<FindingFac
 const isIssued = (where: ExpressionBuilder<Database, 'finding'>): Expression<SqlBool> =>
   where.and([where('issuedOn', 'is not', null), where('state', '<>', 'withdrawn')])
 
-type Told = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn'>
+type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn'>
 
 /** What has happened to each finding since its issue, in order of day. */
-export async function followUpsOf(db: Reader, ids: readonly string[]): Promise<Map<string, Told[]>> {
-  const rows: Told[] = []
+export async function followUpsOf(db: Reader, ids: readonly string[]): Promise<Map<string, FollowUpFacts[]>> {
+  const rows: FollowUpFacts[] = []
   await inBatches([...ids], async (some) => {
     const found = db.selectFrom('followUp').select(['findingId', 'kind', 'onDay', 'newDueOn'])
     rows.push(...(await found.where('findingId', 'in', some).orderBy('onDay').orderBy('id').execute()))
@@ -69,7 +69,7 @@ export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}:
 /**
  * The state of a finding on a past day, from its history. `dueOn` is undefined if a later extension or amendment has overwritten it.
  */
-export function standingThen(now: Followed, told: readonly Told[], day: Day): Standing {
+export function standingThen(now: Followed, told: readonly FollowUpFacts[], day: Day): Standing {
   const then = told.filter(({onDay}) => onDay <= day)
   const looked = then.findLast(({kind}) => kind === 'followed-up' || kind === 'verified' || kind === 'not-verified')
   const turns = told.filter(({kind}) => kind === 'closed' || kind === 'reopened')
@@ -84,10 +84,10 @@ export function standingThen(now: Followed, told: readonly Told[], day: Day): St
   }
 }
 
-const isVerified = (then: readonly Told[]): boolean =>
+const isVerified = (then: readonly FollowUpFacts[]): boolean =>
   then.findLast(({kind}) => kind === 'verified' || kind === 'not-verified')?.kind === 'verified'
 
-function dueThen({dueOn}: Followed, told: readonly Told[], day: Day): Day | null | undefined {
+function dueThen({dueOn}: Followed, told: readonly FollowUpFacts[], day: Day): Day | null | undefined {
   const granted = told.filter(
     ({kind, newDueOn}) => kind === 'extension-granted' || (kind === 'amended' && newDueOn !== null),
   )

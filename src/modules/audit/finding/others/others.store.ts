@@ -11,7 +11,7 @@ export const replies = withEvents('sourceReply', {
   as: {letter: 'replyLetter', sentOn: 'replySentOn'},
   known: ['letter'],
   // the event's reason, and what the finding's day was before
-  untold: ['words', 'withdrawnReason', 'wasDueOn'],
+  unlogged: ['words', 'withdrawnReason', 'wasDueOn'],
 })
 
 /** The replies to these findings in the order in which they were recorded, with those that were withdrawn. */

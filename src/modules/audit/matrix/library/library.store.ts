@@ -16,7 +16,7 @@ export const templates = entity('matrixTemplate', {
   },
   known: ['risk'],
   // the event's type
-  untold: ['withdrawn'],
+  unlogged: ['withdrawn'],
 })
 
 /** The library of one unit or, with null, of all that the reader may see. */

@@ -6,13 +6,13 @@ import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
 
 const ofRound = {subject: roundSubject, of: 'roundId', event: 'performance.appraisal-round'} as const
 
-export const screenings = withEvents('appraisalScreening', {...ofRound, untold: ['committeeUnitId']})
+export const screenings = withEvents('appraisalScreening', {...ofRound, unlogged: ['committeeUnitId']})
 
 /** What the committee thinks has no words in these histories: fewer people may read it. */
 const told = {
   as: {meetingNumber: 'meeting', answerReason: 'reason', answeredOn: 'day'},
   say: {agrees: (agrees: number) => agrees === 1},
-  untold: ['roundId', 'appraisalId', 'meetingId', 'heldOn'],
+  unlogged: ['roundId', 'appraisalId', 'meetingId', 'heldOn'],
 } as const
 
 export const opinionsOnLists = withEvents('appraisalOpinion', {...told, ...ofRound})

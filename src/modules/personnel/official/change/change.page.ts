@@ -8,7 +8,7 @@ import {type FieldDefinition, type FormState, type FormValues, formModel} from '
 import {type Asks, answering} from '../../asks.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {civilServant, officialPath, officialsPath} from '../official.ts'
-import {toldFields} from '../official-correction.ts'
+import {loggedFields} from '../official-correction.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {atWork} from '../official-status.ts'
 import {confirmationFields} from '../unusual.ts'
@@ -129,10 +129,10 @@ const noticeOf = ({refused}: FormState, t: Translate) =>
 
 /** The row as values of the form. The national id is not shown. */
 export function storedValues(row: OfficialRow, lang: Lang): FormValues {
-  return Object.fromEntries(toldFields.map((field) => [field, shown(field, row, lang)]))
+  return Object.fromEntries(loggedFields.map((field) => [field, shown(field, row, lang)]))
 }
 
-function shown(field: (typeof toldFields)[number], row: OfficialRow, lang: Lang): string {
+function shown(field: (typeof loggedFields)[number], row: OfficialRow, lang: Lang): string {
   const value = row[field]
   if (value === null) return ''
   if (field === 'salary') return formatBaht(Number(value))
@@ -151,7 +151,7 @@ function differenceOf(
   const body = formState.values ?? {}
   const {lang, meanwhile} = context
   const {values} = readOfficialForm(body, context.today, false)
-  const rows = toldFields
+  const rows = loggedFields
     .filter((field) => field !== 'retiresOn' || body.retiresOn)
     .filter((field) => values[field] !== row[field])
     .map((field) => ({

@@ -12,7 +12,7 @@ import {unitsPath} from '../../unit/unit.ts'
 import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
 import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
 import {levelName, officialPath, officialsPath, postName} from '../official.ts'
-import {toldFields} from '../official-correction.ts'
+import {loggedFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
 import {atWork, leftService} from '../official-status.ts'
 import {datedTablesOf} from './dated.page.ts'
@@ -138,17 +138,17 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
 
 /** The fields that the reader may see, by name, for programs: days in ISO format, pay in satang. */
 function valuesOfToday({row, maskedId}: OfficialFile, may: May): Record<string, unknown> {
-  const told = toldFields.filter(may).map((field) => [field, row[field]])
+  const told = loggedFields.filter(may).map((field) => [field, row[field]])
   return {...Object.fromEntries(told), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}
 }
 
 function valuesThen(then: OfficialThen, may: May): Record<string, unknown> {
   const values: Record<string, unknown> = {}
-  for (const field of toldThen) if (may(field)) values[field] = then[field] === '' ? null : then[field]
+  for (const field of loggedThen) if (may(field)) values[field] = then[field] === '' ? null : then[field]
   return values
 }
 
-const toldThen = toldFields.filter((field) => fieldsThen.has(field))
+const loggedThen = loggedFields.filter((field) => fieldsThen.has(field))
 
 function stateOf(status: string) {
   if (status === atWork) return {label: status, tone: 'good'}

@@ -15,7 +15,7 @@ import type {DatedRows, PostingRow} from '../official-file.store.ts'
 import type {OfficialSummary} from './read-file.ts'
 
 /** One event. `on` is null if the day is not known. `quiet`: the event was corrected later, and is struck through. */
-export type Told = {on: Day | null; what: string; note: string | null; quiet: string | null}
+export type TimelineEntry = {on: Day | null; what: string; note: string | null; quiet: string | null}
 
 type Story = {
   enteredOn: Day | null
@@ -28,13 +28,13 @@ type Story = {
   /** The order behind each row, by the id of the row. */
   restsOn: ReadonlyMap<string, string>
   /** Events without a dated row, such as certificates and some orders. */
-  more: readonly Told[]
+  more: readonly TimelineEntry[]
 }
 
 type Locale = {t: Translate; lang: Lang}
 
 /** The events by year, newest first; those without a day come last. `year` is in the reader's calendar. */
-export function timelineOf(story: Story, locale: Locale): {year: string; items: Told[]}[] {
+export function timelineOf(story: Story, locale: Locale): {year: string; items: TimelineEntry[]}[] {
   const told = [...ofService(story, locale), ...ofEntries(story, locale), ...story.more]
   told.sort((a, b) => compare(b.on ?? '', a.on ?? '') || Number(a.quiet !== null) - Number(b.quiet !== null))
   const years = Map.groupBy(told, ({on}) => (on === null ? null : yearOf(on)))
@@ -48,8 +48,8 @@ const yearText = (year: number | null, {t, lang}: Locale): string =>
     ? t('entry.timeline.noDay')
     : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistOffset : year})
 
-function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t}: Locale): Told[] {
-  const told: Told[] = []
+function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t}: Locale): TimelineEntry[] {
+  const told: TimelineEntry[] = []
   if (enteredOn !== null && (moment === null || enteredOn <= moment.asOf))
     told.push({on: enteredOn, what: t('entry.timeline.entered'), note: null, quiet: null})
   for (const row of rows.posting) {
@@ -94,12 +94,12 @@ const noted = (note: string | null | undefined, {supersededAt, pending}: Dated, 
   null
 
 /** Events from the entries of the file. For a past moment, later corrections are left out. */
-function ofEntries({entries, moment, restsOn}: Story, locale: Locale): Told[] {
+function ofEntries({entries, moment, restsOn}: Story, locale: Locale): TimelineEntry[] {
   const {t} = locale
   return entryKinds.flatMap((kind) =>
     entries
       .filter((entry) => entry.kind === kind.name)
-      .map((entry): Told => {
+      .map((entry): TimelineEntry => {
         const {what, beside, days} = describeEntry(kind, entry, locale)
         return {
           on: entry.validFrom,
