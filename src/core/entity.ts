@@ -87,7 +87,7 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
     one: async (db: Reader, ability: Ability, id: string) => (await oneFor(ability)(db, {id}))[0] as Row | undefined,
 
     /** Locks a record for a change. @throws Refusal not-found; forbidden; conflict: changed since `version` */
-    async held(tx: Tx, id: string, action: Action<S>, version: number | null) {
+    async lockForUpdate(tx: Tx, id: string, action: Action<S>, version: number | null) {
       const row = (await lockRow(tx.db, withId(tx.db, tx.ability, id)).executeTakeFirst()) as Row | undefined
       if (!row) throw notFound()
       tx.require(action, about.subject, row)

@@ -6,7 +6,7 @@ import {letterInput} from '#modules/integrity/complaint/letter.ts'
 import type {StepName} from '#modules/integrity/docket/details.ts'
 import {addAccused} from '#modules/integrity/docket/docket.actions.ts'
 import {giveDuty} from '#modules/integrity/docket/guard.ts'
-import {holdDocket, lockDocket} from '#modules/integrity/docket/held.ts'
+import {lockDocket, lockDocketFor} from '#modules/integrity/docket/held.ts'
 import {fileGrievance} from '#modules/integrity/grievance/grievance.actions.ts'
 import {membersOf} from '#modules/integrity/inquiry/members.ts'
 import {kindOf} from '#modules/integrity/kinds.ts'
@@ -68,7 +68,7 @@ export const reported =
     scene.docketId = (await sent.executeTakeFirstOrThrow()).id
     const [accused, officer] = [await official(scene, against), await actorNamed(deps, 'hr-officer')]
     await as(scene, 'hr-head', async (tx) => {
-      const dossier = await addAccused(tx, await holdDocket(tx, scene.docketId, 'assign'), accused)
+      const dossier = await addAccused(tx, await lockDocketFor(tx, scene.docketId, 'assign'), accused)
       await giveDuty(tx, dossier, officer, 'officer')
     })
   }

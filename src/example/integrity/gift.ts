@@ -32,7 +32,7 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   const take = (account: string, day: Day, id: string, name: string, body: Typed) =>
     as(account, day, async (tx, then) => {
       const form = giftForms.forms[name]
-      await form?.act(tx, await gifts.held(tx, id, form.action, null), {body, uploads: []}, then)
+      await form?.act(tx, await gifts.lockForUpdate(tx, id, form.action, null), {body, uploads: []}, then)
     })
 
   for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {

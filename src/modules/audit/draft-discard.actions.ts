@@ -57,7 +57,7 @@ export async function discardLongTermDraft(tx: Tx, id: string, {reason, version}
 
 /** @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
 export async function discardCharterDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
-  const row = await charters.held(tx, id, 'draft', version)
+  const row = await charters.lockForUpdate(tx, id, 'draft', version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   const name = (await charters.names(tx.db, [id], 'th')).get(id)
   await charters.remove(tx, row, 'discarded', {reason})

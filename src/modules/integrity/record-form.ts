@@ -45,7 +45,7 @@ export type RecordForms<R, S extends Subject> = {
   words: string
   rows: {
     one(db: Reader, ability: Ability, id: string): Promise<R | undefined>
-    held(tx: Tx, id: string, action: Action<S>, version: number | null): Promise<R>
+    lockForUpdate(tx: Tx, id: string, action: Action<S>, version: number | null): Promise<R>
   }
   address(id: string): string
   /** The pages above its forms. The last is where they lead back to. */
@@ -114,7 +114,7 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
       },
       async submit(ctx) {
         const location = await transact(deps, callerOf(ctx), async (tx) => {
-          const row = await of.rows.held(tx, String(ctx.params.id), form.action, versionSent(ctx.state))
+          const row = await of.rows.lockForUpdate(tx, String(ctx.params.id), form.action, versionSent(ctx.state))
           if (!form.isOpen(row)) throw conflict('gift.problem.movedOn')
           await form.act(tx, row, ctx.state, deps)
           return backOf(row, translatorFor(ctx))

@@ -40,7 +40,7 @@ export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: To
 
 /** @returns the id of its owner */
 export async function revokeToken(tx: Tx, id: string): Promise<string> {
-  const token = await tokens.held(tx, id, 'revoke', null)
+  const token = await tokens.lockForUpdate(tx, id, 'revoke', null)
   if (token.endedAt !== null) throw conflict('token.endedAlready')
   const isOwn = token.accountId === tx.actor.accountId
   await tokens.change(tx, token, {endedAt: tx.now, knownAt: token.knownAt ?? (isOwn ? tx.now : null)}, 'revoked')
@@ -49,7 +49,7 @@ export async function revokeToken(tx: Tx, id: string): Promise<string> {
 
 /** Its owner says that he has seen a token that was made for him. */
 export async function knowToken(tx: Tx, id: string): Promise<void> {
-  const token = await tokens.held(tx, id, 'know', null)
+  const token = await tokens.lockForUpdate(tx, id, 'know', null)
   if (token.knownAt === null) await tokens.change(tx, token, {knownAt: tx.now}, 'known')
 }
 

@@ -43,7 +43,7 @@ export async function endByOrder(tx: Tx, orderId: string, on: Day): Promise<void
 
 /** Ends today what an order gave to some of its people. */
 export async function endByLines(tx: Tx, orderId: string, officialIds: readonly string[]): Promise<void> {
-  for (const row of await heldFrom(tx.db, officialIds, tx.today))
+  for (const row of await lockMandatesFrom(tx.db, officialIds, tx.today))
     if (row.orderId === orderId) await end(tx, row, tx.today)
 }
 
@@ -70,12 +70,12 @@ export async function endOfOfficials(
   on: Day,
   begunBefore?: Day,
 ): Promise<void> {
-  const held = await heldFrom(tx.db, officialIds, on)
+  const held = await lockMandatesFrom(tx.db, officialIds, on)
   for (const row of held.filter(({fromDay}) => begunBefore === undefined || fromDay < begunBefore))
     await end(tx, row, on)
 }
 
-async function heldFrom(db: Writer, officialIds: readonly string[], on: Day): Promise<MandateTable[]> {
+async function lockMandatesFrom(db: Writer, officialIds: readonly string[], on: Day): Promise<MandateTable[]> {
   const found: MandateTable[] = []
   await inBatches([...officialIds], async (batch) => {
     const rows = await db

@@ -72,7 +72,7 @@ async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
   const accountId = ownerOf(ctx).id
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const [there] = await choicesOf(tx.db, [accountId])
-    const row = there && (await choices.held(tx, there.id, 'keep', version))
+    const row = there && (await choices.lockForUpdate(tx, there.id, 'keep', version))
     const add = {execute: () => choices.add(tx, 'keep', {...input, accountId})}
     if (!row) await unlessThere(add, () => conflict('refusal.changed'))
     else if (differs(row, input)) await choices.change(tx, row, input)

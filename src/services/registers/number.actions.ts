@@ -4,7 +4,7 @@ import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
 import {readableHolders} from './holders.ts'
 import {deleteOutside, insertOutside, outsideNumber, ownPapers, papersIn} from './outside.store.ts'
-import {heldRegister, insertNumbers, numberIn, settledKind, updateNumber, updateRegister} from './register.store.ts'
+import {insertNumbers, lockRegister, numberIn, settledKind, updateNumber, updateRegister} from './register.store.ts'
 import {firstKinds, orderRegister, registerYear, writtenNumber} from './register.ts'
 import type {NumberManner, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
@@ -40,7 +40,7 @@ export async function takeNumber(
   holder: Holder,
 ): Promise<NumberInput> {
   const kind = await kindOf(tx, which)
-  const register = await heldRegister(tx.db, kind, registerYear(holder.on))
+  const register = await lockRegister(tx.db, kind, registerYear(holder.on))
   return takeFrom(tx, deps, register, wanted, holder)
 }
 
@@ -150,7 +150,7 @@ export async function keepOutsideNumber(
   const running = Number(place.number)
   if ((await ownPapers(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
   // the province's own paper cannot have a number that its register gave to another record
-  const register = await heldRegister(tx.db, await kindOf(tx, {provinceId: unitId, code: orderRegister}), place.year)
+  const register = await lockRegister(tx.db, await kindOf(tx, {provinceId: unitId, code: orderRegister}), place.year)
   const input = await numberIn(tx.db, register.id, running)
   if (input?.subject) throw await usedBy(tx, deps, input, place.year)
 }

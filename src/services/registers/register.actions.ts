@@ -4,11 +4,11 @@ import type {Day} from '#thai'
 import {eventOf, kindOf, type NumberInput, numberRow, takeFrom, type WantedNumber} from './number.actions.ts'
 import {papersIn} from './outside.store.ts'
 import {
-  heldRegister,
   insertKind,
   insertNumbers,
   kindsOf,
   lockedRegister,
+  lockRegister,
   numberIn,
   updateNumber,
   updateRegister,
@@ -23,7 +23,7 @@ export async function beginYear(tx: Tx, provinceId: string, year: number): Promi
   for (const {code} of firstKinds) await kindOf(tx, {provinceId, code})
   for (const kind of await kindsOf(tx.db, provinceId)) {
     if (kind.closed === 1) continue
-    tx.record(eventOf('begun', await heldRegister(tx.db, kind, year)))
+    tx.record(eventOf('begun', await lockRegister(tx.db, kind, year)))
   }
 }
 
@@ -110,7 +110,7 @@ export async function addKind(
   const id = newId()
   const kind = {id, unitId: provinceId, code: id, nameTh, nameEn, closed: 0, recordedAt: tx.now, version: 1}
   await insertKind(tx.db, kind).execute()
-  const register = await heldRegister(tx.db, kind, year)
+  const register = await lockRegister(tx.db, kind, year)
   tx.record({...eventOf('kind-added', register), after: {name: nameTh}})
   return register.id
 }

@@ -62,7 +62,7 @@ export async function settledKind(
 /**
  * The register of a kind and year, created if there is none, and locked so that numbers are given one after another.
  */
-export async function heldRegister(
+export async function lockRegister(
   db: Writer,
   {id, unitId, code}: RegisterKindTable,
   year: number,

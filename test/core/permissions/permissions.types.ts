@@ -31,7 +31,7 @@ export function misspeltQuestions(ability: Ability, tx: Tx): void {
   // @ts-expect-error an action of another subject
   tx.require('decide', 'Official', {})
   // @ts-expect-error an action of another subject
-  gifts.held(tx, 'a', 'correct', null)
+  gifts.lockForUpdate(tx, 'a', 'correct', null)
 }
 
 // @ts-expect-error a misspelt tie

@@ -18,7 +18,7 @@ export async function beginAnnualReport(tx: Tx, unitId: string, year: number): P
 
 /** @throws Refusal not-found, forbidden; conflict: it has gone up, or is decided */
 async function draftOf(tx: Tx, id: string, action: 'draft' | 'propose'): Promise<AnnualAuditReportTable> {
-  const row = await annualReports.held(tx, id, action, null)
+  const row = await annualReports.lockForUpdate(tx, id, action, null)
   if (row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
   return row
 }

@@ -29,7 +29,7 @@ export async function draftCharter(tx: Tx, unitId: string, {text}: {text: string
 }
 
 export async function editCharter(tx: Tx, id: string, {text, version}: {text: string; version: number}) {
-  const row = await charters.held(tx, id, 'draft', version)
+  const row = await charters.lockForUpdate(tx, id, 'draft', version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   await charters.change(tx, row, {text}, 'edited')
 }
@@ -40,7 +40,7 @@ export async function proposeCharter(
   id: string,
   input: {route: string | null; note: string | null},
 ): Promise<string> {
-  const row = await charters.held(tx, id, 'propose', null)
+  const row = await charters.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   await charters.update(tx, row, {state: 'proposed'})
   const decisionId = await propose(tx, deps, {matter: charterMatter, subjectId: id, ...input})
@@ -59,7 +59,7 @@ export async function charterEnded(tx: Tx, id: string, ended: Ended): Promise<vo
  * @throws Refusal invalid: before its approval, or in the future
  */
 export async function publishCharter(tx: Tx, id: string, input: Publication): Promise<void> {
-  const row = await charters.held(tx, id, 'propose', input.version)
+  const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
   const {publishedOn, publishedLetter} = input
   if (publishedOn > tx.today) throw invalidField('publishedOn', 'audit.problem.notYet')
@@ -68,7 +68,7 @@ export async function publishCharter(tx: Tx, id: string, input: Publication): Pr
 }
 
 export async function reviewCharter(tx: Tx, id: string, input: CharterReview): Promise<void> {
-  const row = await charters.held(tx, id, 'propose', input.version)
+  const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
   const {reviewedOn, result, note} = input
   if (reviewedOn > tx.today) throw invalidField('reviewedOn', 'audit.problem.notYet')

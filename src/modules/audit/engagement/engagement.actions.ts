@@ -27,7 +27,7 @@ export async function engagementFor(
   action: Action<'Engagement'>,
   version: number | null,
 ): Promise<EngagementTable> {
-  const row = await engagements.held(tx, id, action, null)
+  const row = await engagements.lockForUpdate(tx, id, action, null)
   if (isOver(row)) throw conflict('engagement.problem.over')
   if (version !== null) assertUnchanged(row, version)
   return row

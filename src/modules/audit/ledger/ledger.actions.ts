@@ -50,7 +50,7 @@ const unread = {
 /** The ledger, locked, for a member of the team. @throws Refusal conflict: confirmed, being read, or changed since */
 async function unconfirmed(tx: Tx, engagementId: string, id: string, version: number | null): Promise<LedgerTable> {
   await requireTeam(tx, await writtenEngagement(tx, engagementId, 'work'))
-  const ledger = await ledgers.held(tx, id, 'work', null)
+  const ledger = await ledgers.lockForUpdate(tx, id, 'work', null)
   if (ledger.state === 'confirmed') throw conflict('ledger.problem.confirmed')
   if (isUnderWay(await jobProgress(tx.db, ledger.jobId ?? ''))) throw conflict('ledger.problem.underWay')
   if (version !== null && version !== ledger.version) throw conflict('ledger.problem.readMeanwhile')

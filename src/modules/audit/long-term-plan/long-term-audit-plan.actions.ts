@@ -58,7 +58,7 @@ export async function longTermPlanFor(
   action: 'draft' | 'propose',
   version: number | null = null,
 ): Promise<LongTermAuditPlanTable> {
-  const row = await longTermPlans.held(tx, id, action, null)
+  const row = await longTermPlans.lockForUpdate(tx, id, action, null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   if (version !== null) assertUnchanged(row, version)
   return row

@@ -12,7 +12,7 @@ import {handsOf, type PaperInput, referenceKey, whyNotWritten} from './working-p
  * @throws Refusal not-found, forbidden; conflict: too early, too late, or the engagement is over
  */
 export async function writtenEngagement(tx: Tx, id: string, action: Action<'Engagement'>): Promise<EngagementTable> {
-  const row = await engagements.held(tx, id, action, null)
+  const row = await engagements.lockForUpdate(tx, id, action, null)
   const why = whyNotWritten(row)
   if (why) throw new Refusal('conflict', why)
   return row

@@ -46,7 +46,7 @@ export type DraftPlan = {plan: AnnualAuditPlanTable; edition: PlanEditionTable}
 
 /** The plan and its draft edition, locked. @throws Refusal not-found, forbidden; conflict: there is no draft */
 export async function draftOf(tx: Tx, planId: string, action: 'draft' | 'propose' = 'draft'): Promise<DraftPlan> {
-  const plan = await plans.held(tx, planId, action, null)
+  const plan = await plans.lockForUpdate(tx, planId, action, null)
   const [latest] = await editionsOfPlans(tx.db, [planId])
   if (latest?.state !== 'draft') throw conflict('audit.problem.notADraft')
   return {plan, edition: await editions.locked(tx, latest.id, null)}
@@ -114,7 +114,7 @@ const recordedAs = (edition: PlanEditionTable, changes: ReturnType<typeof change
 
 /** Creates a new edition of an approved plan, with all items of the one in force. */
 export async function beginEdition(tx: Tx, planId: string, {reason}: {reason: string}): Promise<void> {
-  const plan = await plans.held(tx, planId, 'draft', null)
+  const plan = await plans.lockForUpdate(tx, planId, 'draft', null)
   const all = await editionsOfPlans(tx.db, [planId])
   if (all.some(({state}) => state === 'draft' || state === 'proposed')) throw conflict('audit.problem.draftThere')
   const from = all.find(({state}) => state === 'approved') ?? all[0]
@@ -145,7 +145,7 @@ export async function publishPlan(
   planId: string,
   {publishedOn, publishedLetter}: {publishedOn: string; publishedLetter: string},
 ): Promise<void> {
-  const plan = await plans.held(tx, planId, 'propose', null)
+  const plan = await plans.lockForUpdate(tx, planId, 'propose', null)
   if (plan.approvedOn === null) throw conflict('audit.problem.notApproved')
   if (publishedOn > tx.today) throw invalidField('publishedOn', 'audit.problem.notYet')
   if (publishedOn < plan.approvedOn) throw invalidField('publishedOn', 'audit.problem.beforeApproval')

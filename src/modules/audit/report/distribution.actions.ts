@@ -14,7 +14,7 @@ const longest = 240
  * issue
  */
 export async function distribute(tx: Tx, id: string, paper: IssuedPaper, input: NewDistribution): Promise<void> {
-  const engagement = await engagements.held(tx, id, 'work', null)
+  const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
   await requireTeam(tx, engagement)
   // papers about the follow-up are also sent after an engagement is closed
   if (

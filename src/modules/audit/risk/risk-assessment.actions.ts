@@ -26,7 +26,7 @@ export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion
   const seen = await auditables.one(tx.db, tx.ability, auditableId)
   if (!seen) throw notFound()
   const basis = await yearToScore(tx, seen.unitId, seen.fiscalYear)
-  await keepScores(tx, await auditables.held(tx, auditableId, 'draft', null), basis, input)
+  await keepScores(tx, await auditables.lockForUpdate(tx, auditableId, 'draft', null), basis, input)
   await countYear(tx.db, seen.unitId, seen.fiscalYear)
 }
 

@@ -33,7 +33,7 @@ export async function scoreGrid(tx: Tx, unitId: string, year: number, body: Stat
   if (problems.length > 0) throw invalid(problems)
   for (const {id, said} of fresh) {
     const input = {...said, reason: said.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
-    await keepScores(tx, await auditables.held(tx, id, 'draft', null), basis, input)
+    await keepScores(tx, await auditables.lockForUpdate(tx, id, 'draft', null), basis, input)
   }
   if (fresh.length > 0) await countYear(tx.db, unitId, year)
 }

@@ -13,14 +13,19 @@ import {caseOf, cases, stepFiles, steps, stepsOf} from './tort.store.ts'
 import {counting, hasDamage, nextStage, possibleSteps} from './tort.ts'
 import {type handover, seenVersion, stepInput, withReason} from './tort-step.ts'
 
-type Held = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
+type LockedTort = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
 
 /**
  * Locks the finding, which has at most one case. Whoever records the first step is in charge of it.
  * @throws Refusal not-found; forbidden: not in charge, or not independent of the agency; conflict: changed meanwhile
  */
-async function held(tx: Tx, findingId: string, action: 'keep' | 'settle', version: number): Promise<Held> {
-  const finding = await findings.held(tx, findingId, 'follow-up', null)
+async function lockForUpdate(
+  tx: Tx,
+  findingId: string,
+  action: 'keep' | 'settle',
+  version: number,
+): Promise<LockedTort> {
+  const finding = await findings.lockForUpdate(tx, findingId, 'follow-up', null)
   await requireUnbarred(tx, finding)
   const row = await caseOf(tx.db, tx.ability, findingId)
   if (!row && !hasDamage(finding)) throw notFound()
@@ -63,7 +68,7 @@ export async function recordStep(
   body: State['body'],
   files: StepFiles,
 ): Promise<Attached> {
-  const {finding, row: there, taken} = await held(tx, findingId, 'keep', readForm(seenVersion, body).version)
+  const {finding, row: there, taken} = await lockForUpdate(tx, findingId, 'keep', readForm(seenVersion, body).version)
   if (!possibleSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
   const early = kind === 'closed' && nextStage(finding, taken) !== 'closing'
   if (early && !can(tx.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
@@ -85,7 +90,7 @@ export async function correctStep(
   body: State['body'],
   files: StepFiles,
 ): Promise<Attached> {
-  const {row, taken} = await held(tx, findingId, 'keep', readForm(seenVersion, body).version)
+  const {row, taken} = await lockForUpdate(tx, findingId, 'keep', readForm(seenVersion, body).version)
   const at = taken.findIndex(({id}) => id === stepId)
   const step = taken[at]
   if (!row || !step) throw notFound()
@@ -102,7 +107,7 @@ export async function correctStep(
 
 /** Withdraws the last step, which stays to be read. Withdrawing the closing opens the case again. */
 export async function withdrawStep(tx: Tx, findingId: string, {reason, version}: z.output<typeof withReason>) {
-  const {row, taken} = await held(tx, findingId, 'keep', version)
+  const {row, taken} = await lockForUpdate(tx, findingId, 'keep', version)
   const step = taken.at(-1)
   if (!row || !step) throw conflict('tort.problem.noStep')
   const payload = await steps.update(tx, step, {withdrawnReason: reason})
@@ -111,7 +116,7 @@ export async function withdrawStep(tx: Tx, findingId: string, {reason, version}:
 
 /** Puts another auditor in charge. @throws Refusal invalid: not of this unit, or not independent of the agency */
 export async function handOver(tx: Tx, findingId: string, {auditorId, reason, version}: z.output<typeof handover>) {
-  const {finding, row} = await held(tx, findingId, 'settle', version)
+  const {finding, row} = await lockForUpdate(tx, findingId, 'settle', version)
   if (!row) throw conflict('tort.problem.noStep')
   const auditor = await visibleAuditor(tx.db, tx.ability, auditorId)
   if (auditor?.unitId !== row.unitId) throw invalidField('auditorId', 'form.choiceUnknown')

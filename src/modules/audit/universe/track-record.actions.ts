@@ -10,7 +10,7 @@ import {auditsAt, ties, tiesOf} from './track-record.store.ts'
  * @throws Refusal not-found, forbidden; invalid: an engagement of another agency
  */
 export async function tieAudits(tx: Tx, id: string, {engagements, was}: {engagements: string[]; was: string[]}) {
-  const thing = await auditables.held(tx, id, 'draft', null)
+  const thing = await auditables.lockForUpdate(tx, id, 'draft', null)
   const there = await tiesOf(tx.db, thing)
   const fresh = [...new Set(engagements)].filter(
     (each) => !was.includes(each) && !there.some(({engagementId}) => engagementId === each),

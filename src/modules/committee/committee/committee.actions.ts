@@ -10,7 +10,7 @@ import {settleAccess} from './member-access.actions.ts'
  * @throws Refusal not-found; forbidden; conflict when it is closed
  */
 export async function editableCommittee(tx: Tx, id: string): Promise<CommitteeTable> {
-  const row = await committees.held(tx, id, 'keep', null)
+  const row = await committees.lockForUpdate(tx, id, 'keep', null)
   if (row.closedOn !== null) throw conflict('committee.problem.isClosed')
   return row
 }

@@ -30,7 +30,7 @@ async function endedMeeting(tx: Tx, id: string) {
  */
 export async function correctRecord(tx: Tx, id: string, input: RecordInput): Promise<void> {
   const {opened, ended, came, reason, version} = input
-  await meetings.held(tx, id, 'keep', version)
+  await meetings.lockForUpdate(tx, id, 'keep', version)
   const {row, room, was} = await endedMeeting(tx, id)
   if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
   const is = {from: instantOn(row.heldOn, opened), to: instantOn(row.heldOn, ended)}

@@ -26,7 +26,7 @@ import {seatsOn} from './seat.store.ts'
  * @throws Refusal invalid: dated in the future, or later than the law allows without a reason why it is urgent
  */
 export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeInput): Promise<void> {
-  const row = await meetings.held(tx, id, 'keep', input.version)
+  const row = await meetings.lockForUpdate(tx, id, 'keep', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = await noticeProblems(tx, row, input)
   if (row.heldOn < tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.past'}})
@@ -75,7 +75,7 @@ async function noticeProblems(
  *   without a reason why it is urgent
  */
 export async function postponeMeeting(tx: Tx, deps: Deps, id: string, input: PostponementInput): Promise<void> {
-  const row = await meetings.held(tx, id, 'keep', input.version)
+  const row = await meetings.lockForUpdate(tx, id, 'keep', input.version)
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
   const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = input

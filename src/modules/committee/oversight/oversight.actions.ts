@@ -26,7 +26,7 @@ export async function chooseProject(
  * @throws Refusal not-found, forbidden; conflict when its committee is closed
  */
 export async function editableProject(tx: Tx, id: string): Promise<OversightProjectTable> {
-  const row = await projects.held(tx, id, 'keep', null)
+  const row = await projects.lockForUpdate(tx, id, 'keep', null)
   if (row.removedOn !== null) throw notFound()
   await editableCommittee(tx, row.committeeId)
   return row

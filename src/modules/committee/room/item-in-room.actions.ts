@@ -67,7 +67,7 @@ export async function noteDiscussion(
   id: string,
   {discussion, version, was}: z.output<typeof discussionForm>,
 ): Promise<void> {
-  await meetings.held(tx, meetingId, 'keep', null)
+  await meetings.lockForUpdate(tx, meetingId, 'keep', null)
   await assertUnconfirmed(tx, meetingId)
   const item = await editableItem(tx, meetingId, id, was === undefined ? version : null)
   if (item.discussion === discussion) return

@@ -13,17 +13,17 @@ import {assessments, controlRows, findingsOffered, rowsOf, wholeOf} from './asse
 import {gapsOf, type RowInput, uncopied} from './assessment.ts'
 
 /** The report is locked first, as in all that is done to it. @throws Refusal conflict: it has gone to the governor */
-async function held(tx: Tx, id: string, action: Action<'ControlAssessment'>) {
+async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlAssessment'>) {
   const seen = await assessments.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
   const report = await reports.locked(tx, seen.reportId, null)
-  const assessment = await assessments.held(tx, id, action, null)
+  const assessment = await assessments.lockForUpdate(tx, id, action, null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
   return {report, assessment}
 }
 
 async function draftOf(tx: Tx, id: string): Promise<AssessmentTable> {
-  const {assessment} = await held(tx, id, 'write')
+  const {assessment} = await lockForUpdate(tx, id, 'write')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   return assessment
 }
@@ -76,7 +76,7 @@ export async function copyEarlier(tx: Tx, id: string): Promise<void> {
 }
 
 export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: number): Promise<void> {
-  const {report, assessment} = await held(tx, id, 'submit')
+  const {report, assessment} = await lockForUpdate(tx, id, 'submit')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   assertUnchanged(assessment, version)
   if (gapsOf(await wholeOf(tx.db, assessment)).length > 0) throw conflict('control.problem.incomplete')
@@ -89,7 +89,7 @@ export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: 
 }
 
 export async function returnAssessment(tx: Tx, id: string, returnedText: string, version: number) {
-  const {report, assessment} = await held(tx, id, 'return')
+  const {report, assessment} = await lockForUpdate(tx, id, 'return')
   if (assessment.state !== 'submitted') throw conflict('control.problem.notSubmitted')
   assertUnchanged(assessment, version)
   const undone = {state: 'returned', submittedOn: null, signature: null, returnedWords: returnedText} as const

@@ -30,7 +30,7 @@ export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy
 }
 
 async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
-  const plan = await plans.held(tx, id, 'keep', null)
+  const plan = await plans.lockForUpdate(tx, id, 'keep', null)
   if (plan.state !== state) throw conflict(`control.problem.plan.${plan.state}`)
   return plan
 }

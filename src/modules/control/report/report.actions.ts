@@ -40,7 +40,7 @@ export const isUntouched = (report: ReportTable, called: readonly AssessmentTabl
   mergedOf(report) === null && !called.some(isBegun)
 
 async function openReport(tx: Tx, id: string, version: number): Promise<ReportTable> {
-  const report = await reports.held(tx, id, 'keep', null)
+  const report = await reports.lockForUpdate(tx, id, 'keep', null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
   assertUnchanged(report, version)
   return report
@@ -125,7 +125,7 @@ export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Propo
 
 /** Also puts right a letter or a day that was mistyped. */
 export async function sendReport(tx: Tx, id: string, input: {letter: string; sentOn: Day}, version: number) {
-  const report = await reports.held(tx, id, 'keep', version)
+  const report = await reports.lockForUpdate(tx, id, 'keep', version)
   if (report.signedOn === null) throw conflict('control.problem.notSigned')
   await reports.change(tx, report, {...input, state: 'sent'}, 'sent')
 }

@@ -13,8 +13,8 @@ import {isOpen, type reviewInput} from './report.ts'
 export const versionOfBoth = (report: ReportTable, review: ReviewTable | undefined): number =>
   report.version + (review?.version ?? 0)
 
-async function held(tx: Tx, id: string, action: Action<'ControlReview'>) {
-  const report = await reports.held(tx, id, 'read', null)
+async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>) {
+  const report = await reports.lockForUpdate(tx, id, 'read', null)
   tx.require(action, reviewSubject, report)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
   return {report, review: await reviewOf(tx.db, id)}
@@ -22,7 +22,7 @@ async function held(tx: Tx, id: string, action: Action<'ControlReview'>) {
 
 /** One that was signed has to be signed again. */
 export async function writeReview(tx: Tx, id: string, input: z.output<typeof reviewInput>, version: number) {
-  const {report, review} = await held(tx, id, 'write')
+  const {report, review} = await lockForUpdate(tx, id, 'write')
   if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (review && !differs(review, input)) return
   const draft = {...input, state: 'draft', signedOn: null, signature: null} as const
@@ -31,7 +31,7 @@ export async function writeReview(tx: Tx, id: string, input: z.output<typeof rev
 }
 
 export async function signReview(tx: Tx, deps: Deps, id: string, version: number): Promise<void> {
-  const {report, review} = await held(tx, id, 'sign')
+  const {report, review} = await lockForUpdate(tx, id, 'sign')
   if (versionOfBoth(report, review) !== version) throw conflict('control.problem.changedUnseen')
   if (report.state !== 'merged' || !review) throw conflict('control.problem.nothingToSign')
   const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditor])

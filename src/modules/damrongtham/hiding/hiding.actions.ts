@@ -32,12 +32,12 @@ export async function filesIn(db: Reader, id: string) {
  * did it and why, never what stood there. @throws Refusal forbidden; invalid
  */
 export async function hideInMatter(tx: Tx, id: string, body: State['body']): Promise<void> {
-  const main = await matters.held(tx, id, 'settle', null)
+  const main = await matters.lockForUpdate(tx, id, 'settle', null)
   const all = [{matter: main, own: await writtenAbout(tx.db, id)}]
   for (const joined of await joinedTo(tx.db, tx.ability, id))
     if (joined.state === 'joined')
       all.push({
-        matter: await matters.held(tx, joined.id, 'settle', null),
+        matter: await matters.lockForUpdate(tx, joined.id, 'settle', null),
         own: await writtenAbout(tx.db, joined.id),
       })
   const texts = all.flatMap(({matter, own}) => [

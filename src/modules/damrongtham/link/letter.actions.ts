@@ -84,7 +84,7 @@ const fresh = {past: 0, hidden: 0, reminders: 0}
 
 /** Writes a letter and submits it for signature. @returns the id of the link */
 export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input: Letter): Promise<string> {
-  const origin = await matters.held(tx, matterId, 'keep', null)
+  const origin = await matters.lockForUpdate(tx, matterId, 'keep', null)
   if (!isSendable(origin)) throw conflict('link.problem.notSendable')
   const others = await linksOf(tx.db, matterId)
   const letter = await written(tx, deps, {origin, others}, input)

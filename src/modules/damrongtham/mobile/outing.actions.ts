@@ -53,20 +53,20 @@ async function planFrom({db, today}: Tx, body: Body, own?: OutingTable) {
   return {...values, district, subdistrict}
 }
 
-const held = (tx: Tx, id: string, {version}: Body) => outings.held(tx, id, 'keep', Number(version))
+const lockForUpdate = (tx: Tx, id: string, {version}: Body) => outings.lockForUpdate(tx, id, 'keep', Number(version))
 
 /** @returns its id @throws Refusal forbidden; invalid */
 export const planOuting = async (tx: Tx, unitId: string, body: Body): Promise<string> =>
   outings.add(tx, 'keep', {...(await planFrom(tx, body)), unitId, state: 'planned'})
 
 export async function correctOuting(tx: Tx, id: string, body: Body): Promise<void> {
-  const outing = await held(tx, id, body)
+  const outing = await lockForUpdate(tx, id, body)
   await outings.change(tx, outing, await planFrom(tx, body, outing))
 }
 
 /** A cancelled outing comes back into the plan this way too. */
 export async function postponeOuting(tx: Tx, id: string, body: Body): Promise<void> {
-  const outing = await held(tx, id, body)
+  const outing = await lockForUpdate(tx, id, body)
   if (outing.state === 'held') throw conflict('outing.problem.held')
   const input = alsoBetween(z.object({onDay: thaiDate(), why: requiredText(longest.why)}), ({onDay}) =>
     onDay === outing.onDay && outing.state === 'planned'
@@ -81,7 +81,7 @@ export async function postponeOuting(tx: Tx, id: string, body: Body): Promise<vo
 
 /** Counts that were entered for the wrong outing go with it. */
 export async function cancelOuting(tx: Tx, id: string, body: Body): Promise<void> {
-  const outing = await held(tx, id, body)
+  const outing = await lockForUpdate(tx, id, body)
   if (outing.state === 'cancelled') throw conflict('outing.problem.cancelled')
   const {why} = readForm(z.object({why: requiredText(longest.why)}), body)
   await outings.change(tx, outing, {state: 'cancelled', why, people: null, served: null, remarks: null}, 'cancelled')
@@ -94,7 +94,7 @@ export function assertReportable({state, onDay}: OutingTable, today: Day): void 
 
 /** Records, or corrects, whom the outing served. */
 export async function reportOuting(tx: Tx, id: string, sent: {body: Body; uploads: readonly Upload[]}) {
-  const outing = await held(tx, id, sent.body)
+  const outing = await lockForUpdate(tx, id, sent.body)
   assertReportable(outing, tx.today)
   const services = servicesFor(await readSetting(tx.db, 'centre.services', tx.today), outing)
   const fields = services.map(serviceField)
@@ -120,7 +120,7 @@ export async function tieToOuting(tx: Tx, {id, unitId}: MatterTable, {mobile}: B
 
 /** Says at which outing a matter was taken after all, or at none. @throws Refusal not-found; forbidden; invalid */
 export async function retie(tx: Tx, matterId: string, body: Body): Promise<void> {
-  const matter = await matters.held(tx, matterId, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, matterId, 'keep', null)
   const {mobile} = readForm(z.object({mobile: optionalText(26)}), body)
   if (mobile && !(await outings.one(tx.db, tx.ability, mobile))) throw invalidField('mobile', 'form.choiceUnknown')
   const there = await takenAt(tx.db, matterId)

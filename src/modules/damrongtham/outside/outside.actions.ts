@@ -33,7 +33,7 @@ export async function keepNumbers(tx: Tx, outside: Outside, all: readonly Ticked
   for (const {id, seen, reference, field, was} of all) {
     // handed over since the list was shown
     if (!(await matters.one(tx.db, tx.ability, id))) continue
-    const matter = await matters.held(tx, id, 'keep', null)
+    const matter = await matters.lockForUpdate(tx, id, 'keep', null)
     if (was !== undefined && was !== ((await numberIn(tx.db, id, outside.systemName))?.version ?? 0))
       throw conflict('refusal.changed')
     if (reference && owners.getOrInsert(keyOf(reference), id) !== id)

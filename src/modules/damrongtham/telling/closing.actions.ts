@@ -31,7 +31,7 @@ export const endingProblems = ({outcome, words: text, elsewhere}: Ending, hasRes
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
 export async function closeMatter(tx: Tx, deps: Deps, id: string, input: z.output<typeof closingInput>) {
-  const matter = await matters.held(tx, id, 'keep', input.version)
+  const matter = await matters.lockForUpdate(tx, id, 'keep', input.version)
   tx.require(closedBy(matter), matterSubject, matter)
   const ends = endsOf(matter)
   if (!ends.includes(input.outcome))
@@ -70,7 +70,7 @@ export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Endin
 
 /** @throws Refusal not-found; forbidden; conflict */
 export async function reopenMatter(tx: Tx, deps: Deps, id: string, input: z.output<typeof reopeningInput>) {
-  const matter = await matters.held(tx, id, 'settle', input.version)
+  const matter = await matters.lockForUpdate(tx, id, 'settle', input.version)
   if (matter.state !== 'closed') throw conflict('reopening.problem.open')
   await lapseResultsOf(tx, id)
   await addNote(tx, deps, matter, {kind: 'reopened', words: input.words})

@@ -9,7 +9,7 @@ import {choices, optionalText, readForm} from '#web/fields'
 import type {Body} from '../asked.ts'
 import {officialsOf} from '../names.store.ts'
 import {assertOpen} from '../year/year.ts'
-import {heldCourse, mostPlaces, postsAt, takesPlace} from './course.actions.ts'
+import {lockCourse, mostPlaces, postsAt, takesPlace} from './course.actions.ts'
 import {candidatesFor, participantsOf} from './course.store.ts'
 import {type Course, courses, participantSubject, participants} from './course.ts'
 
@@ -49,7 +49,7 @@ async function officialsIn(tx: Tx, course: Course, list: string): Promise<string
 
 /** Whoever is named already stays named once. @throws Refusal not-found, forbidden, invalid, conflict */
 export async function namePeople(tx: Tx, id: string, body: Body): Promise<void> {
-  const course = await heldCourse(tx, id, 'read', null)
+  const course = await lockCourse(tx, id, 'read', null)
   if (!canSome(tx.ability, 'name', participantSubject)) throw forbidden()
   await assertOpen(tx.db, course)
   const there = await participantsOf(tx.db, id)
@@ -72,8 +72,8 @@ export async function namePeople(tx: Tx, id: string, body: Body): Promise<void> 
 }
 
 export async function withdrawName(tx: Tx, courseId: string, id: string): Promise<void> {
-  const course = await heldCourse(tx, courseId, 'read', null)
-  const participant = await participants.held(tx, id, 'name', null)
+  const course = await lockCourse(tx, courseId, 'read', null)
+  const participant = await participants.lockForUpdate(tx, id, 'name', null)
   if (participant.courseId !== courseId) throw notFound()
   await assertOpen(tx.db, course)
   if (participant.result !== 'named') throw conflict('course.problem.judged')

@@ -31,8 +31,8 @@ import {placesOf} from './superior.actions.ts'
 
 export const longest = {need: 1000, way: 2000, result: 2000}
 
-const held = (tx: Tx, id: string, action: Action<'IndividualPlan'>, body: Body) =>
-  plans.held(tx, id, action, version.parse(body.version))
+const lockForUpdate = (tx: Tx, id: string, action: Action<'IndividualPlan'>, body: Body) =>
+  plans.lockForUpdate(tx, id, action, version.parse(body.version))
 
 /** What is left of its year. */
 export const restOfYear = (fiscalYear: number, today: string) => ({
@@ -43,7 +43,7 @@ export const restOfYear = (fiscalYear: number, today: string) => ({
 /** The one plan of an official in a year, locked; begun if there is none. @throws Refusal forbidden, conflict */
 async function planFor(tx: Tx, officialId: string, fiscalYear: number, appraisalId: string | null): Promise<Plan> {
   const there = await planOfYear(tx.db, officialId, fiscalYear)
-  if (there) return plans.held(tx, there.id, 'write', null)
+  if (there) return plans.lockForUpdate(tx, there.id, 'write', null)
   const official = (await officialsOf(tx.db, [officialId])).get(officialId)
   const [place] = await placesOf(tx.db, official ? [official] : [], tx.today)
   if (!place) throw notFound()
@@ -113,7 +113,7 @@ async function unsettled(tx: Tx, plan: Plan, id: string): Promise<Activity> {
 
 /** Adds an activity, or changes one. Every form carries the version of the whole plan. */
 export async function writeActivity(tx: Tx, id: string, activityId: string | null, body: Body): Promise<void> {
-  const plan = await held(tx, id, 'write', body)
+  const plan = await lockForUpdate(tx, id, 'write', body)
   const input = readForm(activityForm(plan), body)
   if (activityId === null) await activities.add(tx, {...input, planId: id, progress: 'open'}, 'activity-added')
   else {
@@ -125,7 +125,7 @@ export async function writeActivity(tx: Tx, id: string, activityId: string | nul
 }
 
 export async function removeActivity(tx: Tx, id: string, activityId: string, body: Body): Promise<void> {
-  const plan = await held(tx, id, 'write', body)
+  const plan = await lockForUpdate(tx, id, 'write', body)
   await activities.remove(tx, await unsettled(tx, plan, activityId), 'activity-removed')
   await reopen(tx, plan)
 }
@@ -149,7 +149,7 @@ const stateOf = (all: readonly Activity[]) => (all.every(isSettled) ? 'done' : '
 
 /** The official or his superior agrees to the plan as he saw it, in either order. */
 export async function agreePlan(tx: Tx, id: string, body: Body): Promise<void> {
-  const plan = await held(tx, id, 'read', body)
+  const plan = await lockForUpdate(tx, id, 'read', body)
   if (can(tx.ability, 'accept', planSubject, plan)) return agreed(tx, plan, {officialAgreedOn: tx.today}, 'accepted')
   tx.require('approve', planSubject, plan)
   await agreed(tx, plan, {superiorAgreedOn: tx.today, superiorAgreedBy: tx.actor.name}, 'approved')
@@ -157,7 +157,7 @@ export async function agreePlan(tx: Tx, id: string, body: Body): Promise<void> {
 
 /** For people without an account: both signed the printed plan. */
 export async function agreeOnPaper(tx: Tx, id: string, body: Body): Promise<void> {
-  const plan = await held(tx, id, 'transcribe', body)
+  const plan = await lockForUpdate(tx, id, 'transcribe', body)
   const {signedOn} = readForm(z.object({signedOn: thaiDate()}), body)
   if (signedOn > tx.today) throw invalidField('signedOn', 'individualPlan.problem.future')
   const labels = {
@@ -176,7 +176,7 @@ const followForm = z.object({
 
 /** The official tells how far he is; only superior or HR find an activity done, or move it into next year's plan. */
 export async function followActivity(tx: Tx, id: string, activityId: string, body: Body): Promise<void> {
-  const plan = await held(tx, id, 'write', body)
+  const plan = await lockForUpdate(tx, id, 'write', body)
   const input = readForm(followForm, body)
   if (!isAgreed(plan)) throw conflict('individualPlan.problem.notAgreed')
   const activity = await activities.locked(tx, activityId, null, {planId: id})

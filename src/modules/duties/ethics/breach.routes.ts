@@ -70,7 +70,7 @@ async function submit(ctx: Ctx, deps: Deps) {
   const {version, reason, ...values} = readForm(input, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     if (row) {
-      const held = await breaches.held(tx, row.id, 'keep', version)
+      const held = await breaches.lockForUpdate(tx, row.id, 'keep', version)
       await breaches.change(tx, held, {...values, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
     } else await breaches.add(tx, 'keep', {...values, ...of})
     return breachesPath

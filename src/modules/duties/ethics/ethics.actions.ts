@@ -8,13 +8,13 @@ import {activities, ethicsYearOf, ethicsYears, questions} from './ethics.store.t
 import type {ActivityTable, YearTable} from './ethics.ts'
 import {reportPaper} from './report.ts'
 
-const heldYear = async (tx: Tx, id: string) => whileOpen(await duties.held(tx, id, 'keep', null))
+const lockYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'keep', null))
 
 type Named = Pick<YearTable, 'responsible' | 'namedBy' | 'remarks'>
 
 /** @param version of what was there; 0 for nothing */
 export async function nameResponsible(tx: Tx, dutyId: string, version: number, input: Named): Promise<void> {
-  const [{unitId}, there] = [await heldYear(tx, dutyId), await ethicsYearOf(tx.db, dutyId)]
+  const [{unitId}, there] = [await lockYear(tx, dutyId), await ethicsYearOf(tx.db, dutyId)]
   if (there) assertUnchanged(there, version)
   await ethicsYears.put(tx, there, {...input, unitId, dutyId}, 'named')
 }
@@ -22,19 +22,19 @@ export async function nameResponsible(tx: Tx, dutyId: string, version: number, i
 export type Activity = Pick<ActivityTable, 'kind' | 'title' | 'heldOn' | 'staff' | 'citizens' | 'words'>
 
 export async function addActivity(tx: Tx, dutyId: string, input: Activity): Promise<void> {
-  await activities.add(tx, {...input, dutyId, unitId: (await heldYear(tx, dutyId)).unitId}, 'held')
+  await activities.add(tx, {...input, dutyId, unitId: (await lockYear(tx, dutyId)).unitId}, 'held')
 }
 
 /** Null removes it. */
 export async function changeActivity(tx: Tx, dutyId: string, id: string, version: number, input: Activity | null) {
-  await heldYear(tx, dutyId)
+  await lockYear(tx, dutyId)
   const row = await activities.locked(tx, id, version, {dutyId})
   await (input ? activities.change(tx, row, input, 'corrected') : activities.remove(tx, row, 'struck'))
 }
 
 /** Keeps the report as it is now. Sent again, it is a further edition, and the first letter and its day still count. */
 export async function sendReport(tx: Tx, deps: Deps, dutyId: string, input: {sentOn: Day; letter: string}) {
-  await heldYear(tx, dutyId)
+  await lockYear(tx, dutyId)
   const year = await ethicsYearOf(tx.db, dutyId)
   if (!year) throw conflict('ethics.nameFirst')
   if (year.sentOn && year.sentOn < input.sentOn) ethicsYears.tell(tx, year, 'reported', {after: input})
@@ -46,7 +46,7 @@ export const ask = (tx: Tx, unitId: string, question: string): Promise<string> =
   questions.add(tx, null, {unitId, question, accountId: tx.actor.accountId ?? '', askedOn: tx.today}, 'asked')
 
 export async function advise(tx: Tx, id: string, version: number, input: {answer: string; forAll: string | null}) {
-  const row = await questions.held(tx, id, 'answer', version)
+  const row = await questions.lockForUpdate(tx, id, 'answer', version)
   const by = {answeredOn: row.answeredOn ?? tx.today, answeredByName: tx.actor.name}
   await questions.change(tx, row, {...input, ...by}, 'answered')
 }

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {evidence, evidenceOf, items} from '../duty.store.ts'
 import {evidenceSubject, type ItemTable} from '../duty.ts'
-import {heldItem, reopened} from '../item/item.actions.ts'
+import {lockItem, reopened} from '../item/item.actions.ts'
 import {drawLive} from './live.ts'
 
 export const mostEvidence = 100
@@ -18,7 +18,7 @@ export type NewEvidence =
 
 /** @returns its id; for a live page that the item has already, the id of that. @throws Refusal */
 export async function addEvidence(tx: Tx, deps: Deps, itemId: string, input: NewEvidence): Promise<string> {
-  const item = await heldItem(tx, itemId, 'answer')
+  const item = await lockItem(tx, itemId, 'answer')
   const there = (await evidenceOf(tx.db, 'itemId', itemId)).filter(({withdrawnOn}) => withdrawnOn === null)
   if (there.length >= mostEvidence) throw conflict('dutyItem.tooMuchEvidence')
   if (input.form === 'page') {
@@ -40,7 +40,7 @@ async function addPage(tx: Tx, deps: Deps, item: ItemTable, given: NewEvidence &
 
 /** It stays, with the reason. An item that was done by it alone is open again. */
 export async function withdrawEvidence(tx: Tx, itemId: string, id: string, reason: string): Promise<void> {
-  const item = await heldItem(tx, itemId, 'answer')
+  const item = await lockItem(tx, itemId, 'answer')
   const row = await evidence.locked(tx, id, null, {itemId})
   if (row.withdrawnOn) throw conflict('dutyItem.isWithdrawn')
   await evidence.change(tx, row, {withdrawnOn: tx.today, reason}, 'withdrawn')

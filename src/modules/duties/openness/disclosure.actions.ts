@@ -7,7 +7,7 @@ import {duties, dutyById, evidenceOf, items} from '../duty.store.ts'
 import {evidenceSubject, type ItemTable} from '../duty.ts'
 import {addEvidence} from '../evidence/evidence.actions.ts'
 import {drawLive} from '../evidence/live.ts'
-import {answerItem, heldItem, reopened} from '../item/item.actions.ts'
+import {answerItem, lockItem, reopened} from '../item/item.actions.ts'
 import {disclosures, latestOf, scores, scoresOf} from './disclosure.store.ts'
 import {type Part, pagesOf, type ScoreTable} from './disclosure.ts'
 
@@ -34,8 +34,8 @@ type Checked = {version: number | null; met: string[]}
 /** A program has no preview, and sends no `seen`. */
 type Seen = {seen?: string | null}
 
-async function heldOwn(tx: Tx, id: string, version: number | null): Promise<ItemTable> {
-  const item = await heldItem(tx, id, 'keep', version)
+async function lockOwnItem(tx: Tx, id: string, version: number | null): Promise<ItemTable> {
+  const item = await lockItem(tx, id, 'keep', version)
   if (item.kind !== 'openness') throw notFound()
   if (item.state === 'waived') throw conflict('openness.problem.waived')
   return item
@@ -55,7 +55,7 @@ async function putOut(tx: Tx, item: ItemTable, {url, pages, content}: Edition, m
 
 /** Keeps a copy of the item's live pages for the public, and makes them its evidence. @throws Refusal */
 export async function publishPages(tx: Tx, deps: Deps, id: string, {version, met, seen}: Checked & Seen) {
-  const item = await heldOwn(tx, id, version)
+  const item = await lockOwnItem(tx, id, version)
   const content = await produce(deps, tx.db, item, (await dutyById(tx.db, item.dutyId)).fiscalYear)
   if (content.length === 0) throw conflict('openness.problem.empty')
   if (seen && !seen.split(' ').includes(markOf(content))) throw conflict('openness.problem.unseen')
@@ -71,7 +71,7 @@ export async function publishAll(
   {checked, ...seen}: Seen & {checked: boolean},
 ) {
   for (const id of ids) {
-    const item = await heldOwn(tx, id, null)
+    const item = await lockOwnItem(tx, id, null)
     if ((await latestOf(tx.db, id))?.state === 'standing') throw conflict('openness.problem.isPublic')
     await publishPages(tx, deps, id, {version: null, ...seen, met: JSON.parse(checked ? item.demands : item.met)})
   }
@@ -88,7 +88,7 @@ type Linked = Checked & {url: string; uploads: readonly Upload[]}
 
 /** The link is never fetched. Its picture is evidence, and stays inside the office. @throws Refusal */
 export async function publishLink(tx: Tx, deps: Deps, id: string, {version, met, url, uploads}: Linked) {
-  const item = await heldOwn(tx, id, version)
+  const item = await lockOwnItem(tx, id, version)
   if (uploads.length > 0) await addEvidence(tx, deps, id, {form: 'link', title: item.title, url, uploads})
   else if (!(await isPictured(tx.db, id, url))) throw invalidField('files', 'openness.problem.noPicture')
   await putOut(tx, item, {url, pages: pagesOf(item).map(({page}) => page), content: []}, met)
@@ -99,7 +99,7 @@ export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason
   const seen = await items.one(tx.db, tx.ability, itemId)
   if (!seen) throw notFound()
   const duty = await duties.locked(tx, seen.dutyId, null)
-  const item = await items.held(tx, itemId, 'keep', null)
+  const item = await items.lockForUpdate(tx, itemId, 'keep', null)
   const row = await disclosures.locked(tx, id, null, {itemId})
   if (row.state !== 'standing') throw conflict('openness.problem.notStanding')
   await disclosures.change(tx, row, {state: 'withdrawn', withdrawnOn: tx.today, reason}, 'unpublished')
@@ -112,7 +112,7 @@ type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
 /** `version` is 0 for who saw none. @throws Refusal */
 export async function recordScore(tx: Tx, itemId: string, version: number, input: Score): Promise<void> {
-  const {dutyId, kind} = await heldItem(tx, itemId, 'keep')
+  const {dutyId, kind} = await lockItem(tx, itemId, 'keep')
   if (kind !== 'openness') throw notFound()
   const [there] = await scoresOf(tx.db, 'itemId', itemId)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})

@@ -8,7 +8,7 @@ import {evidence, evidenceOf, items} from '../duty.store.ts'
 import {evidenceSubject, type ItemTable} from '../duty.ts'
 import {addEvidence} from '../evidence/evidence.actions.ts'
 import {drawLive} from '../evidence/live.ts'
-import {addItem, finishItem, heldItem, reopenItem, waiveItem} from '../item/item.actions.ts'
+import {addItem, finishItem, lockItem, reopenItem, waiveItem} from '../item/item.actions.ts'
 import type {WorkOfKind} from '../work-of-kind.ts'
 import {answers, assessments, standingById, standingsOf} from './pmqa.store.ts'
 import {answerParts, type Claims, hasReached, linesOf, profileParts, room, type Texts} from './pmqa.ts'
@@ -53,7 +53,7 @@ async function evidenceFor(tx: Tx, deps: Deps, asked: Criterion, fiscalYear: num
 
 /** An offered live page that is chosen for a check point becomes the item's evidence. @throws Refusal */
 export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: NewAnswer): Promise<void> {
-  const {dutyId, unitId, state} = await heldItem(tx, itemId, 'answer')
+  const {dutyId, unitId, state} = await lockItem(tx, itemId, 'answer')
   const standing = await standingById(tx.db, dutyId)
   const asked = askedIn(standing, itemId)
   if (hasReached(standing.stage, 'reviewed')) throw conflict('pmqa.problem.reviewed')
@@ -74,7 +74,7 @@ export type Gap = {opportunity: string; action: string; ownerId: string; dueOn: 
 
 /** The action is an item of the year, and is followed up as any other. @returns its id. @throws Refusal */
 export async function planGap(tx: Tx, itemId: string, {opportunity, action, ownerId, dueOn}: Gap): Promise<string> {
-  const {dutyId, code} = await heldItem(tx, itemId, 'keep')
+  const {dutyId, code} = await lockItem(tx, itemId, 'keep')
   askedIn(await standingById(tx.db, dutyId), itemId)
   const demands = [thai('pmqa.closes', {code, opportunity: opportunity.replaceAll('\n', ' ')})]
   const id = await addItem(tx, dutyId, {title: action, demands, ownerId, dueOn})

@@ -30,8 +30,8 @@ export type Step = keyof typeof takenAt
 export const canTake = (step: Step, stage: Stage): boolean => (takenAt[step] as Stage[]).includes(stage)
 
 /** The year's lock stands for its assessment too. @throws Refusal */
-async function held(tx: Tx, dutyId: string, step: Step, version: number | null) {
-  const duty = whileOpen(await duties.held(tx, dutyId, 'keep', null))
+async function lockForUpdate(tx: Tx, dutyId: string, step: Step, version: number | null) {
+  const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'keep', null))
   if (duty.kind !== 'pmqa') throw notFound()
   const standing = await standingNow(tx.db, duty)
   if (!canTake(step, standing.stage)) throw conflict('pmqa.problem.otherStage')
@@ -39,14 +39,14 @@ async function held(tx: Tx, dutyId: string, step: Step, version: number | null) 
   return standing
 }
 
-async function begun(...args: Parameters<typeof held>) {
-  const standing = await held(...args)
+async function begun(...args: Parameters<typeof lockForUpdate>) {
+  const standing = await lockForUpdate(...args)
   if (!standing.assessment) throw conflict('pmqa.problem.otherStage')
   return {...standing, row: standing.assessment}
 }
 
 export async function writeProfile(tx: Tx, dutyId: string, version: number | null, profile: Profile) {
-  const {duty, assessment} = await held(tx, dutyId, 'profile', version)
+  const {duty, assessment} = await lockForUpdate(tx, dutyId, 'profile', version)
   const staff = JSON.stringify(await staffOf(tx.db, duty.unitId))
   const row = {...profile, dutyId, unitId: duty.unitId, staff, state: 'drafting', profileUpdatedOn: tx.today} as const
   await assessments.put(tx, assessment, row, 'pmqa-profiled')
@@ -54,7 +54,7 @@ export async function writeProfile(tx: Tx, dutyId: string, version: number | nul
 
 /** `owners`: accounts by the number of a category. */
 export async function handOutCategories(tx: Tx, dutyId: string, owners: ReadonlyMap<number, string>) {
-  const {asked} = await held(tx, dutyId, 'owners', null)
+  const {asked} = await lockForUpdate(tx, dutyId, 'owners', null)
   for (const [number, ownerId] of owners) {
     const ids = asked.flatMap(({item, category}) => (category === number ? [item.id] : []))
     await assignItems(tx, dutyId, ids, ownerId)

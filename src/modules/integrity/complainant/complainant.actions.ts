@@ -3,7 +3,7 @@ import {conflict, forbidden, invalidField, type Keys, newId, notFound} from '#li
 import {type CleanedUpload, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import type {Dossier} from '../docket/dossier.ts'
-import {holdDocket} from '../docket/held.ts'
+import {lockDocketFor} from '../docket/held.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {complainants, complainantsOf, custodianOf, custodians, unsealings, unsealingsOf} from './complainant.store.ts'
 import {
@@ -54,7 +54,7 @@ export const mayGuard = ({duties}: Dossier, namedBy: string | null) => [
 
 /** @throws Refusal not-found; forbidden; invalid */
 export async function nameCustodian(tx: Tx, docketId: string, accountId: string): Promise<void> {
-  const dossier = await holdDocket(tx, docketId, 'assign')
+  const dossier = await lockDocketFor(tx, docketId, 'assign')
   const [, name] = mayGuard(dossier, tx.actor.accountId).find(([id]) => id === accountId) ?? []
   if (name === undefined) throw invalidField('accountId', 'form.choiceRequired')
   const there = await custodianOf(tx.db, docketId)
@@ -80,14 +80,14 @@ export async function assertUnsealed(asker: Asker & Pick<Tx, 'now'>, docketId: s
 }
 
 export async function unsealComplainant(tx: Tx, docketId: string, reason: string): Promise<void> {
-  const {unitId} = (await holdDocket(tx, docketId, 'read')).docket
+  const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
   const accountId = await assertCustodian(tx, docketId)
   await unsealings.add(tx, {docketId, accountId, reason}, 'complainant-opened', {unitId})
 }
 
 /** Takes note of the openings that he saw: those up to `latestId`. */
 export async function noteUnsealings(tx: Tx, docketId: string, latestId: string): Promise<void> {
-  const {unitId} = (await holdDocket(tx, docketId, 'assign')).docket
+  const {unitId} = (await lockDocketFor(tx, docketId, 'assign')).docket
   for (const row of await unsealingsOf(tx.db, docketId))
     if (row.notedByName === null && row.id <= latestId)
       await unsealings.change(tx, row, {notedByName: tx.actor.name}, 'opening-noted', {unitId})
@@ -95,7 +95,7 @@ export async function noteUnsealings(tx: Tx, docketId: string, latestId: string)
 
 /** The code of a complaint that an officer entered. @throws Refusal conflict: it has one */
 export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
-  const {unitId} = (await holdDocket(tx, docketId, 'keep')).docket
+  const {unitId} = (await lockDocketFor(tx, docketId, 'keep')).docket
   const [row, code] = [await complainants.locked(tx, id, null, {docketId}), newReceiptCode()]
   if (row.receiptHash !== null) throw conflict('complainant.problem.hasCode')
   await complainants.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'receipt-given', {unitId})
@@ -104,7 +104,7 @@ export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string)
 
 /** A new code for somebody who signed; every code that he had for this docket ends. */
 export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
-  const {unitId} = (await holdDocket(tx, docketId, 'read')).docket
+  const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
   await assertUnsealed(tx, docketId)
   const rows = await complainantsOf(tx.db, docketId)
   const [whose, code] = [rows.find((row) => row.id === id), newReceiptCode()]

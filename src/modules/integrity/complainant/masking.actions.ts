@@ -7,7 +7,7 @@ import type {State} from '#web'
 import {alsoBetween, readForm, requiredText} from '#web/fields'
 import {dockets, stepRowsOf, steps} from '../docket/docket.store.ts'
 import type {StepSummary} from '../docket/dossier.ts'
-import {holdDocket} from '../docket/held.ts'
+import {lockDocketFor} from '../docket/held.ts'
 import {thai} from '../step/paper.ts'
 import {sealUnclean} from './complainant.actions.ts'
 import {complainantsOf} from './complainant.store.ts'
@@ -17,7 +17,7 @@ const input = z.object({phrases: requiredText(longestPhrases), reason: requiredT
 
 /** Other steps and their papers stay as they were signed. @throws Refusal not-found; forbidden; invalid */
 export async function maskInDocket(tx: Tx, keys: Keys, id: string, body: State['body']): Promise<void> {
-  const {docket} = await holdDocket(tx, id, 'keep')
+  const {docket} = await lockDocketFor(tx, id, 'keep')
   const [complainant] = await complainantsOf(tx.db, id)
   if (!complainant) throw notFound()
   const rows = (await stepRowsOf(tx.db, id)).filter(({kind}) => kind === 'added' || kind === 'note')

@@ -24,7 +24,7 @@ export async function openDocket(ctx: Ctx, {db}: Deps, action: Action = 'read'):
 }
 
 /** Locks a docket, so that its changes take turns. @throws Refusal not-found; forbidden */
-export async function holdDocket(tx: Tx, id: string, action: Action): Promise<Opened> {
+export async function lockDocketFor(tx: Tx, id: string, action: Action): Promise<Opened> {
   const dossier = await lockDocket(tx, id)
   return {...dossier, allowed: (await open(tx, id, action)).allowed}
 }

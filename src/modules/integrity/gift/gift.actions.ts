@@ -45,7 +45,7 @@ export const isChangeable = ({state, sentUpOn, outcome}: GiftTable): boolean =>
   state === 'reported' && sentUpOn === null && outcome === null
 
 export async function correctGift(tx: Tx, id: string, sent: Sent): Promise<void> {
-  const gift = await gifts.held(tx, id, 'report', versionSent(sent))
+  const gift = await gifts.lockForUpdate(tx, id, 'report', versionSent(sent))
   if (!isChangeable(gift)) throw conflict('gift.problem.movedOn')
   await gifts.change(tx, gift, await readReport(tx.db, sent.body, gift.reportedOn))
   await attach(tx, gift, sent)

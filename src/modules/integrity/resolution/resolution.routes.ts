@@ -9,7 +9,7 @@ import {readForm, requiredText} from '#web/fields'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {docketPath, stepPath, stepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {holdDocket, openDocket} from '../docket/held.ts'
+import {lockDocketFor, openDocket} from '../docket/held.ts'
 import {coverRoutes} from './cover.routes.ts'
 import {itemFileRoutes} from './item-file.routes.ts'
 import {isUnattended} from './resolution.panel.ts'
@@ -24,7 +24,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     show: (ctx, formState) => showPlacing(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'placed', async (tx, id) => {
-        const offer = await unattendedOffer(tx, await holdDocket(tx, id, 'keep'), ctx.params.step)
+        const offer = await unattendedOffer(tx, await lockDocketFor(tx, id, 'keep'), ctx.params.step)
         const {meetingId} = readForm(z.object({meetingId: requiredText(26)}), ctx.state.body)
         await placePastSecretary(tx, offer.id, meetingId)
       }),

@@ -9,7 +9,7 @@ import {disciplineMatter, stepSubject} from '../docket/docket.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {watchersOn} from '../docket/guard.store.ts'
 import {guard, isBarred} from '../docket/guard.ts'
-import {holdDocket, restand} from '../docket/held.ts'
+import {lockDocketFor, restand} from '../docket/held.ts'
 import {ever} from '../docket/standing.ts'
 import {kindOf} from '../kinds.ts'
 import {keepOrderNumber, orderNumberProblems} from './order-number.ts'
@@ -51,7 +51,7 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const {docketId, accusedId = null, body, uploads = []} = taken
   const kind = kindOf(taken.kind)
   if (!kind?.by) throw notFound()
-  const dossier = await holdDocket(tx, docketId, kind.by)
+  const dossier = await lockDocketFor(tx, docketId, kind.by)
   const at = atWork(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
   if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
   const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
@@ -112,7 +112,7 @@ export function mayWithdraw({steps}: Dossier, {id, kind: name}: Pick<Step, 'id' 
 export async function withdrawStep(tx: Tx, deps: Deps, docketId: string, id: string, reason: string) {
   const row = await steps.locked(tx, id, null, {docketId})
   const kind = kindOf(row.kind)
-  const dossier = await holdDocket(tx, docketId, kind?.by ?? 'keep')
+  const dossier = await lockDocketFor(tx, docketId, kind?.by ?? 'keep')
   const step = dossier.steps.find((each) => each.id === id)
   if (!step || !mayWithdraw(dossier, step)) throw conflict('docket.problem.stays')
   const {unitId} = dossier.docket
@@ -123,7 +123,7 @@ export async function withdrawStep(tx: Tx, deps: Deps, docketId: string, id: str
 
 /** A paper gets its number from the register of secret papers, often after it was signed. */
 export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: string, letter: string) {
-  const at = atWork(tx, deps, await holdDocket(tx, docketId, 'keep'))
+  const at = atWork(tx, deps, await lockDocketFor(tx, docketId, 'keep'))
   const row = await steps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
   if (row.letter !== null) throw conflict('docket.problem.numbered')

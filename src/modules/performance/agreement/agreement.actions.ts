@@ -60,7 +60,7 @@ export async function draftAgreement(tx: Tx, deps: Deps, input: NewAgreement): P
 
 /** Cancels a draft, or an agreement that the other side never signed. */
 export async function cancelAgreement(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
-  const row = await agreements.held(tx, id, 'draft', version)
+  const row = await agreements.lockForUpdate(tx, id, 'draft', version)
   if (row.state !== 'draft' && row.state !== 'half-signed') throw conflict('agreement.problem.notADraft')
   await agreements.change(tx, row, {state: 'cancelled'}, 'cancelled', {reason})
 }

@@ -11,7 +11,7 @@ import {editionOf} from './change.ts'
  * change.
  */
 export async function beginChange(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
-  const row = await agreements.held(tx, id, 'draft', version)
+  const row = await agreements.lockForUpdate(tx, id, 'draft', version)
   if (row.state !== 'signed') throw conflict('agreement.problem.notSigned')
   if (await openChange(tx.db, id)) throw conflict('agreement.problem.changeThere')
   const after = (await indicatorsOf(tx.db, id)).filter((each) => !isDropped(each))
@@ -22,7 +22,7 @@ export async function beginChange(tx: Tx, id: string, {reason, version}: {reason
 
 /** Withdraws a change that nobody has signed. */
 export async function withdrawChange(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
-  const row = await agreements.held(tx, id, 'draft', null)
+  const row = await agreements.lockForUpdate(tx, id, 'draft', null)
   const change = await openChange(tx.db, id)
   if (change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
   assertUnchanged(change, version)

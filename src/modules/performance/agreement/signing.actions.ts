@@ -26,7 +26,7 @@ type Proposal = {note: string | null; version: number; signedOn: Day | null}
  * @throws Refusal invalid, with everything that is missing
  */
 export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Proposal): Promise<string> {
-  const row = await agreements.held(tx, id, 'propose', input.version)
+  const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
   const change = row.state === 'draft' ? null : await openChange(tx.db, id)
   if (row.state !== 'draft' && change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
   const now = editionOf(row, await indicatorsOf(tx.db, id))
@@ -106,7 +106,7 @@ export async function recordOutsideSignature(
   id: string,
   {receiverName, signedOn, version}: {receiverName: string; signedOn: Day; version: number},
 ): Promise<void> {
-  const row = await agreements.held(tx, id, 'propose', version)
+  const row = await agreements.lockForUpdate(tx, id, 'propose', version)
   const change = await openChange(tx.db, id)
   const waiting = change ?? row
   if (waiting.state !== 'half-signed') throw conflict('agreement.problem.notHalfSigned')

@@ -20,7 +20,7 @@ import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './ta
 
 export type Place = {appraisalId: string; shareId: string}
 
-type Held = {form: AppraisalTable; share: AppraisalShareTable; items: AppraisalItemTable[]}
+type LockedShare = {form: AppraisalTable; share: AppraisalShareTable; items: AppraisalItemTable[]}
 
 /** @throws Refusal not-found; forbidden; conflict: somebody else changed it, or it is already scored */
 async function shareHeld(
@@ -28,7 +28,7 @@ async function shareHeld(
   {appraisalId, shareId}: Place,
   version: number,
   ...actions: Action<'AppraisalShare'>[]
-): Promise<Held> {
+): Promise<LockedShare> {
   if (!(await visibleShare(tx.db, tx.ability, appraisalId, shareId))) throw notFound()
   const form = await forms.locked(tx, appraisalId, null)
   const share = (await sharesOfForm(tx.db, appraisalId)).find(({id}) => id === shareId)

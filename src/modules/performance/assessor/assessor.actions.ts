@@ -116,7 +116,7 @@ async function circling(db: Reader, house: AssessingHouse, day: string): Promise
 
 /** Ends the assignment; from the next day the register decides again. @throws Refusal not-found; invalid at `toDay` */
 export async function endAssessor(tx: Tx, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
-  const row = await unitAssessors.held(tx, id, 'keep', null)
+  const row = await unitAssessors.lockForUpdate(tx, id, 'keep', null)
   if (row.toDay !== null && row.toDay < tx.today) throw conflict('appraisal.problem.ended')
   if (toDay < row.fromDay) throw invalidField('toDay', 'appraisal.problem.beforeBeginning', {day: row.fromDay})
   await unitAssessors.change(tx, row, {toDay}, 'ended', {reason})

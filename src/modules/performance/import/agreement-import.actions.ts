@@ -93,7 +93,7 @@ async function withOwners(
 }
 
 async function resultsRead(tx: Tx, id: string, period: string, table: Table): Promise<ImportContent> {
-  await agreements.held(tx, id, 'report', null)
+  await agreements.lockForUpdate(tx, id, 'report', null)
   const indicators = (await indicatorsOf(tx.db, id)).filter((each) => !isDropped(each))
   const results = (await resultsOf(tx.db, id)).filter((each) => String(each.period) === period)
   return {kind: 'results', rows: readResults(table, {indicators, results})}
@@ -163,7 +163,7 @@ async function applyResults(
   period: number,
   {rows}: Extract<ImportContent, {kind: 'results'}>,
 ): Promise<AgreementTable> {
-  const agreement = await agreements.held(tx, id, 'report', null)
+  const agreement = await agreements.lockForUpdate(tx, id, 'report', null)
   for (const {outcome, input} of rows) {
     if (outcome !== 'new' && outcome !== 'changed') continue
     const {indicatorId, ...result} = input
@@ -174,7 +174,7 @@ async function applyResults(
 
 export async function discardImport(tx: Tx, agreementId: string, id: string): Promise<void> {
   const row = await openImport(tx, agreementId, id)
-  const {unitId} = await agreements.held(tx, agreementId, row.what === ofIndicators ? 'draft' : 'report', null)
+  const {unitId} = await agreements.lockForUpdate(tx, agreementId, row.what === ofIndicators ? 'draft' : 'report', null)
   await dropTable(tx, id)
   await imports.remove(tx, row, 'discarded', {unitId})
 }

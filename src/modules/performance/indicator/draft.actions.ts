@@ -23,7 +23,7 @@ export async function draftOf(db: Reader, agreement: AgreementTable): Promise<Dr
 
 /** The same, locked, for somebody who may change the draft. @throws Refusal not-found, forbidden, conflict */
 export async function draftFor(tx: Tx, id: string): Promise<Draft> {
-  const draft = await draftOf(tx.db, await agreements.held(tx, id, 'draft', null))
+  const draft = await draftOf(tx.db, await agreements.lockForUpdate(tx, id, 'draft', null))
   if (!draft) throw conflict('agreement.problem.notADraft')
   return draft
 }

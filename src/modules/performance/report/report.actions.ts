@@ -11,7 +11,7 @@ import {progressOf, type ReportInput, scoreOfPeriod} from './report.ts'
 
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
 async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
-  const agreement = await agreements.held(tx, id, action, null)
+  const agreement = await agreements.lockForUpdate(tx, id, action, null)
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
   const report = await lockedReport(tx.db, id, period)
   if (!report) throw notFound()

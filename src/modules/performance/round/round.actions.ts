@@ -81,7 +81,7 @@ function asUsual(staffKind: string, fiscalYear: number) {
 
 /** The round, locked, for HR. @throws Refusal not-found, forbidden; conflict: it is in another state */
 export async function editableRound(tx: Tx, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
-  const round = await rounds.held(tx, id, 'keep', null)
+  const round = await rounds.lockForUpdate(tx, id, 'keep', null)
   if (!states.includes(round.state)) throw conflict(`appraisalRound.problem.state.${round.state}`)
   return round
 }

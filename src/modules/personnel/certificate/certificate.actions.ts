@@ -5,7 +5,7 @@ import {certificateRegister, takeNumber} from '#services/registers'
 import {formatDay, fullName} from '#thai'
 import {readForm} from '#web/fields'
 import type {Body} from '../entry/entry-form.ts'
-import {datedRowsOf, visibleOfficial, visibleOfficialHeld} from '../official/official-file.store.ts'
+import {datedRowsOf, lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {breaksInFile} from '../official/tenure/index.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
@@ -70,7 +70,7 @@ export async function settleCertificate(
   body: Body,
 ): Promise<'issue' | 'refuse'> {
   const asked = await visibleCertificate(tx.db, tx.ability, id)
-  const row = asked && (await visibleOfficialHeld(tx.db, tx.ability, asked.officialId))
+  const row = asked && (await lockVisibleOfficial(tx.db, tx.ability, asked.officialId))
   if (!asked || !row) throw notFound()
   if (row.id === tx.actor.officialId) throw forbidden('certificate.problem.own')
   tx.require('issue', 'Certificate', row)

@@ -5,7 +5,7 @@ import {fullName} from '#thai'
 import type {Upload} from '#web'
 import {readForm, requiredText, thaiDate} from '#web/fields'
 import {officialNamed} from '../official/official.actions.ts'
-import {visibleOfficialHeld} from '../official/official-file.store.ts'
+import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {entriesOf, entryHolding, insertEntry, supersedeEntry} from './entry.store.ts'
 import type {Entry} from './entry.ts'
@@ -33,7 +33,7 @@ export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): b
 
 /** Locks the official, if the actor may write entries of this kind for him. @throws Refusal not-found, forbidden */
 async function editableOfficial(tx: Tx, {officialId, kind}: Place): Promise<OfficialRow> {
-  const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
+  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
   requireKeep(tx, kind, row)
   return row

@@ -2,7 +2,7 @@
 import {can, type Deps, isDuplicate, type Tx, transact} from '#core'
 import {conflict} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
-import {officialsByIndex, officialsHeld} from '../official/official-batch.store.ts'
+import {lockOfficials, officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, newRow, type OfficialRow} from '../official/official-row.ts'
 import {imports, rowsOf} from './import.store.ts'
 import {importPath, type TouchedRow} from './import.ts'
@@ -23,7 +23,7 @@ export async function applyImport(deps: Deps, run: JobRun, importId: string): Pr
 }
 
 async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Promise<JobResult> {
-  const row = await imports.held(tx, importId, 'read', null)
+  const row = await imports.lockForUpdate(tx, importId, 'read', null)
   if (row.state !== 'previewed') throw conflict('import.problem.not.apply')
   const tooMany = await tooManyMoved(tx, importId)
   if (tooMany) throw orderNeeded(tooMany)
@@ -99,7 +99,7 @@ async function changes(
   touched: TouchedRow[],
 ): Promise<Effect> {
   const effect: Effect = {created: [], changed: []}
-  const held = await officialsHeld(
+  const held = await lockOfficials(
     tx.db,
     rows.map(({officialId}) => officialId ?? ''),
   )

@@ -4,7 +4,7 @@ import {can, type Deps, type Tx, transact} from '#core'
 import {conflict, Refusal} from '#lib'
 import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
-import {officialsHeld} from '../official/official-batch.store.ts'
+import {lockOfficials} from '../official/official-batch.store.ts'
 import {type OfficialRow, valuesOf} from '../official/official-row.ts'
 import {imports, rowsOf, touchedSince} from './import.store.ts'
 import {importPath, type TouchedRow} from './import.ts'
@@ -23,7 +23,7 @@ export const reverseImport = (deps: Deps, run: JobRun, importId: string): Promis
   )
 
 async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Promise<JobResult> {
-  const row = await imports.held(tx, importId, 'read', null)
+  const row = await imports.lockForUpdate(tx, importId, 'read', null)
   const {appliedAt} = row
   if (row.state !== 'applied' || appliedAt === null) throw conflict('import.problem.not.reverse')
   const outcomes = ['created', 'changed'] as const
@@ -36,7 +36,7 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
       const last = rows.at(-1)
       if (!last) break
       after = last.sheetRow
-      const held = await heldOf(tx, rows)
+      const held = await lockOfficialsOf(tx, rows)
       if (outcome === 'created') await removeAll(tx, importId, held)
       else await restoreAll(deps, tx, appliedAt, rows, held)
       await tx.flush()
@@ -55,8 +55,8 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
  * Locks the officials and checks that they are as the import left them. In the order of the rows.
  * @throws Touched if one of them was changed
  */
-async function heldOf(tx: Tx, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
-  const held = await officialsHeld(
+async function lockOfficialsOf(tx: Tx, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
+  const held = await lockOfficials(
     tx.db,
     rows.map(({officialId}) => officialId ?? ''),
   )

@@ -42,7 +42,7 @@ async function hold(deps: Deps, run: JobRun, importId: string, verb: string, row
     flash: {key: 'import.said.held', values: {count: rows.length}},
   }
   await transact(deps, run.caller, async (tx) => {
-    const row = await imports.held(tx, importId, 'read', null)
+    const row = await imports.lockForUpdate(tx, importId, 'read', null)
     const touched = JSON.stringify({count: rows.length, rows: rows.slice(0, mostNamed)})
     await imports.change(tx, row, {touched}, verb, {after: {rows: rows.length}})
     await run.conclude(tx, result)

@@ -87,8 +87,8 @@ const planFor = (tx: Tx, verb: keyof typeof importJobs, importId: string): Promi
 type Seen = {id: string; version: number | null}
 
 /** Locks the import, if it is as the person saw it, its state allows the verb, and no job is running for it. */
-async function heldFor(tx: Tx, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
-  const row = await imports.held(tx, id, verb, null)
+async function lockFor(tx: Tx, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
+  const row = await imports.lockForUpdate(tx, id, verb, null)
   const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
   if (job?.state === 'waiting' || job?.state === 'running') throw conflict('import.problem.underWay')
   if (version !== null && row.version !== version) throw conflict('import.problem.changedMeanwhile')
@@ -101,7 +101,7 @@ const asked = {preview: 'preview-requested', apply: 'application-requested', rev
 
 /** Plans the job to read the import again, apply it, or undo it. */
 export async function planImport(tx: Tx, seen: Seen, verb: keyof typeof asked): Promise<string> {
-  const row = await heldFor(tx, seen, verb)
+  const row = await lockFor(tx, seen, verb)
   if (verb === 'preview' && row.fileId === null) throw conflict('import.problem.noFile')
   const tooMany = verb === 'apply' ? await tooManyMoved(tx, row.id) : null
   if (tooMany) throw orderNeeded(tooMany)
@@ -115,7 +115,7 @@ const rowsAtOnce = 5000
 
 /** Deletes an import with its file and rows. What it changed in the register stays. */
 export async function removeImport(tx: Tx, seen: Seen): Promise<string> {
-  await disposeOf(tx, await heldFor(tx, seen, 'remove'), 'removed')
+  await disposeOf(tx, await lockFor(tx, seen, 'remove'), 'removed')
   return importsPath
 }
 

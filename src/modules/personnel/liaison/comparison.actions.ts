@@ -97,7 +97,7 @@ function onlyHere(kept: OfficialRow[], read: {ours: OfficialRow | undefined}[], 
 
 /** Empties a comparison of which nothing is decided. @throws Refusal not-found; conflict */
 async function untouched(tx: Tx, id: string) {
-  const row = await comparisons.held(tx, id, 'keep', null)
+  const row = await comparisons.lockForUpdate(tx, id, 'keep', null)
   if (await isBegun(tx.db, id)) throw conflict('comparison.problem.begun')
   await dropDifferences(tx.db, id)
   return row

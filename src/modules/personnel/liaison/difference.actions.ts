@@ -11,7 +11,7 @@ import {type Body, storedValues} from '../official/change/index.ts'
 import {correctOfficial, createOfficial} from '../official/official.actions.ts'
 import {officialOf} from '../official/official-batch.store.ts'
 import {datedKinds, fieldsOfKind, loggedFields} from '../official/official-correction.ts'
-import {visibleOfficial, visibleOfficialHeld} from '../official/official-file.store.ts'
+import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import {atWork, leftService} from '../official/official-status.ts'
 import {confirmation} from '../official/unusual.ts'
 import {type Directory, directoryOn} from '../unit/unit-directory.ts'
@@ -36,7 +36,7 @@ export const mostCorrected = 200
  * file was mistaken. @returns how many @throws Refusal not-found, conflict, invalid
  */
 export async function decide(tx: Tx, keys: Keys, id: string, about: string | null, input: Decision) {
-  const comparison = await comparisons.held(tx, id, 'keep', null)
+  const comparison = await comparisons.lockForUpdate(tx, id, 'keep', null)
   const which: Which = {comparisonId: id, state: 'open', ...(about && {about})}
   const open = await differencesFor(tx.db, tx.ability, which).execute()
   const others = open.filter(({officialId}) => officialId === null || officialId !== tx.actor.officialId)
@@ -133,7 +133,7 @@ function personIn(keys: Keys, sealed: string): Values & {nationalId: string} {
 type How = {since: Day | null; confirming: Body; reason: string; units: Directory}
 
 async function correct(tx: Tx, keys: Keys, some: Difference[], {since, confirming, reason, units}: How): Promise<void> {
-  const stored = await visibleOfficialHeld(tx.db, tx.ability, some[0]?.officialId ?? '')
+  const stored = await lockVisibleOfficial(tx.db, tx.ability, some[0]?.officialId ?? '')
   if (!stored) throw notFound()
   const [row = stored] = await withEducation(tx.db, [stored])
   const values: Values = {}

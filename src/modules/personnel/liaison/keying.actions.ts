@@ -25,7 +25,7 @@ export async function keyingOf(db: Reader, order: OrderTable): Promise<Record<'t
 
 /** Ticks lines of an order, or takes their ticks back. Without `ticks`, all. @returns how many */
 export async function keyLines(tx: Tx, id: string, from: 'toKey' | 'keyed', ticks?: Ticks): Promise<number> {
-  const order = await orders.held(tx, id, 'draft', null)
+  const order = await orders.lockForUpdate(tx, id, 'draft', null)
   const listed = (await keyingOf(tx.db, order))[from]
   const rows = ticks ? tickedAmong(listed, ticks) : listed
   if (rows.length === 0) throw conflict('list.tickChanged')

@@ -28,7 +28,7 @@ export async function officialsByIndex(db: Reader, indexes: string[], held = fal
 }
 
 /** The officials with these ids, locked for the transaction. */
-export async function officialsHeld(db: Writer, ids: string[]): Promise<Map<string, OfficialRow>> {
+export async function lockOfficials(db: Writer, ids: string[]): Promise<Map<string, OfficialRow>> {
   const found = new Map<string, OfficialRow>()
   await inBatches(ids, async (batch) => {
     const rows = await lockRow(db, db.selectFrom('official').selectAll().where('id', 'in', batch)).execute()

@@ -15,7 +15,7 @@ export const visibleOfficial = async (db: Reader, ability: Ability, id: string):
   ifVisible(ability, (await oneOfficial(db, id).executeTakeFirst()) as OfficialRow | undefined)
 
 /** The same, locked for the rest of the transaction. */
-export const visibleOfficialHeld = async (db: Writer, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
+export const lockVisibleOfficial = async (db: Writer, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
   ifVisible(ability, (await lockRow(db, oneOfficial(db, id)).executeTakeFirst()) as OfficialRow | undefined)
 
 export const datedTables = {posting: 'officialPosting', salary: 'officialSalary', status: 'officialStatus'} as const

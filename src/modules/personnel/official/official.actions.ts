@@ -22,7 +22,7 @@ import {
 import {keepCircumstances} from './judged/judged.past.store.ts'
 import {insertOfficials, officialsByIndex} from './official-batch.store.ts'
 import {fieldsChanged, loggedFields, loggedValue} from './official-correction.ts'
-import {datedRowsOf, insertDated, updateOfficial, visibleOfficial, visibleOfficialHeld} from './official-file.store.ts'
+import {datedRowsOf, insertDated, lockVisibleOfficial, updateOfficial, visibleOfficial} from './official-file.store.ts'
 import {
   derivedOf,
   nationalIdIndex,
@@ -69,7 +69,7 @@ const correction = z.object({
  * @throws Refusal not-found, forbidden; conflict when somebody else changed the file; invalid with all problems
  */
 export async function correctOfficial(tx: Tx, keys: Keys, id: string, body: Body): Promise<void> {
-  const row = await visibleOfficialHeld(tx.db, tx.ability, id)
+  const row = await lockVisibleOfficial(tx.db, tx.ability, id)
   if (!row) throw notFound()
   requireCorrect(tx, row)
   const head = correction.safeParse({...body})

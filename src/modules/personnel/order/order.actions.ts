@@ -15,7 +15,7 @@ import type {OrderTable} from './tables.ts'
 
 /** Loads and locks a draft. @throws Refusal not-found, forbidden; conflict when it is no longer a draft */
 export async function draftOf(tx: Tx, id: string): Promise<OrderTable> {
-  const order = await orders.held(tx, id, 'draft', null)
+  const order = await orders.lockForUpdate(tx, id, 'draft', null)
   if (order.state !== 'draft') throw conflict('order.problem.notADraft')
   return order
 }
@@ -61,7 +61,7 @@ export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void
 
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
 export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Issue): Promise<void> {
-  const order = await orders.held(tx, id, 'draft', null)
+  const order = await orders.lockForUpdate(tx, id, 'draft', null)
   if (order.state !== 'approved' || order.version !== input.version) throw conflict('order.problem.notApproved')
   if (input.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   await assertSound(tx, order)
@@ -97,7 +97,7 @@ export async function attachToOrder(
   id: string,
   {name, bytes}: Pick<Upload, 'name' | 'bytes'>,
 ) {
-  const {unitId, kind, secret} = await orders.held(tx, id, 'draft', null)
+  const {unitId, kind, secret} = await orders.lockForUpdate(tx, id, 'draft', null)
   if (isDiscipline(kind)) throw conflict('order.problem.ofDiscipline')
   const kinds = ['pdf', 'jpg', 'png'] as const
   const owner = {subject: 'Order', subjectId: id, unitId, ...(secret === 1 && {sealWith: keys})}

@@ -8,14 +8,14 @@ import {paperKinds} from '../entry/entry-files.ts'
 import {type Body, readEntry} from '../entry/entry-form.ts'
 import {type EntryKind, entryKind} from '../entry/entry-kind.ts'
 import {readOfficialForm} from '../official/change/index.ts'
-import {visibleOfficialHeld} from '../official/official-file.store.ts'
+import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {askableFields, askedOf} from './correction-request.ts'
 import {certifications, correctionRequests, type RequestRow, requestShown} from './owner.store.ts'
 
 /** The official confirms that the data he supplied is right today. @throws Refusal not-found, forbidden */
 export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
-  const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
+  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
   tx.require('certify', 'Official', row)
   const payload = {certifiedOn: tx.today, certifiedAt: tx.now, certifiedByName: tx.actor.name}
@@ -40,7 +40,7 @@ export async function askCorrection(
   {about, entryId, stood}: CorrectionTarget,
   {body, uploads, keys}: Sent,
 ): Promise<string> {
-  const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
+  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
   tx.require('ask', 'Official', row)
   const kind = entryKind(about)

@@ -78,7 +78,7 @@ export async function planPositions(tx: Tx, id: string, version: number | null):
 }
 
 async function previewedImport(tx: Tx, id: string): Promise<PositionImportTable> {
-  const row = await positionImports.held(tx, id, 'read', null)
+  const row = await positionImports.lockForUpdate(tx, id, 'read', null)
   if (row.state !== 'previewed') throw conflict('positionImport.problem.applied')
   return row
 }

@@ -67,8 +67,8 @@ function throwAny(problems: readonly (Problem | null | '')[]): void {
 }
 
 /** @throws Refusal not-found, forbidden; conflict when the post is abolished or has another version than `seen` */
-async function held(tx: Tx, id: string, seen: number): Promise<PositionTable> {
-  const row = await positions.held(tx, id, 'keep', null)
+async function lockForUpdate(tx: Tx, id: string, seen: number): Promise<PositionTable> {
+  const row = await positions.lockForUpdate(tx, id, 'keep', null)
   if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
   assertUnchanged(row, seen)
   return row
@@ -77,7 +77,7 @@ async function held(tx: Tx, id: string, seen: number): Promise<PositionTable> {
 /** Changes a post from a day on, or corrects a mistake. The kind of staff cannot be changed. */
 export async function changePosition(tx: Tx, id: string, change: PositionChange): Promise<void> {
   const {kind, manner, since, reason, version, ...input} = change
-  const row = await held(tx, id, version)
+  const row = await lockForUpdate(tx, id, version)
   const wrong = [
     ...(await unitProblems(tx, input.unitId, row.unitId)),
     await numberProblem(tx, change, row),
@@ -93,14 +93,14 @@ export const freezePosition = (tx: Tx, id: string, input: PositionFreeze) => set
 export const releasePosition = (tx: Tx, id: string, input: PositionFreeze) => setFrozen(tx, id, 0, input)
 
 async function setFrozen(tx: Tx, id: string, frozen: 0 | 1, {since, reason, version}: PositionFreeze) {
-  const row = await held(tx, id, version)
+  const row = await lockForUpdate(tx, id, version)
   if (row.frozen === frozen) throw conflict(frozen ? 'position.problem.frozenAlready' : 'position.problem.notFrozen')
   await write(tx, row, {frozen}, {since, reason, verb: frozen ? 'frozen' : 'released', wrong: []})
 }
 
 /** Abolishes a post on a day. @throws Refusal conflict when somebody holds it, or has or will have it after that day */
 export async function abolishPosition(tx: Tx, id: string, {since, reason, version}: PositionFreeze): Promise<void> {
-  const row = await held(tx, id, version)
+  const row = await lockForUpdate(tx, id, version)
   const holdings = (await holdingsOfPositions(tx.db, [id])).get(id) ?? []
   if (holdings.some(({to}) => to === null || to > since)) throw conflict('position.problem.occupied')
   await write(tx, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})

@@ -19,7 +19,7 @@ export async function postProblems(tx: Tx, {named, officialId, since}: Filling):
   const id = (postMeant(found, named.positionTitle) ?? postMeant(found, null))?.id
   // with several posts of this number, it is unclear which one is meant
   if (id === undefined) return found.own.length === 1 ? [problem('abolished')] : []
-  const post = await held(tx.db, id)
+  const post = await lockForUpdate(tx.db, id)
   if (post.frozen === 1) return [problem('frozen')]
   const holdings = (await holdingsOfPositions(tx.db, [id])).get(id) ?? []
   const others = holdings.filter((each) => each.officialId !== officialId && meets(each, since, tx.today))
@@ -42,5 +42,5 @@ const meets = (each: Holding, since: Day | null, today: Day): boolean =>
   since === null ? holds(each, today) : each.to === null || each.to > since
 
 /** Locks the post, so that two people cannot fill it at the same time. */
-const held = (db: Writer, id: string) =>
+const lockForUpdate = (db: Writer, id: string) =>
   lockRow(db, db.selectFrom('position').select(['id', 'frozen']).where('id', '=', id)).executeTakeFirstOrThrow()

@@ -15,7 +15,7 @@ export async function recordBreach(tx: Tx, deps: Deps, body: Sent['body']): Prom
 /** @throws Refusal not-found, forbidden, conflict, invalid */
 export async function takeStep(tx: Tx, deps: Deps, id: string, name: StepName, sent: Sent): Promise<void> {
   const {action, offered, take} = steps[name]
-  const row = await breaches.held(tx, id, action, null)
+  const row = await breaches.lockForUpdate(tx, id, action, null)
   if (row.destroyedOn || !offered(row)) throw conflict('dataBreach.problem.notNow')
   if (action === 'keep' && sent.body.version !== undefined) assertUnchanged(row, Number(sent.body.version))
   await take(tx, deps, row, sent)

@@ -87,7 +87,7 @@ const receipt = z.object({receivedOn: thaiDate(), reason: requiredText(500)})
 
 /** Puts right the day of a letter that still waits. @throws Refusal not-found, forbidden, conflict, invalid */
 export async function correctReceipt(tx: Tx, deps: Deps, id: string, body: Body): Promise<void> {
-  const row = await requests.held(tx, id, 'redate', null)
+  const row = await requests.lockForUpdate(tx, id, 'redate', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
   const {receivedOn, reason} = readForm(alsoBetween(receipt, notAhead(tx)), body)
   const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn)}
@@ -105,7 +105,7 @@ const answering = z.object({
 
 /** Only a copy that Mukda makes needs no words. @throws Refusal not-found, forbidden, conflict, invalid */
 export async function answerRequest(tx: Tx, deps: Deps, id: string, body: Body, uploads: readonly Upload[] = []) {
-  const row = await requests.held(tx, id, 'answer', null)
+  const row = await requests.lockForUpdate(tx, id, 'answer', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
   const schema = alsoBetween(answering, ({state, answer, answeredOn = tx.today}) => [
     ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
@@ -122,7 +122,7 @@ export async function answerRequest(tx: Tx, deps: Deps, id: string, body: Body, 
 
 /** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */
 export async function noteCopy(tx: Tx, id: string) {
-  const row = await requests.held(tx, id, 'copy', null)
+  const row = await requests.lockForUpdate(tx, id, 'copy', null)
   if (row.officialId === null || !hasCopy(row, tx.today)) throw conflict('dataRequest.problem.noCopy')
   if (row.copiedOn) requests.tell(tx, row, 'exported')
   else await requests.change(tx, row, {copiedOn: tx.today}, 'exported')

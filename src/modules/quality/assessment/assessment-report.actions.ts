@@ -15,7 +15,7 @@ export async function proposeAssessment(
   id: string,
   input: {route: string | null; note: string | null},
 ): Promise<string> {
-  const row = await assessments.held(tx, id, 'propose', null)
+  const row = await assessments.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
   const document = assessmentDocument(await reportedOf(tx.db, row))
   await assessments.update(tx, row, {state: 'proposed', document: JSON.stringify(document)})
@@ -42,7 +42,7 @@ export async function sendAssessment(
   id: string,
   {sentOn, sentLetter, version}: Sending,
 ): Promise<void> {
-  const row = await assessments.held(tx, id, 'keep', version)
+  const row = await assessments.lockForUpdate(tx, id, 'keep', version)
   if (row.reportedOn === null) throw conflict('assessment.problem.notReported')
   if (sentOn > tx.today) throw invalidField('sentOn', 'assessment.problem.future')
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})

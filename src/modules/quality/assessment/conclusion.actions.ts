@@ -16,7 +16,7 @@ export async function concludeAssessment(
   id: string,
   {summary, completedOn, improvementPlanOn, reportedOn, version}: ConclusionText,
 ): Promise<void> {
-  const row = await assessments.held(tx, id, 'conclude', version)
+  const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
   if (!isHeard(row)) throw conflict('assessment.problem.notHeard')
   const days = {completedOn, improvementPlanOn, reportedOn}
@@ -45,7 +45,7 @@ export async function concludeAssessment(
  * allow it
  */
 export async function reopenAssessment(tx: Tx, id: string): Promise<void> {
-  const row = await assessments.held(tx, id, 'conclude', null)
+  const row = await assessments.lockForUpdate(tx, id, 'conclude', null)
   if (!mayReopen(row)) throw conflict('assessment.problem.state')
   const state = isSelf(row) || row.onPaper === 1 ? 'scoring' : 'finalising'
   const open = {state, conclusion: null, completedOn: null, reportedOn: null} as const

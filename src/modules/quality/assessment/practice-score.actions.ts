@@ -11,7 +11,7 @@ import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
  * Locks an assessment that is being scored. @throws Refusal not-found; forbidden; conflict when nothing is being scored
  */
 async function scoring(tx: Tx, id: string): Promise<QualityAssessmentTable> {
-  const row = await assessments.held(tx, id, 'score', null)
+  const row = await assessments.lockForUpdate(tx, id, 'score', null)
   if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
   return row
 }
@@ -70,7 +70,7 @@ export async function writeScores(tx: Tx, id: string, lines: readonly ScoreLine[
  * @throws Refusal conflict when a score is missing, or the gap of a low one
  */
 export async function sendDraft(tx: Tx, id: string, version: number): Promise<void> {
-  const row = await assessments.held(tx, id, 'conclude', version)
+  const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (row.state !== 'scoring' || row.kind === 'self') throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
   if (rows.some(({score}) => score === null)) throw conflict('assessment.problem.incomplete')
@@ -83,7 +83,7 @@ export async function sendDraft(tx: Tx, id: string, version: number): Promise<vo
 }
 
 async function answering(tx: Tx, id: string): Promise<QualityAssessmentTable> {
-  const row = await assessments.held(tx, id, 'answer', null)
+  const row = await assessments.lockForUpdate(tx, id, 'answer', null)
   if (row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
   return row
 }

@@ -20,7 +20,7 @@ export async function registerAssessor(tx: Tx, input: AssessorInput): Promise<st
 }
 
 export async function changeAssessor(tx: Tx, id: string, input: AssessorInput): Promise<void> {
-  const row = await assessors.held(tx, id, 'keep', input.version)
+  const row = await assessors.lockForUpdate(tx, id, 'keep', input.version)
   await assessors.change(tx, row, written(tx, input))
 }
 
@@ -34,7 +34,7 @@ export async function settleNamesake(
   officialId: string,
   {isHe, reason, version}: {isHe: 'yes' | 'no'; reason: string; version: number},
 ): Promise<void> {
-  const row = await assessors.held(tx, id, 'keep', version)
+  const row = await assessors.lockForUpdate(tx, id, 'keep', version)
   const others = namesakesOf(row).filter((each) => each !== officialId)
   const changes =
     isHe === 'yes'

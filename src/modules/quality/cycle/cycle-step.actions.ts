@@ -11,7 +11,7 @@ import {stepById, steps, stepsOfAssessment} from './cycle-step.store.ts'
  * which has none
  */
 async function prepared(tx: Tx, id: string) {
-  const row = await assessments.held(tx, id, 'prepare', null)
+  const row = await assessments.lockForUpdate(tx, id, 'prepare', null)
   if (isSelf(row)) throw conflict('assessment.problem.state')
   return row
 }

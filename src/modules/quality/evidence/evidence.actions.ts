@@ -30,7 +30,7 @@ export async function withdrawEvidence(
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = await evidence.held(tx, id, 'add', null)
+  const row = await evidence.lockForUpdate(tx, id, 'add', null)
   if (row.withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
   assertUnchanged(row, version)
   const how = {withdrawnOn: tx.today, withdrawnReason: reason, withdrawnByName: tx.actor.name}

@@ -18,7 +18,7 @@ async function standing(
   action: Action<'ImprovementAction'>,
   version: number,
 ): Promise<ImprovementActionTable> {
-  const row = await improvements.held(tx, id, action, null)
+  const row = await improvements.lockForUpdate(tx, id, action, null)
   if (!isStanding(row)) throw conflict('improvement.problem.over')
   assertUnchanged(row, version)
   return row

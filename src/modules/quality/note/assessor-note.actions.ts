@@ -12,7 +12,7 @@ export const writeNote = (tx: Tx, assessmentId: string, {about, words: text}: No
   )
 
 async function ownNote(tx: Tx, assessmentId: string, id: string, version: number) {
-  const row = await notes.held(tx, id, 'write', version)
+  const row = await notes.lockForUpdate(tx, id, 'write', version)
   if (row.assessmentId !== assessmentId) throw notFound()
   return row
 }

@@ -21,7 +21,7 @@ import type {SampledEngagementTable} from './tables.ts'
  * self-assessment, or when it is completed
  */
 async function assessmentToSample(tx: Tx, id: string): Promise<QualityAssessmentTable> {
-  const row = await assessments.held(tx, id, 'sample', null)
+  const row = await assessments.lockForUpdate(tx, id, 'sample', null)
   if (isSelf(row)) throw conflict('assessor.problem.selfAssessment')
   if (isCompleted(row)) throw conflict('assessor.problem.completed')
   return row

@@ -6,7 +6,7 @@ import {newRecoveryCodes, offeredKey, recoveryHash, sealKey, stepOf} from './cod
 import {changeSession, insertFactors, isDemanded, removeFactors, type Session} from './factor.store.ts'
 import {devicesIn, freshMinutes, isWithin, mostPasskeys} from './factor.ts'
 import {type Asking, passkeyIn} from './passkey.ts'
-import {heldFor, type Proven, proven, tell} from './proof.actions.ts'
+import {lockFor, type Proven, proven, tell} from './proof.actions.ts'
 import type {Factor} from './tables.ts'
 
 /** `codes`: the recovery codes that come with a first factor, shown once. */
@@ -16,8 +16,8 @@ export type Added = Proven & {codes: string[] | null}
 export const mayChange = (session: Session, factors: Factor[], now: string): boolean =>
   session.awaitsSecond ? factors.length === 0 : isWithin(freshMinutes, session.provenAt ?? session.createdAt, now)
 
-async function heldToChange(tx: Tx, session: Session): Promise<Factor[]> {
-  const factors = await heldFor(tx, session)
+async function lockFactorsToChange(tx: Tx, session: Session): Promise<Factor[]> {
+  const factors = await lockFor(tx, session)
   if (!mayChange(session, factors, tx.now)) throw conflict('factor.problem.meanwhile')
   return factors
 }
@@ -30,7 +30,7 @@ const newFactor = ({now}: Tx, accountId: string, input: Pick<Factor, 'kind'> & P
 /** Takes the app that shows this code, in place of any earlier one. @throws Refusal invalid at `code` */
 export async function addApp(tx: Tx, keys: Keys, session: Session, code: string): Promise<Added> {
   const {accountId} = session
-  const before = await heldToChange(tx, session)
+  const before = await lockFactorsToChange(tx, session)
   const key = offeredKey(keys, session)
   const lastStep = stepOf(key, code, tx.now)
   if (lastStep === null) throw invalidField('code', 'factor.problem.wrongCode')
@@ -51,7 +51,7 @@ export async function addPasskey(
   {answer, name}: {answer: string; name: string},
   asking: Asking,
 ): Promise<Added> {
-  const before = await heldToChange(tx, session)
+  const before = await lockFactorsToChange(tx, session)
   if (before.filter(({kind}) => kind === 'passkey').length >= mostPasskeys) throw conflict('factor.problem.tooMany')
   const made = await passkeyIn(answer, asking)
   if (!made) throw invalidField('', 'factor.problem.wrongPasskey')
@@ -82,7 +82,7 @@ async function giveCodes(tx: Tx, accountId: string): Promise<string[]> {
 
 /** New recovery codes in place of those that are left. @throws Refusal conflict without a factor */
 export async function renewCodes(tx: Tx, session: Session): Promise<string[]> {
-  if ((await heldToChange(tx, session)).length === 0) throw conflict('factor.problem.none')
+  if ((await lockFactorsToChange(tx, session)).length === 0) throw conflict('factor.problem.none')
   return giveCodes(tx, session.accountId)
 }
 
@@ -92,7 +92,7 @@ export async function renewCodes(tx: Tx, session: Session): Promise<string[]> {
  */
 export async function removeFactor(tx: Tx, session: Session, id: string): Promise<void> {
   const {accountId} = session
-  const devices = devicesIn(await heldToChange(tx, session))
+  const devices = devicesIn(await lockFactorsToChange(tx, session))
   const found = devices.find((each) => each.id === id)
   if (!found) throw notFound()
   const isLast = devices.length === 1

@@ -11,7 +11,7 @@ export const factorsOf = (db: Reader, accountId: string): Promise<Factor[]> =>
   db.selectFrom('accountFactor').selectAll().where('accountId', '=', accountId).orderBy('id').execute()
 
 /** The same after locking the account, so that two proofs or changes at once take turns. */
-export async function heldFactorsOf(db: Writer, accountId: string): Promise<Factor[]> {
+export async function lockFactorsOf(db: Writer, accountId: string): Promise<Factor[]> {
   await lockRow(db, db.selectFrom('account').select('id').where('id', '=', accountId)).execute()
   return factorsOf(db, accountId)
 }

@@ -10,8 +10,8 @@ import {isAppCode, keyOf, recoveryHash, stepOf} from './codes.ts'
 import {
   changeFactor,
   changeSession,
-  heldFactorsOf,
   isDemanded,
+  lockFactorsOf,
   removeFactors,
   type Session,
   sessionById,
@@ -27,8 +27,8 @@ export const tell = (tx: Tx, accountId: string, verb: string, more: object = {})
   tx.record({type: `identity.factor.${verb}`, subject: 'Account', subjectId: accountId, ...more})
 
 /** The factors of a session's account, locked. @throws Refusal conflict when another request has changed the session */
-export async function heldFor(tx: Tx, session: Session): Promise<Factor[]> {
-  const factors = await heldFactorsOf(tx.db, session.accountId)
+export async function lockFor(tx: Tx, session: Session): Promise<Factor[]> {
+  const factors = await lockFactorsOf(tx.db, session.accountId)
   if ((await sessionById(tx.db, session.id))?.provenAt !== session.provenAt) throw conflict('factor.problem.meanwhile')
   return factors
 }
@@ -64,7 +64,7 @@ export async function proveByCode(deps: Deps, caller: Caller, session: Session, 
     : counted(deps, 'code', `recovery ${accountId} ${networkOf(caller.address ?? '')}`)
   await count(deps, caller, key)
   return transact(deps, caller, async (tx) => {
-    const factors = await heldFor(tx, session)
+    const factors = await lockFor(tx, session)
     const message = isAppCode(code) ? await takeAppCode(deps, tx, factors, code) : await spend(tx, factors, code)
     await forgive(tx.db, [key], [], tx.now)
     passedWith(tx, session, isAppCode(code) ? 'app' : 'recovery')
@@ -93,7 +93,7 @@ async function spend(tx: Tx, factors: Factor[], code: string): Promise<Message> 
 
 /** @throws Refusal invalid */
 export async function proveByPasskey(tx: Tx, session: Session, answer: string, asking: Asking | null) {
-  const factors = await heldFor(tx, session)
+  const factors = await lockFor(tx, session)
   const signer = asking && (await signerOf(answer, asking, factors))
   if (!signer) throw invalidField('', 'factor.problem.wrongPasskey')
   await changeFactor(tx.db, signer.id, {credential: signer.credential, usedAt: tx.now})
@@ -108,7 +108,7 @@ export async function proveByPassword(deps: Deps, caller: Caller, session: Sessi
   const right = await verifyPassword(await passwordHashOf(deps.db, session.accountId), password)
   if (!right) throw invalidField('password', 'factor.problem.wrongPassword')
   return transact(deps, caller, async (tx) => {
-    if (session.awaitsSecond || (await heldFor(tx, session)).length > 0) throw conflict('factor.problem.meanwhile')
+    if (session.awaitsSecond || (await lockFor(tx, session)).length > 0) throw conflict('factor.problem.meanwhile')
     await forgive(tx.db, [key], [], tx.now)
     return proven(tx, session)
   })
@@ -116,7 +116,7 @@ export async function proveByPassword(deps: Deps, caller: Caller, session: Sessi
 
 /** Lets somebody through the gate who has no factor and need not have one. @throws Refusal conflict */
 export async function goOnWithout(tx: Tx, session: Session): Promise<Proven> {
-  if ((await heldFor(tx, session)).length > 0 || (await isDemanded(tx.db, session.accountId, tx.today)))
+  if ((await lockFor(tx, session)).length > 0 || (await isDemanded(tx.db, session.accountId, tx.today)))
     throw conflict('factor.problem.demanded')
   return proven(tx, session)
 }

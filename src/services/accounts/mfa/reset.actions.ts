@@ -8,7 +8,7 @@ import {secondPerson} from '../account-link.actions.ts'
 import {linkEnd, linkState} from '../account-link.ts'
 import {requirePerson} from '../role-grant.actions.ts'
 import {endSessions} from '../session.store.ts'
-import {heldFactorsOf, removeFactors} from './factor.store.ts'
+import {lockFactorsOf, removeFactors} from './factor.store.ts'
 import {paths} from './factor.ts'
 import {insertReset, settleReset, visibleReset, waitingResetOf} from './reset.store.ts'
 import type {Reset} from './tables.ts'
@@ -20,7 +20,7 @@ export async function resetFactor(deps: Deps, tx: Tx, accountId: string, reason:
   if (accountId === tx.actor.accountId) throw forbidden('factor.problem.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  if ((await heldFactorsOf(tx.db, accountId)).length === 0) throw conflict('factor.problem.none')
+  if ((await lockFactorsOf(tx.db, accountId)).length === 0) throw conflict('factor.problem.none')
   if (await waitingResetOf(tx.db, accountId, tx.now)) throw conflict('factor.problem.waitsAlready')
   const second = await secondPerson(tx, accountId)
   const waits = second.awaitsSecond === 1
@@ -36,7 +36,7 @@ export async function resetFactor(deps: Deps, tx: Tx, accountId: string, reason:
 }
 
 async function takeEffect(deps: Deps, tx: Tx, {accountId, reason, waived}: Reset): Promise<void> {
-  await heldFactorsOf(tx.db, accountId)
+  await lockFactorsOf(tx.db, accountId)
   await removeFactors(tx.db, accountId)
   await endSessions(tx.db, accountId)
   tx.record({type: 'identity.factor.reset', subject: 'Account', subjectId: accountId, after: {waived}, reason})

@@ -94,7 +94,7 @@ export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answer
   const table = 'form' in intake ? await tableIn(deps, bytes, intake.form, {...answers, ...byId(answered)}) : null
   const waits = table && (table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
   return leading(deps, caller, async (tx) => {
-    const row = await sentTables.held(tx, sent.id, 'read', sent.version)
+    const row = await sentTables.lockForUpdate(tx, sent.id, 'read', sent.version)
     const forOffice = can(tx.ability, 'keep', 'TableAnswer', row)
     if (forOffice) await remember(tx, row, answered)
     // a preview that exists must not go on showing what an earlier reading gave

@@ -18,7 +18,7 @@ export async function replyToAnswer(tx: Tx, id: string, {reply, answer, version}
   const seen = await findings.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
   const engagement = seen.engagementId === null ? null : await engagementOfTeam(tx, seen.engagementId)
-  const finding = await findings.held(tx, id, 'follow-up', null)
+  const finding = await findings.lockForUpdate(tx, id, 'follow-up', null)
   if (engagement) await requireUnimpaired(tx, engagement)
   if (finding.state === 'closed' || finding.state === 'withdrawn') throw conflict('finding.problem.over')
   const latest = (await responsesOf(tx.db, id)).findLast(isConfirmed)

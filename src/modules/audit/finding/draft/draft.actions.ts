@@ -68,7 +68,7 @@ async function draftFinding(tx: Tx, id: string, version: number) {
   if (!seen || seen.engagementId === null) throw notFound()
   const {engagementId} = seen
   const engagement = await engagementFor(tx, engagementId, 'work', null)
-  const row = await findings.held(tx, id, 'draft', null)
+  const row = await findings.lockForUpdate(tx, id, 'draft', null)
   await requireTeam(tx, engagement)
   if (row.state !== 'draft') throw conflict('finding.problem.notADraft')
   assertUnchanged(row, version)

@@ -39,7 +39,7 @@ async function findingToRevise(tx: Tx, id: string, version: number): Promise<Fin
   const seen = await findings.one(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
   const engagement = await engagementOfTeam(tx, seen.engagementId)
-  const finding = await findings.held(tx, id, 'draft', null)
+  const finding = await findings.lockForUpdate(tx, id, 'draft', null)
   await requireUnimpaired(tx, engagement)
   const why = whyNoEdition(finding, engagement)
   if (why) throw new Refusal('conflict', why)
@@ -87,14 +87,14 @@ export async function proposeWithdrawal(tx: Tx, id: string, input: {reason: stri
   return addEdition(tx, finding, {kind: 'withdrawal', reason: input.reason, answerDays: null}, {})
 }
 
-type Held = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}
+type LockedEdition = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}
 
 /** An edition with its finding and engagement, all locked. @throws Refusal not-found, forbidden */
-async function heldEdition(tx: Tx, id: string, action: Action<'Engagement'>): Promise<Held> {
+async function lockEdition(tx: Tx, id: string, action: Action<'Engagement'>): Promise<LockedEdition> {
   const seen = await findings.one(tx.db, tx.ability, (await editionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
   const engagement = await engagementFor(tx, seen.engagementId, action, null)
-  const finding = await findings.held(tx, seen.id, 'draft', null)
+  const finding = await findings.lockForUpdate(tx, seen.id, 'draft', null)
   return {engagement, finding, edition: await editions.locked(tx, id, null)}
 }
 
@@ -103,14 +103,14 @@ async function proposedEdition(
   id: string,
   action: Action<'Engagement'>,
   version: number | null,
-): Promise<Held> {
-  const held = await heldEdition(tx, id, action)
+): Promise<LockedEdition> {
+  const held = await lockEdition(tx, id, action)
   if (!isProposed(held.edition)) throw conflict('edition.problem.notProposed')
   if (version !== null) assertUnchanged(held.edition, version)
   return held
 }
 
-const wayFor = async (tx: Tx, {engagement, edition}: Held) =>
+const wayFor = async (tx: Tx, {engagement, edition}: LockedEdition) =>
   wayOf(await requestedEditionReview(tx.db, engagement, edition, tx.today), tx.actor.accountId)
 
 /** The second person issues the edition to the agency. @throws Refusal forbidden: it is not for the actor to do so */
@@ -130,7 +130,7 @@ export async function issueEdition(
 
 /** Puts the number that the registry gave on the letter. @throws Refusal conflict: it has one, or is not out */
 export async function numberLetter(tx: Tx, deps: Deps, id: string, {letter}: {letter: string}): Promise<void> {
-  const {finding, edition} = await heldEdition(tx, id, 'work')
+  const {finding, edition} = await lockEdition(tx, id, 'work')
   if (!lacksLetter(edition, finding)) throw conflict('edition.problem.numbered')
   await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId})
   await archiveIssued(tx, deps, editionLetter, id, {on: tx.today, reason: 'ลงเลขที่หนังสือ'})
@@ -152,7 +152,12 @@ export async function dropEditionsIn(tx: Tx, engagement: EngagementTable, text: 
   }
 }
 
-function drop(tx: Tx, {finding, edition}: Held, text: string | null, endedByName: string | null): Promise<void> {
+function drop(
+  tx: Tx,
+  {finding, edition}: LockedEdition,
+  text: string | null,
+  endedByName: string | null,
+): Promise<void> {
   const changes = {state: 'dropped', endedOn: tx.today, endedByName, droppedWords: text} as const
   return editions.change(tx, edition, changes, 'edition-dropped', {
     unitId: finding.unitId,
@@ -191,7 +196,7 @@ export async function editionEnded(tx: Tx, id: string, {state, words: text}: End
 }
 
 /** Makes it the finding's edition, which the agency sees from now on. */
-async function putInForce(tx: Tx, held: Held, how: Partial<FindingEditionTable>): Promise<void> {
+async function putInForce(tx: Tx, held: LockedEdition, how: Partial<FindingEditionTable>): Promise<void> {
   const {finding, edition} = held
   const {changes} = contentOf(edition)
   const content = JSON.stringify({was: wordingOf(finding), changes})
@@ -216,7 +221,7 @@ async function putInForce(tx: Tx, held: Held, how: Partial<FindingEditionTable>)
 }
 
 /** An amendment never shortens the agency's time. */
-function answerDue({engagement, finding, edition}: Held, today: Day): Day {
+function answerDue({engagement, finding, edition}: LockedEdition, today: Day): Day {
   const before = finding.answerDueOn ?? engagement.responseDueOn ?? today
   const anew = addDays(today, edition.answerDays ?? 0)
   return anew > before ? anew : before

@@ -21,7 +21,7 @@ export async function reportUrgently(
   const seen = await inspectedFinding(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
   await engagementOfTeam(tx, seen.engagementId)
-  const row = await findings.held(tx, id, 'draft', version)
+  const row = await findings.lockForUpdate(tx, id, 'draft', version)
   if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
   if (row.seriousReportedOn !== null) throw conflict('finding.problem.reportedAlready')
   if (reportedOn > tx.today) throw invalidField('reportedOn', 'audit.problem.notYet')

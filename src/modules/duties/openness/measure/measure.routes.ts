@@ -73,7 +73,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
       const {id, fiscalYear} = await measureIn(ctx, deps)
       const {version, ...input} = readMeasure(ctx, fiscalYear, deps.clock.today())
       await transact(deps, callerOf(ctx), async (tx) =>
-        measures.change(tx, await measures.held(tx, id, 'keep', version), input),
+        measures.change(tx, await measures.lockForUpdate(tx, id, 'keep', version), input),
       )
       return {location: measuresOfYear(fiscalYear), flash: {key: 'measure.said.saved'}}
     },
@@ -81,7 +81,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${measuresPath}/:id/remove`, async (ctx) => {
     const {id, fiscalYear} = await measureIn(ctx, deps)
     await transact(deps, callerOf(ctx), async (tx) =>
-      measures.remove(tx, await measures.held(tx, id, 'keep', Number(ctx.state.body.version))),
+      measures.remove(tx, await measures.lockForUpdate(tx, id, 'keep', Number(ctx.state.body.version))),
     )
     return {location: measuresOfYear(fiscalYear), flash: {key: 'measure.said.removed'}}
   })

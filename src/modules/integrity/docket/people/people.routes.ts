@@ -6,7 +6,7 @@ import {atWork} from '../../step/step-write.ts'
 import {changeDocket} from '../changing.ts'
 import {docketCrumbs} from '../docket.page.ts'
 import {docketPath} from '../docket.ts'
-import {holdDocket, openDocket} from '../held.ts'
+import {lockDocketFor, openDocket} from '../held.ts'
 import {accusation, correction, outsider, ownAdmission, removal} from './accused.actions.ts'
 import {barring, lifting, recusal} from './bar.actions.ts'
 import {admission, assignment, ending, reader} from './duty.actions.ts'
@@ -26,7 +26,7 @@ export function peopleRoutes(router: Routes, deps: Deps): void {
 
 async function submit(ctx: Ctx, deps: Deps, form: PeopleForm, tx: Tx, id: string): Promise<void> {
   const {body} = ctx.state
-  const at = {...atWork(tx, deps, await holdDocket(tx, id, form.by)), row: ctx.params.row ?? ''}
+  const at = {...atWork(tx, deps, await lockDocketFor(tx, id, form.by)), row: ctx.params.row ?? ''}
   form.about?.(at)
   if (form.versioned) assertUnchanged(at.docket, Number(body.version))
   const {answers, problems} = await readAsks(await form.asks(at), body)

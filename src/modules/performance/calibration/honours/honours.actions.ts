@@ -4,7 +4,7 @@ import {archiveIssued} from '#services/documents'
 import {editableRound, requireOwnNumber} from '../../round/round.actions.ts'
 import {bandsOf} from '../../round/round.ts'
 import {honoursList} from './honours.paper.ts'
-import {honours, honoursHeld} from './honours.store.ts'
+import {honours, lockHonours} from './honours.store.ts'
 import {type HonoursInput, honoursForm} from './honours.ts'
 
 /**
@@ -23,7 +23,7 @@ export async function publishHonours(
   if (published.publishedOn > tx.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
   if (published.publishedOn < round.toldOn)
     throw invalidField('publishedOn', 'appraisal.problem.beforeTold', {day: round.toldOn})
-  const before = await honoursHeld(tx.db, roundId)
+  const before = await lockHonours(tx.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (published.number && published.number !== before?.number)
     await requireOwnNumber(tx, round, 'number', {text: published.number, on: published.publishedOn})

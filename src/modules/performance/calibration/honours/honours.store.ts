@@ -21,7 +21,7 @@ export const honours = withEvents('appraisalHonours', {
 export const honoursOf = (db: Reader, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
   db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId).executeTakeFirst()
 
-export const honoursHeld = (db: Writer, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
+export const lockHonours = (db: Writer, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
   lockRow(db, db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId)).executeTakeFirst()
 
 export type NamesQuery = {

@@ -7,7 +7,7 @@ import {insertReminders} from './reminder.store.ts'
 
 /** Reminds everybody for whom forms wait at a step. They see it on their first page. @returns how many forms wait */
 export async function remind(tx: Tx, roundId: string, step: Step): Promise<number> {
-  const round = await rounds.held(tx, roundId, 'remind', null)
+  const round = await rounds.lockForUpdate(tx, roundId, 'remind', null)
   const counts = await countForms(tx.db, tx.ability, roundId)
   const waiting = counts
     .map(({unitId, state, count, agreeing}) => ({

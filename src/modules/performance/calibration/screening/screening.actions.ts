@@ -12,12 +12,12 @@ import {screeningSubject} from '../calibration.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
 import {
   firstScoredAt,
+  lockOpinion,
+  lockScreening,
   nameOnForm,
-  opinionHeld,
   opinionsOf,
   opinionsOnForms,
   opinionsOnLists,
-  screeningHeld,
   screenings,
   visibleScreening,
 } from './screening.store.ts'
@@ -31,7 +31,7 @@ export async function nameCommittee(tx: Tx, roundId: string, {committeeId, versi
   const round = await editableRound(tx, roundId, 'open')
   const committee = (await committeesOfKind(tx.db, tx.ability, screeningKind)).find(({id}) => id === committeeId)
   if (!committee) throw invalidField('committeeId', 'form.choiceUnknown')
-  const before = await screeningHeld(tx.db, roundId)
+  const before = await lockScreening(tx.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (before && (await opinionsOf(tx.db, roundId)).length > 0) throw conflict('calibration.problem.spoken')
   const {unitId} = round
@@ -90,7 +90,7 @@ const opinionsAbout = (form: AppraisalTable | null) => (form ? opinionsOnForms :
 /** Records what was decided on an objection. A form that is to be reconsidered goes back to its assessor. */
 export async function answerOpinion(tx: Tx, roundId: string, id: string, input: AnswerInput): Promise<void> {
   const round = await editableRound(tx, roundId, 'open', 'told')
-  const row = await opinionHeld(tx.db, roundId, id)
+  const row = await lockOpinion(tx.db, roundId, id)
   if (!row || row.agrees === 1) throw notFound()
   const {version, ...answer} = input
   if (row.version !== version || row.answer !== null) throw conflict('refusal.changed')

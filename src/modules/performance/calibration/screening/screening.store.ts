@@ -35,7 +35,7 @@ export const visibleScreening = (
     .where(visible(ability, 'read', 'AppraisalScreening', 'appraisalScreening'))
     .executeTakeFirst()
 
-export const screeningHeld = (db: Writer, roundId: string): Promise<AppraisalScreeningTable | undefined> =>
+export const lockScreening = (db: Writer, roundId: string): Promise<AppraisalScreeningTable | undefined> =>
   lockRow(db, db.selectFrom('appraisalScreening').selectAll().where('roundId', '=', roundId)).executeTakeFirst()
 
 /** The committee's opinions on a round, the latest first, with the names of the officials they concern. */
@@ -52,7 +52,7 @@ export const opinionsOf = (db: Reader, roundId: string) =>
 
 export type OpinionRow = Awaited<ReturnType<typeof opinionsOf>>[number]
 
-export const opinionHeld = (db: Writer, roundId: string, id: string): Promise<AppraisalOpinionTable | undefined> =>
+export const lockOpinion = (db: Writer, roundId: string, id: string): Promise<AppraisalOpinionTable | undefined> =>
   lockRow(
     db,
     db.selectFrom('appraisalOpinion').selectAll().where('id', '=', id).where('roundId', '=', roundId),

@@ -5,7 +5,7 @@ import {invalidField, notFound} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {requireCorrect} from '../official.actions.ts'
-import {visibleOfficialHeld} from '../official-file.store.ts'
+import {lockVisibleOfficial} from '../official-file.store.ts'
 import {documentSubject} from './read-file.ts'
 
 const kinds = ['pdf', 'jpg', 'png'] as const
@@ -37,7 +37,7 @@ export async function removeDocument(tx: Tx, id: string, fileId: string): Promis
 }
 
 async function correctable(tx: Tx, id: string) {
-  const row = await visibleOfficialHeld(tx.db, tx.ability, id)
+  const row = await lockVisibleOfficial(tx.db, tx.ability, id)
   if (!row) throw notFound()
   requireCorrect(tx, row)
   return row

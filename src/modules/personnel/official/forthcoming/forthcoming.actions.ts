@@ -5,24 +5,24 @@ import {conflict, notFound} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import type {Dated} from '../../tables.ts'
 import {happened, requireCorrect} from '../official.actions.ts'
-import {officialsHeld} from '../official-batch.store.ts'
+import {lockOfficials} from '../official-batch.store.ts'
 import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts'
 import {
   beginDated,
   type DatedKind,
   type DatedRows,
   datedRowsOf,
+  lockVisibleOfficial,
   officialsWithDue,
   supersedeDated,
   updateOfficial,
-  visibleOfficialHeld,
 } from '../official-file.store.ts'
 import {derivedAnew, type OfficialRow} from '../official-row.ts'
 import {endDuties, officialsWithRole} from './duty.actions.ts'
 
 /** Applies all changes of an official whose day has come. */
 export async function takeEffect(tx: Tx, officialId: string): Promise<void> {
-  const row = (await officialsHeld(tx.db, [officialId])).get(officialId)
+  const row = (await lockOfficials(tx.db, [officialId])).get(officialId)
   if (!row) return
   const rows = await datedRowsOf(tx.db, officialId)
   const isDue = ({pending, validFrom, supersededAt}: Dated) =>
@@ -56,7 +56,7 @@ const columnsOfKind = (kind: DatedKind): string[] =>
  * @throws Refusal not-found, forbidden; conflict when it has taken effect
  */
 export async function withdraw(tx: Tx, officialId: string, rowId: string): Promise<void> {
-  const row = await visibleOfficialHeld(tx.db, tx.ability, officialId)
+  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
   requireCorrect(tx, row)
   const rows = await datedRowsOf(tx.db, officialId)

@@ -21,7 +21,7 @@ import {isCorrectable, type Reasoned} from './correction.ts'
 import {type Redo, redo} from './redo.actions.ts'
 
 async function correctable(tx: Tx, id: string, version: number): Promise<OrderTable> {
-  const order = await orders.held(tx, id, 'draft', null)
+  const order = await orders.lockForUpdate(tx, id, 'draft', null)
   if (!isCorrectable(order)) throw conflict('order.problem.notCorrectable')
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   return order

@@ -7,7 +7,7 @@ import {addDays} from '#thai'
 import {takeEffect} from '../../official/forthcoming/index.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {happened} from '../../official/official.actions.ts'
-import {officialsHeld} from '../../official/official-batch.store.ts'
+import {lockOfficials} from '../../official/official-batch.store.ts'
 import {fieldsChanged} from '../../official/official-correction.ts'
 import {datedTables} from '../../official/official-file.store.ts'
 import {leftService} from '../../official/official-status.ts'
@@ -32,7 +32,7 @@ const peopleOf = (lines: Lines): string[] => [...new Set(lines.map(({officialId}
 export async function redo(tx: Tx, input: Redo): Promise<LineProblem[]> {
   const {order, wasApplied, wrong, right, reason} = input
   const ids = peopleOf([...wrong, ...right])
-  const before = await officialsHeld(tx.db, ids)
+  const before = await lockOfficials(tx.db, ids)
   if (wasApplied) {
     // a later post takes over what its order leaves open, but a later salary is given in full
     const resting = await restingOn(
@@ -84,7 +84,7 @@ async function problemsThen({db}: Tx, order: OrderTable, lines: Lines): Promise<
 
 /** Today's salary stays that of the latest order. */
 async function writeAnew(tx: Tx, order: OrderTable, lines: Lines): Promise<void> {
-  const changes = await carryOut(tx, order, lines, await officialsHeld(tx.db, peopleOf(lines)))
+  const changes = await carryOut(tx, order, lines, await lockOfficials(tx.db, peopleOf(lines)))
   const paid = await holdingOn(tx.db, datedTables.salary, peopleOf(lines), tx.today)
   const overtaken = changes.filter(({line}) => line.toSalary !== null && paid.get(line.officialId)?.id !== line.id)
   await overwriteRows(
@@ -102,9 +102,9 @@ async function redoPower(tx: Tx, {order, wrong, right}: Redo): Promise<void> {
 }
 
 /** One event for each file. Mistyped pay is told here, because not every reader of the order may see it. */
-async function tell(tx: Tx, {order, wrong, right, reason}: Redo, files: Awaited<ReturnType<typeof officialsHeld>>) {
+async function tell(tx: Tx, {order, wrong, right, reason}: Redo, files: Awaited<ReturnType<typeof lockOfficials>>) {
   const [was, is] = [wrong, right].map((lines) => new Map(lines.map((line) => [line.officialId, line.toSalary])))
-  for (const [id, next] of await officialsHeld(tx.db, [...files.keys()])) {
+  for (const [id, next] of await lockOfficials(tx.db, [...files.keys()])) {
     const {before, after} = fieldsChanged(files.get(id) ?? next, next)
     const [typed, meant] = [was?.get(id) ?? null, is?.get(id) ?? null]
     tx.record({

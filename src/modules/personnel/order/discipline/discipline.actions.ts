@@ -4,7 +4,7 @@ import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
 import {entryHolding, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
-import {officialsHeld} from '../../official/official-batch.store.ts'
+import {lockOfficials} from '../../official/official-batch.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {carryOut, changeOf} from '../effect/effect.actions.ts'
@@ -36,7 +36,7 @@ type Signed = Discipline & {
  */
 export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input: Signed) {
   const {provinceId, subject, cites, orderedOn, cancels = null, note} = input
-  const people = await officialsHeld(tx.db, [input.officialId])
+  const people = await lockOfficials(tx.db, [input.officialId])
   const {row, line, plan} = await planned(tx.db, input)
   if (plan.problems[0]) throw new Refusal('conflict', plan.problems[0].message)
   const [id, {effectiveOn}, [signer = '', ...post]] = [line.orderId, plan, input.signature]

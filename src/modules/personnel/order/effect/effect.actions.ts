@@ -6,7 +6,7 @@ import type {JobRunner} from '#services/jobs'
 import {endOfOfficials} from '#services/mandates'
 import {keepCircumstances} from '../../official/judged/judged.past.store.ts'
 import {happened} from '../../official/official.actions.ts'
-import {officialsHeld} from '../../official/official-batch.store.ts'
+import {lockOfficials} from '../../official/official-batch.store.ts'
 import {fieldsChanged} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
 import {derivedAnew, type OfficialRow, postingOf, valuesOf} from '../../official/official-row.ts'
@@ -50,7 +50,7 @@ export async function applyOrder(tx: Tx, id: string): Promise<void> {
   const standing = original ? await undoOrder(tx, original, order) : []
   if (standing.length > 0) throw new HeldUp(standing)
   const named = await linesOf(tx.db, order.id)
-  const officials = await officialsHeld(
+  const officials = await lockOfficials(
     tx.db,
     named.map(({officialId}) => officialId),
   )

@@ -6,7 +6,7 @@ import {keyAnew} from '../../liaison/keying.store.ts'
 import {supersedeCircumstances} from '../../official/judged/judged.past.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {happened} from '../../official/official.actions.ts'
-import {officialsHeld} from '../../official/official-batch.store.ts'
+import {lockOfficials} from '../../official/official-batch.store.ts'
 import {fieldsChanged} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
 import {derivedAnew, type OfficialRow} from '../../official/official-row.ts'
@@ -38,7 +38,7 @@ export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promi
 /** Takes back what these lines wrote. @returns each file before and after, for the caller to tell */
 export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
-  const held = await officialsHeld(tx.db, ids)
+  const held = await lockOfficials(tx.db, ids)
   await keyAnew(
     tx.db,
     lines.map(({id}) => id),
