@@ -86,7 +86,7 @@ type Home = {
 export function homePage({tiles, tasks, incomplete, office, roles, entries, name, today, lang}: Home, t: Translate) {
   const awaiting = tiles.filter(waits)
   const counted = tiles.filter((tile) => !awaiting.includes(tile) && tile.count !== null)
-  const ways = tiles.filter((tile) => !awaiting.includes(tile) && tile.count === null)
+  const links = tiles.filter((tile) => !awaiting.includes(tile) && tile.count === null)
   const textOf = ({label}: Tile) => t(label.key, label.values)
   const awaits = awaiting.map((tile) => ({
     label: textOf(tile),
@@ -115,7 +115,7 @@ export function homePage({tiles, tasks, incomplete, office, roles, entries, name
     })),
     links: [
       ...entries.map(({label, href, icon}) => ({label: t(label), href, icon})),
-      ...ways.map((tile) => ({label: textOf(tile), href: tile.href, icon: tile.icon ?? 'chevron-right'})),
+      ...links.map((tile) => ({label: textOf(tile), href: tile.href, icon: tile.icon ?? 'chevron-right'})),
       {label: t('layout.account'), href: '/account', icon: 'user'},
     ],
     incomplete,

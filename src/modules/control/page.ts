@@ -26,16 +26,16 @@ export type Notice = {tone: string; title: string; text?: string | null; items?:
 
 const some = <T>(all: Maybe<T>[] = []): T[] => all.filter((each): each is T => Boolean(each))
 
-export const sectionModel = ({note, facts = [], entries = [], ways, ...section}: Section) => ({
+export const sectionModel = ({note, facts = [], entries = [], ways: links, ...section}: Section) => ({
   ...section,
-  hasBody: Boolean(note) || facts.length + some(ways).length > 0,
+  hasBody: Boolean(note) || facts.length + some(links).length > 0,
   note: note || null,
   facts,
-  ways: some(ways),
-  entries: entries.map(({name, href = null, badge, facts = [], ways}) => ({
+  ways: some(links),
+  entries: entries.map(({name, href = null, badge, facts = [], ways: links}) => ({
     ...{name, href, facts},
     badge: badge || null,
-    ways: some(ways),
+    ways: some(links),
   })),
 })
 

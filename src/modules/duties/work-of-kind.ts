@@ -16,10 +16,10 @@ export type Reading = {
 }
 
 /** What the reader can do now. `next`: the record waits for it. */
-export type Way = {name: string; label: string; href: string; next: boolean}
+export type ActionLink = {name: string; label: string; href: string; next: boolean}
 
 /** `leads`: what comes next is one of its own ways, and none of the pattern's. */
-export type Section = {main?: Panel[]; aside?: Panel[]; ways?: Way[]; leads?: boolean}
+export type Section = {main?: Panel[]; aside?: Panel[]; ways?: ActionLink[]; leads?: boolean}
 
 export type WorkOfKind = {
   /** On the page of the year, above its items. */

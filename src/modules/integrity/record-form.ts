@@ -56,7 +56,7 @@ export type RecordForms<R, S extends Subject> = {
 }
 
 /** The forms that this reader can use now. */
-export const waysOf = <R extends Row, S extends Subject>(
+export const linksOf = <R extends Row, S extends Subject>(
   of: RecordForms<R, S>,
   row: R,
   ability: Ability,

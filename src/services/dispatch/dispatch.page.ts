@@ -2,23 +2,25 @@
 import {type Module, type Translate, translator} from '#core'
 import {bangkokDay} from '#thai'
 import type {PanelsFor} from '#web'
-import {stateOf, untaken, type Way, waysOf} from './dispatch.store.ts'
+import {linksOf, stateOf, untaken, type Way} from './dispatch.store.ts'
 import {dispatchPath, type Outgoing} from './dispatch.ts'
 import {outgoingOf} from './outgoing.ts'
 
 const tones = {waiting: 'info', sent: 'good', failed: 'attention'}
 
-export const isOfEdition = (way: Way, {label, edition}: Outgoing): boolean =>
-  way.label === label && way.edition === edition
+export const isOfEdition = (link: Way, {label, edition}: Outgoing): boolean =>
+  link.label === label && link.edition === edition
 
 /** The last mail to each recipient of a paper. */
-export const lastWays = (ways: readonly Way[], {name}: Outgoing): Way[] => [
-  ...new Map(ways.filter(({paper}) => paper === name).map((way) => [way.accountId ?? way.recipient, way])).values(),
+export const lastWays = (links: readonly Way[], {name}: Outgoing): Way[] => [
+  ...new Map(
+    links.filter(({paper}) => paper === name).map((link) => [link.accountId ?? link.recipient, link]),
+  ).values(),
 ]
 
-export function wayLine(way: Way, t: Translate) {
-  const {recipient, label, edition, recordedByName: sender, recordedAt: at, why, endedAt} = way
-  const state = stateOf(way)
+export function wayLine(link: Way, t: Translate) {
+  const {recipient, label, edition, recordedByName: sender, recordedAt: at, why, endedAt} = link
+  const state = stateOf(link)
   const trouble = state === 'failed' ? (why === 'refused' ? 'refused' : 'other') : state === 'waiting' && why && 'again'
   return {
     recipient,
@@ -30,14 +32,14 @@ export function wayLine(way: Way, t: Translate) {
 }
 
 export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
-  const [all, ways] = await Promise.all([outgoingOf(deps, caller, of), waysOf(deps.db, of)])
-  const papers = all.filter(({over, name}) => !over || ways.some(({paper}) => paper === name))
+  const [all, links] = await Promise.all([outgoingOf(deps, caller, of), linksOf(deps.db, of)])
+  const papers = all.filter(({over, name}) => !over || links.some(({paper}) => paper === name))
   if (papers.length === 0) return []
   const t = translator(lang)
   const lines = papers.map((paper) => {
-    const last = lastWays(ways, paper)
-    const behind = last.filter((way) => stateOf(way) !== 'failed' && !isOfEdition(way, paper)).length
-    const sent = last.filter((way) => stateOf(way) === 'sent' && isOfEdition(way, paper)).length
+    const last = lastWays(links, paper)
+    const behind = last.filter((link) => stateOf(link) !== 'failed' && !isOfEdition(link, paper)).length
+    const sent = last.filter((link) => stateOf(link) === 'sent' && isOfEdition(link, paper)).length
     return {
       label: paper.label,
       secret: paper.secret ?? false,
@@ -46,9 +48,9 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
         behind > 0 && !paper.over
           ? {tone: 'attention', title: null, text: t('dispatch.behind', {behind}), items: []}
           : null,
-      ways: last.map((way) => wayLine(way, t)),
+      ways: last.map((link) => wayLine(link, t)),
       summary: t('dispatch.summary', {count: last.length, sent}),
-      open: last.length <= 3 || last.some((way) => stateOf(way) === 'failed'),
+      open: last.length <= 3 || last.some((link) => stateOf(link) === 'failed'),
     }
   })
   return [{view: 'dispatch/_panel', model: {papers: lines}}]
@@ -59,11 +61,11 @@ const [toldForMs, patienceMs] = [14 * 86_400_000, 3_600_000]
 /** A mail that failed, or has waited for an hour. */
 export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock}, {actor}) => {
   const ago = (ms: number) => new Date(Date.parse(clock.now()) - ms).toISOString()
-  const ways = (await untaken(db, actor.accountId ?? '', ago(toldForMs))).filter(
-    (way) => stateOf(way) === 'failed' || (stateOf(way) === 'waiting' && way.recordedAt < ago(patienceMs)),
+  const links = (await untaken(db, actor.accountId ?? '', ago(toldForMs))).filter(
+    (link) => stateOf(link) === 'failed' || (stateOf(link) === 'waiting' && link.recordedAt < ago(patienceMs)),
   )
-  return [...Map.groupBy(ways, ({href}) => href)].map(([href, some]) => ({
-    label: {key: `dispatch.task.${some.some((way) => stateOf(way) === 'failed') ? 'failed' : 'waiting'}`},
+  return [...Map.groupBy(links, ({href}) => href)].map(([href, some]) => ({
+    label: {key: `dispatch.task.${some.some((link) => stateOf(link) === 'failed') ? 'failed' : 'waiting'}`},
     about: {key: 'dispatch.task.about', values: {label: some[0]?.label ?? '', count: some.length}},
     href: `${href}#dispatch`,
     dueOn: null,

@@ -15,7 +15,7 @@ import {
 import {optionalText, readForm} from '#web/fields'
 import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
 import {isOfEdition, lastWays, wayLine} from './dispatch.page.ts'
-import {stateOf, waysOf} from './dispatch.store.ts'
+import {linksOf, stateOf} from './dispatch.store.ts'
 import {dispatchPath} from './dispatch.ts'
 
 const longest = 4000
@@ -49,19 +49,19 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [[of, name], t] = [readRequest(ctx), translatorFor(ctx)]
   const paper = await paperToSend(deps, ctx.state.caller, of, name)
-  const [recipients, ways] = await Promise.all([paper.recipients(), waysOf(deps.db, of)])
+  const [recipients, links] = await Promise.all([paper.recipients(), linksOf(deps.db, of)])
   const accountIds = recipients.flatMap(({accountId}) => accountId ?? [])
   const known = await addressesOf(deps.db, accountIds)
   const options = recipients.flatMap(({accountId, name: label}) =>
     accountId && known.has(accountId) ? [{value: accountId, label}] : [],
   )
   const names = recipients.filter(({accountId}) => !known.has(accountId ?? '')).map((each) => each.name)
-  const reached = lastWays(ways, paper).filter((way) => stateOf(way) !== 'failed')
+  const reached = lastWays(links, paper).filter((link) => stateOf(link) !== 'failed')
   const values = {
     accounts: options
       .map(({value}) => value)
-      .filter((id) => !reached.some((way) => way.accountId === id && isOfEdition(way, paper))),
-    addresses: reached.flatMap((way) => (way.accountId || isOfEdition(way, paper) ? [] : way.recipient)).join('\n'),
+      .filter((id) => !reached.some((link) => link.accountId === id && isOfEdition(link, paper))),
+    addresses: reached.flatMap((link) => (link.accountId || isOfEdition(link, paper) ? [] : link.recipient)).join('\n'),
   }
   const fields: FieldDefinition[] = [
     {name: 'accounts', kind: 'checkboxes', label: 'dispatch.field.accounts', options, optional: true},
@@ -86,9 +86,9 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     verb: t('dispatch.send'),
     action: dispatchPath(of, name),
     back,
-    hidden: [{name: 'stand', value: standOf(paper, ways)}],
+    hidden: [{name: 'stand', value: standOf(paper, links)}],
   }
   const page = formPage(place, options.length > 0 ? fields : fields.slice(1), formState, t, values)
-  const earlier = ways.filter((way) => way.paper === name).map((way) => wayLine(way, t))
+  const earlier = links.filter((link) => link.paper === name).map((link) => wayLine(link, t))
   show(ctx, deps, 'dispatch/form', {...page, ways: earlier.reverse()}, formState.status)
 }

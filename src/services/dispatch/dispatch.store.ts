@@ -10,13 +10,13 @@ const withMail = (db: Reader) =>
     .select(['mail.state as mailState', 'mail.why', 'mail.endedAt'])
     .orderBy('dispatch.id')
 
-export type Way = Awaited<ReturnType<typeof waysOf>>[number]
+export type Way = Awaited<ReturnType<typeof linksOf>>[number]
 
 export const stateOf = ({state, mailState}: Way): DispatchTable['state'] =>
   state === 'sent' || mailState === 'sent' ? 'sent' : mailState === 'waiting' ? 'waiting' : 'failed'
 
 /** The oldest first. */
-export const waysOf = (db: Reader, {subject, id}: Of) =>
+export const linksOf = (db: Reader, {subject, id}: Of) =>
   withMail(db).where('subjectId', '=', id).where('subject', '=', subject).execute()
 
 export const insertDispatch = (db: Writer, row: DispatchTable) => db.insertInto('dispatch').values(row).execute()

@@ -9,13 +9,15 @@ import {dispatchingOf} from './outgoing.ts'
 const [soonestMs, latestMs] = [5000, 15 * 60_000]
 
 export const followDispatches: JobRunner = async (deps, {caller}) => {
-  const ways = await unsettled(deps.db)
-  const ended = ways.filter((way) => stateOf(way) !== 'waiting')
-  const alike = Map.groupBy(ended, (way) => [way.subjectId, way.paper, way.label, way.edition, stateOf(way)].join())
+  const links = await unsettled(deps.db)
+  const ended = links.filter((link) => stateOf(link) !== 'waiting')
+  const alike = Map.groupBy(ended, (link) =>
+    [link.subjectId, link.paper, link.label, link.edition, stateOf(link)].join(),
+  )
   for (const some of alike.values())
     await transact(deps, caller, async (tx) => {
       const settled = []
-      for (const way of some) if (await settle(tx.db, way, stateOf(way))) settled.push(way)
+      for (const link of some) if (await settle(tx.db, link, stateOf(link))) settled.push(link)
       const [first] = settled
       if (!first) return
       const {subject, subjectId, unitId, paper, label, edition} = first
@@ -25,7 +27,7 @@ export const followDispatches: JobRunner = async (deps, {caller}) => {
       if (stateOf(first) === 'sent')
         await (await dispatchingOf(deps, subject))?.taken?.(tx, {id: subjectId, paper, recipients, on: tx.today})
     })
-  const latest = ways.findLast((way) => stateOf(way) === 'waiting')
+  const latest = links.findLast((link) => stateOf(link) === 'waiting')
   if (latest) {
     const now = Date.parse(deps.clock.now())
     const pause = Math.min(latestMs, Math.max(soonestMs, (now - Date.parse(latest.recordedAt)) / 2))

@@ -54,7 +54,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const standing = standingOf(finding, taken, limits)
   const expected: readonly StepKind[] = standing.next === null ? [] : stages[standing.next]
   const possible = may('keep') ? possibleSteps(finding, taken) : []
-  const way = (kind: StepKind, label: string) => ({label: t(label), href: `${path}/steps/new/${kind}`})
+  const link = (kind: StepKind, label: string) => ({label: t(label), href: `${path}/steps/new/${kind}`})
   const confided = may('confide')
   const groundless = groundlessText(finding, t)
   const returned = finding.returned ? t('audit.baht', {amount: formatBaht(finding.returned)}) : null
@@ -75,11 +75,11 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
         : null,
     path: pathOf(taken, standing.next, reader),
     next: nextOf(standing, limits, reader),
-    ways: possible.filter((kind) => expected.includes(kind)).map((kind) => way(kind, `tort.record.${kind}`)),
+    ways: possible.filter((kind) => expected.includes(kind)).map((kind) => link(kind, `tort.record.${kind}`)),
     otherWays: [
       ...possible
         .filter((kind) => !expected.includes(kind) && (kind !== 'closed' || may('settle')))
-        .map((kind) => way(kind, kind === 'closed' ? 'tort.record.early' : `tort.record.${kind}`)),
+        .map((kind) => link(kind, kind === 'closed' ? 'tort.record.early' : `tort.record.${kind}`)),
       ...(may('keep') && taken.length > 0 ? [{label: t('tort.withdrawal.title'), href: `${path}/withdrawal`}] : []),
       ...(row && may('settle') ? [{label: t('tort.handover.title'), href: `${path}/handover`}] : []),
     ],

@@ -4,7 +4,7 @@ import {timelineFor} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {panelsOf} from '#web'
 import {dueCallout} from '../counter/law.ts'
-import {waysOf} from '../counter/step.ts'
+import {linksOf} from '../counter/step.ts'
 import type {Reading, Section} from '../matter/section.ts'
 import {caseOf, disputeSteps} from './consumer.actions.ts'
 import {disputeOf} from './consumer.store.ts'
@@ -16,10 +16,10 @@ export const consumerSection: Section = async (reading) => {
   const {id} = matter
   if (matter.nature !== 'consumer' && !(await disputeOf(deps.db, id))) return {}
   const it = await caseOf(deps, deps.db, matter)
-  const ways = may.keep ? waysOf(disputeSteps, it, 'consumer', disputePath(id), t) : []
+  const links = may.keep ? linksOf(disputeSteps, it, 'consumer', disputePath(id), t) : []
   const due = matter.state === 'ours' && dueCallout(duesOfDispute(it), it.today, t)
   const top = due ? {top: {view: 'partials/callout', model: due}} : {}
-  if (!it.dispute) return {...top, ways}
+  if (!it.dispute) return {...top, ways: links}
   const [panels, history] = await Promise.all([
     panelsOf(deps, caller, {subject: disputeSubject, id}, lang),
     timelineFor(deps, caller, disputeSubject, id, lang, 20),
@@ -28,11 +28,11 @@ export const consumerSection: Section = async (reading) => {
     facts: factsOf(it.dispute, reading),
     papers: papersOf(it.dispute, reading),
     meetings: it.meetings.map((meeting) => meetingOf(meeting, reading)),
-    ways: ways.filter(({next}) => !next),
+    ways: links.filter(({next}) => !next),
     panels,
     history: history.events,
   }
-  return {...top, main: {view: 'damrongtham/consumer/_section', model}, ways: ways.filter(({next}) => next)}
+  return {...top, main: {view: 'damrongtham/consumer/_section', model}, ways: links.filter(({next}) => next)}
 }
 
 const factsFrom = (values: Record<string, string | null>, {t}: Reading) =>

@@ -34,7 +34,7 @@ export async function takeStep<Case>(tx: Tx, deps: Deps, step: Step<Case>, it: C
 }
 
 /** The steps that can be taken now. Their words are `<words>.step.<name>`. */
-export const waysOf = <Case>(steps: Steps<Case>, it: Case, keyPrefix: string, under: string, t: Translate) =>
+export const linksOf = <Case>(steps: Steps<Case>, it: Case, keyPrefix: string, under: string, t: Translate) =>
   Object.entries(steps).flatMap(([name, step]) => {
     const offered = step.offered(it)
     const label = t(`${keyPrefix}.step.${name}.title`)

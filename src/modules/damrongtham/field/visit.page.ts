@@ -67,8 +67,8 @@ export const minutesSheet = (matter: MatterTable, {visit, nth, files}: There) =>
 export const visitSection: Section = async ({deps, matter, may, t}) => {
   const rows = await visitsOf(deps.db, matter.id)
   const add = {name: 'visit', label: t('siteVisit.add'), href: visitPath(matter.id, 'new'), next: false}
-  const ways = may.keep && isOpen(matter) ? [add] : []
-  if (rows.length === 0) return {ways}
+  const links = may.keep && isOpen(matter) ? [add] : []
+  if (rows.length === 0) return {ways: links}
   const ids = rows.map(({id}) => id)
   const files = await filesForMany(deps, visitSubject, ids, t)
   const visits = rows.map(({id, visitedOn, place, coordinates, visitors, found}, at) => ({
@@ -83,5 +83,5 @@ export const visitSection: Section = async ({deps, matter, may, t}) => {
     print: `${visitPath(matter.id, id)}/print`,
     edit: may.keep ? `${visitPath(matter.id, id)}/edit` : null,
   }))
-  return {ways, main: {view: 'damrongtham/field/_visits', model: {visits}}}
+  return {ways: links, main: {view: 'damrongtham/field/_visits', model: {visits}}}
 }

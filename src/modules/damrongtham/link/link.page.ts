@@ -2,7 +2,7 @@ import {type Ability, can, type Translate} from '#core'
 import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
 import {type Day, formatDay, type Lang} from '#thai'
-import type {Way} from '../matter/section.ts'
+import type {ActionLink} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {actNames, acts, isOnPaper, mayEnter} from './entry.ts'
 import {isDraft, linkPath, linkSubject, namesInformant} from './link.ts'
@@ -12,9 +12,9 @@ import type {ActName, EntryTable, LinkTable} from './tables.ts'
 export type Reader = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
 
 /** `paper`: the decision that waits for a signature. */
-export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper, reader: Reader): Way[] {
+export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper, reader: Reader): ActionLink[] {
   const {ability, accountId, t} = reader
-  const way = (name: string, next: boolean, href = `${linkPath(link.id)}/${name}`) => ({
+  const linkTo = (name: string, next: boolean, href = `${linkPath(link.id)}/${name}`) => ({
     name,
     label: t(`link.way.${name}`),
     href,
@@ -25,10 +25,10 @@ export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper
   const records = paper && keeps && paper.proposedBy !== accountId
   const awaited: ActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
   return [
-    ...(signs ? [way('sign', true, decisionPath(paper.id))] : []),
-    ...(records ? [way('pen', false, `${decisionPath(paper.id)}/paper`)] : []),
-    ...(keeps && isDraft(link) ? [way('correct', link.state === 'returned')] : []),
-    ...(keeps && link.state === 'not-ours' ? [way('on', true)] : []),
+    ...(signs ? [linkTo('sign', true, decisionPath(paper.id))] : []),
+    ...(records ? [linkTo('pen', false, `${decisionPath(paper.id)}/paper`)] : []),
+    ...(keeps && isDraft(link) ? [linkTo('correct', link.state === 'returned')] : []),
+    ...(keeps && link.state === 'not-ours' ? [linkTo('on', true)] : []),
     ...actNames
       .filter((name) => mayEnter(ability, acts[name], link) && acts[name].when(link, origin))
       .map((name) => {

@@ -60,7 +60,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const files = await filesForMany(deps, entrySubject, entryIds, t)
   const isTold = await tellsAgency(ctx, deps, link, origin)
   const identity = isTold ? identityOf(deps.keys, await petitionerOf(db, origin.id)) : null
-  const ways = waysOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
+  const links = waysOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
   const returned = paper && link.state === 'returned' ? await lastWords(db, paper.id) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
   const knowsPaper = paper && can(caller.ability, 'read', 'Decision', paper)
@@ -76,8 +76,8 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     lead: link.title,
     badge: linkBadge(link, reader.today, t),
     notice: noticeOf(link, entries, returned, reader),
-    next: ways.filter(({next}) => next),
-    otherWays: ways.filter(({next}) => !next),
+    next: links.filter(({next}) => next),
+    otherWays: links.filter(({next}) => !next),
     line: isInside && link.state === 'sent' ? linePath('something', '/', link.dueOn) : null,
     text: {facts: letterFacts(link, origin, t), what: link.what, print: `${linkPath(id)}/print`},
     informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),

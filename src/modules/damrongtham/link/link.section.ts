@@ -25,21 +25,30 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
   const rows = await Promise.all(
     all.map(async (link) => {
       const paper = link.state === 'proposed' ? await awaitedPaper(db, link.id) : undefined
-      const ways = waysOf(link, matter, paper, reader).filter(({name}) => name !== 'disclosed' && name !== 'revealed')
+      const links = waysOf(link, matter, paper, reader).filter(({name}) => name !== 'disclosed' && name !== 'revealed')
       const isAnswered = link.state === 'answered' || link.state === 'checked'
       const last = (isAnswered ? answers : entries).find(({linkId}) => linkId === link.id)
       const {id, state, letter, agencyName, sentOn} = link
       const days = {sentOn, dueOn: state === 'sent' ? link.dueOn : null}
       const shown = {href: linkPath(id), badge: linkBadge(link, reader.today, t)}
-      return {id, state, letter, agencyName, ...days, ...shown, last: last ? entryLine(last, files, t) : null, ways}
+      return {
+        id,
+        state,
+        letter,
+        agencyName,
+        ...days,
+        ...shown,
+        last: last ? entryLine(last, files, t) : null,
+        ways: links,
+      }
     }),
   )
-  const awaited = rows.flatMap(({ways, agencyName}) =>
-    ways
-      .filter((way) => way.next)
-      .map((way) => (rows.filter(isLive).length > 1 ? {...way, label: `${way.label} · ${agencyName}`} : way)),
+  const awaited = rows.flatMap(({ways: links, agencyName}) =>
+    links
+      .filter((link) => link.next)
+      .map((link) => (rows.filter(isLive).length > 1 ? {...link, label: `${link.label} · ${agencyName}`} : link)),
   )
-  const model = {links: rows.map((row) => ({...row, ways: row.ways.filter((way) => !way.next)}))}
+  const model = {links: rows.map((row) => ({...row, ways: row.ways.filter((link) => !link.next)}))}
   return {main: {view: 'damrongtham/link/_links', model}, ways: [...awaited, ...first]}
 }
 

@@ -24,7 +24,7 @@ export function matterPage({matter, lang, t}: Reading, {added, notes, files, not
     value ? [{label: t(`matter.field.${name}`), value, href: null, note: null}] : []
   const day = (name: 'receivedOn' | 'firstReceivedOn' | 'toldOn' | 'firstToldOn' | 'closedOn') =>
     fact(name, matter[name] && formatDay(matter[name], lang, 'long'))
-  const ways = added.flatMap(({ways = []}) => ways)
+  const links = added.flatMap(({ways: links = []}) => links)
   const panels = (place: 'top' | 'main' | 'aside') => added.flatMap((each) => each[place] ?? [])
   const {id, state, outcome, what} = matter
   const [list] = matterCrumbs(matter, t)
@@ -41,8 +41,8 @@ export function matterPage({matter, lang, t}: Reading, {added, notes, files, not
     urgent: matter.urgent === 1,
     what,
     files,
-    next: ways.filter(({next}) => next),
-    otherWays: ways.filter(({next}) => !next),
+    next: links.filter(({next}) => next),
+    otherWays: links.filter(({next}) => !next),
     sections: {top: panels('top'), main: panels('main'), aside: panels('aside')},
     notes: notes
       .toSorted((one, other) => (one.id < other.id ? 1 : -1))

@@ -13,7 +13,7 @@ export type Reading = {
 }
 
 /** What the reader can do with the matter now. `next`: the matter waits for it. */
-export type Way = {name: string; label: string; href: string; next: boolean}
+export type ActionLink = {name: string; label: string; href: string; next: boolean}
 
 /** What another noun adds to the page of a matter: above what is next, below it, beside it, and ways on. */
-export type Section = (reading: Reading) => Promise<{top?: Panel; main?: Panel; aside?: Panel; ways?: Way[]}>
+export type Section = (reading: Reading) => Promise<{top?: Panel; main?: Panel; aside?: Panel; ways?: ActionLink[]}>

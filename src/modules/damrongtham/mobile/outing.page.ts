@@ -29,10 +29,10 @@ const servicesOf = (served: Served) => ({
 })
 
 function waysOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
-  const way = (name: string, href = `${outingPath(id)}/${name}`) => ({name, label: t(`outing.way.${name}`), href})
+  const link = (name: string, href = `${outingPath(id)}/${name}`) => ({name, label: t(`outing.way.${name}`), href})
   // its link is opened before leaving for a village without a line
-  const matter = way('matter', `${mattersPath}/new?mobile=${id}`)
-  const [edit, result, later, cancel] = [way('edit'), way('result'), way('postponement'), way('cancellation')]
+  const matter = link('matter', `${mattersPath}/new?mobile=${id}`)
+  const [edit, result, later, cancel] = [link('edit'), link('result'), link('postponement'), link('cancellation')]
   if (state === 'cancelled') return {next: [], otherWays: [later]}
   if (state === 'held') return {next: [], otherWays: [matter, result, edit, cancel]}
   return onDay > today
@@ -108,8 +108,8 @@ export function yearPage(year: number, all: OutingTable[], taken: Taken, {today,
 export const outingSection: Section = async ({deps, matter, may, lang, t}) => {
   const there = await takenAt(deps.db, matter.id)
   const tie = {name: 'outing', label: t('outing.way.tie'), href: `${matterPath(matter.id)}/outing`, next: false}
-  const ways = may.keep && (there || matter.channel.includes('เคลื่อนที่')) ? [tie] : []
-  if (!there) return {ways}
+  const links = may.keep && (there || matter.channel.includes('เคลื่อนที่')) ? [tie] : []
+  if (!there) return {ways: links}
   const fact = {label: t('outing.takenAt'), value: outingName(there, lang), href: outingPath(there.outingId)}
-  return {ways, aside: {view: 'damrongtham/mobile/_taken', model: {facts: [{...fact, note: null}]}}}
+  return {ways: links, aside: {view: 'damrongtham/mobile/_taken', model: {facts: [{...fact, note: null}]}}}
 }

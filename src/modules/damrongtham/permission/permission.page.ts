@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {type Keys, unseal} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {dueCallout} from '../counter/law.ts'
-import {waysOf} from '../counter/step.ts'
+import {linksOf} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {requestSteps} from './permission.steps.ts'
 import {
@@ -66,7 +66,7 @@ export function requestPage(
     label: t(`permission.paper.${name}`),
     href: `${path}/papers/${name}${query}`,
   })
-  const ways = keeps ? waysOf(requestSteps, it, 'permission', path, t) : []
+  const links = keeps ? linksOf(requestSteps, it, 'permission', path, t) : []
   const facts = {
     applicant: request.applicant,
     contact: keeps && keys ? contactOf(keys, request) : null,
@@ -88,8 +88,8 @@ export function requestPage(
       href: manualPath(manual.id),
     },
     due: dueCallout(duesOfRequest(it), today, t),
-    next: ways.filter(({next}) => next),
-    otherWays: ways.filter(({next}) => !next),
+    next: links.filter(({next}) => next),
+    otherWays: links.filter(({next}) => !next),
     facts: Object.entries(facts).flatMap(([name, value]) =>
       value ? [{label: t(`permission.field.${name}`), value}] : [],
     ),

@@ -7,7 +7,7 @@ import {below} from '../desk/matter-form.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
 import {isLive} from '../link/link.ts'
 import {answerClock, isOpen} from '../matter/matter.ts'
-import type {Section, Way} from '../matter/section.ts'
+import type {ActionLink, Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
 import {closedBy, copyPath, endsOf, letterPath, type TellingTable, tellable, tellingRule, thai} from './telling.ts'
@@ -63,7 +63,7 @@ export const tellingSection: Section = async ({deps, matter, may, t}) => {
   const open = may.keep ? waysOn(matter, may.settle, result, isBusy) : []
   return {
     ...((isOwed || told.length > 0) && {aside: {view: 'damrongtham/telling/_panel', model}}),
-    ways: open.map(([name, next]): Way => ({name, label: t(`${name}.title`), href: below(id, name), next})),
+    ways: open.map(([name, next]): ActionLink => ({name, label: t(`${name}.title`), href: below(id, name), next})),
   }
 }
 

@@ -53,18 +53,18 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
   const free = Math.max(0, course.places - all.filter(takesPlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
   const isJudged = course.state === 'held' && all.every(({result}) => result !== 'named')
-  const way = (name: string, icon: string, may: boolean, text = name) =>
+  const link = (name: string, icon: string, may: boolean, text = name) =>
     may ? [{label: t(`course.way.${text}`), href: `${path}/${name}`, icon}] : []
   const [next = null, ...more] = [
-    ...way(
+    ...link(
       'results',
       'check',
       keeps && stands && course.endsOn <= today && all.length > 0,
       isJudged ? 'mendResults' : 'results',
     ),
-    ...way('participants', 'plus', isOpen && free > 0 && canSome(ability, 'name', participantSubject)),
-    ...way('edit', 'pencil', keeps && isOpen),
-    ...way('cancellation', 'close', keeps && isOpen && course.state === 'planned'),
+    ...link('participants', 'plus', isOpen && free > 0 && canSome(ability, 'name', participantSubject)),
+    ...link('edit', 'pencil', keeps && isOpen),
+    ...link('cancellation', 'close', keeps && isOpen && course.state === 'planned'),
   ]
   const rows = people.map((person) => {
     const name = fullName(person)

@@ -16,7 +16,7 @@ export const ethicsWork: WorkOfKind = {
     const [year, held] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
     const at = ethicsYearPath(duty.id)
     const over = clock.today() > fiscalYearEnd(duty.fiscalYear)
-    const way = (shown: boolean, name: string, next = false, href = `${at}/${name}`) =>
+    const link = (shown: boolean, name: string, next = false, href = `${at}/${name}`) =>
       shown ? [{name, label: t(`ethics.way.${name}`), href, next}] : []
     const model = {
       year: year
@@ -31,12 +31,12 @@ export const ethicsWork: WorkOfKind = {
     return {
       main: [{view: 'duties/ethics/year', model}],
       ways: [
-        ...way(may.keep, 'responsible', !year),
-        ...way(may.keep, 'activity'),
-        ...way(year !== undefined, 'report'),
-        ...way(may.keep && year !== undefined, 'sending', over && !year?.sentOn && (await reportsItself(db, duty))),
-        ...way(true, 'advice', false, ethicsPath),
-        ...way(canSome(caller.ability, 'keep', breachSubject), 'breaches', false, breachesPath),
+        ...link(may.keep, 'responsible', !year),
+        ...link(may.keep, 'activity'),
+        ...link(year !== undefined, 'report'),
+        ...link(may.keep && year !== undefined, 'sending', over && !year?.sentOn && (await reportsItself(db, duty))),
+        ...link(true, 'advice', false, ethicsPath),
+        ...link(canSome(caller.ability, 'keep', breachSubject), 'breaches', false, breachesPath),
       ],
     }
   },

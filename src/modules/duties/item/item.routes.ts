@@ -20,21 +20,21 @@ export function itemRoutes(router: Routes, deps: Deps): void {
   router.get(itemPath(':id'), (ctx) => showItem(ctx as Ctx, deps))
 }
 
-function waysOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], own: boolean) {
+function linksOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], own: boolean) {
   const {id, state} = item
   const [answers, keeps] = [may.answer && state !== 'dropped', may.keep && state !== 'dropped']
   const offered = livePagesOf(deps).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
   const first = state === 'open' && shown.length === 0 && !own
-  const way = (shows: boolean, name: string, next = false) =>
+  const link = (shows: boolean, name: string, next = false) =>
     shows ? [{name, label: t(`dutyItem.way.${name}`), href: `${itemPath(id)}/${name}`, next}] : []
   return [
-    ...way(answers, 'page', state === 'open' && offered && !own),
-    ...way(answers, 'file', first && !offered),
-    ...way(answers, 'link', first && !offered),
-    ...way(answers && !own, 'answer', state === 'open' && !first),
-    ...way(keeps, 'edit', state === 'open' && item.ownerId === null),
-    ...way(keeps && state === 'open', 'waiver'),
-    ...way(answers && state === 'waived', 'reopening'),
+    ...link(answers, 'page', state === 'open' && offered && !own),
+    ...link(answers, 'file', first && !offered),
+    ...link(answers, 'link', first && !offered),
+    ...link(answers && !own, 'answer', state === 'open' && !first),
+    ...link(keeps, 'edit', state === 'open' && item.ownerId === null),
+    ...link(keeps && state === 'open', 'waiver'),
+    ...link(answers && state === 'waived', 'reopening'),
   ]
 }
 
@@ -95,7 +95,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     doubt: doubtOf(duty, t),
     record: recordNotice(opened),
     evidence: await evidenceShown(opened, rows),
-    ...sectionsOf(section, waysOf(opened, shown, await hasOwnAnswer(deps.db, opened))),
+    ...sectionsOf(section, linksOf(opened, shown, await hasOwnAnswer(deps.db, opened))),
     facts: [
       ...fact('owner', standing.owner ?? t('dutyItem.nobody'), standing.owner && (row?.lacks ?? null)),
       ...fact('dueOn', formatDay(item.dueOn, lang, 'long')),

@@ -3,7 +3,7 @@ import {can} from '#core'
 import {fiscalYearOf, formatDay} from '#thai'
 import {evidenceOf} from '../duty.store.ts'
 import {itemSubject} from '../duty.ts'
-import type {Reading, Way, WorkOfKind} from '../work-of-kind.ts'
+import type {ActionLink, Reading, WorkOfKind} from '../work-of-kind.ts'
 import {editionsOf, scoresOf, standingOf} from './disclosure.store.ts'
 import {disclosurePath, disclosuresPath, isOwed, openPath, publicationPath, windowsOf} from './disclosure.ts'
 import {resultFacts} from './measure/measure.page.ts'
@@ -16,13 +16,13 @@ const fact = (label: string, value: string | null, more: {href?: string; note?: 
 
 const waysIn =
   ({t}: Reading) =>
-  (shows: boolean, name: string, href: string, next = false): Way[] =>
+  (shows: boolean, name: string, href: string, next = false): ActionLink[] =>
     shows ? [{name: `openness-${name}`, label: t(`openness.way.${name}`), href, next}] : []
 
 export const opennessWork: WorkOfKind = {
   async year(reading) {
     const {deps, duty, may, lang, t} = reading
-    const [{id, unitId, fiscalYear: year}, today, way] = [duty, deps.clock.today(), waysIn(reading)]
+    const [{id, unitId, fiscalYear: year}, today, link] = [duty, deps.clock.today(), waysIn(reading)]
     const [all, result] = await Promise.all([standingOf(deps.db, id), resultOf(deps.db, unitId, year)])
     const owed = all.filter(({item}) => isOwed(item))
     const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
@@ -47,10 +47,10 @@ export const opennessWork: WorkOfKind = {
         ...(windows.length > 0 ? [card('windows', t('openness.windows'), windows)] : []),
       ],
       ways: [
-        ...way(producible, 'all', publicationPath(id), true),
-        ...way(true, 'addresses', disclosuresPath(id)),
-        ...way(true, 'measures', measuresOfYear(year)),
-        ...way(may.keep && year <= fiscalYearOf(today), 'result', resultPath(year)),
+        ...link(producible, 'all', publicationPath(id), true),
+        ...link(true, 'addresses', disclosuresPath(id)),
+        ...link(true, 'measures', measuresOfYear(year)),
+        ...link(may.keep && year <= fiscalYearOf(today), 'result', resultPath(year)),
       ],
     }
   },
@@ -63,7 +63,7 @@ export const opennessWork: WorkOfKind = {
       evidenceOf(deps.db, 'itemId', item.id),
     ])
     const standing = editions.find(({state}) => state === 'standing')
-    const [way, at] = [waysIn(reading), (end: string) => disclosurePath(item.id, end)]
+    const [link, at] = [waysIn(reading), (end: string) => disclosurePath(item.id, end)]
     const publishes = may.keep && isOwed(item)
     const isBacked = evidence.some(
       ({url, page, withdrawnOn}) => !withdrawnOn && (standing?.url ? url === standing.url : page === item.page),
@@ -94,10 +94,10 @@ export const opennessWork: WorkOfKind = {
         ...(score ? [card('score', t('openness.score'), scored)] : []),
       ],
       ways: [
-        ...way(publishes && item.page !== null, standing ? 'again' : 'pages', at('pages'), !standing),
-        ...way(publishes, 'link', at('link'), !standing && item.page === null),
-        ...way(withdraws, 'withdrawal', at(`withdrawal/${standing?.id}`)),
-        ...way(may.keep && item.state !== 'dropped', 'score', at('score')),
+        ...link(publishes && item.page !== null, standing ? 'again' : 'pages', at('pages'), !standing),
+        ...link(publishes, 'link', at('link'), !standing && item.page === null),
+        ...link(withdraws, 'withdrawal', at(`withdrawal/${standing?.id}`)),
+        ...link(may.keep && item.state !== 'dropped', 'score', at('score')),
       ],
     }
   },

@@ -8,7 +8,7 @@ import {formatDay} from '#thai'
 import {dutySubject, type ItemTable, itemPath, itemSubject} from '../duty.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 import {itemRows} from '../item/standing.ts'
-import type {Reading, Section, Way, WorkOfKind} from '../work-of-kind.ts'
+import type {ActionLink, Reading, Section, WorkOfKind} from '../work-of-kind.ts'
 import {copyYear} from './answer.actions.ts'
 import {canTake, type Step, scoreRange} from './assessment.actions.ts'
 import {profileBlocks, scoreTable} from './pmqa.paper.ts'
@@ -65,7 +65,7 @@ async function reportedOf(now: Standing, {deps, t}: Reading) {
   return {fact: [{label: t('duty.field.indicator'), value, id: result?.id, note}], waits: possible && !same, possible}
 }
 
-async function paperOf({deps: {db}, caller, duty, t}: Reading): Promise<Way[]> {
+async function paperOf({deps: {db}, caller, duty, t}: Reading): Promise<ActionLink[]> {
   const [latest] = await decisionsOf(db, dutySubject, duty.id)
   if (!latest || !(await knownDecision(db, caller.ability, latest.id))) return []
   return [{name: 'decision', label: t('pmqa.way.decision'), href: decisionPath(latest.id), next: false}]
@@ -81,13 +81,13 @@ async function year(reading: Reading): Promise<Section> {
     paperOf(reading),
     plan.length > 0 ? standingOfYear(deps.db, duty.id) : [],
   ])
-  const way = (name: string, next = false): Way => ({
+  const link = (name: string, next = false): ActionLink => ({
     name,
     label: t(`pmqa.way.${name}`),
     href: yearWay(duty.id, name),
     next,
   })
-  const step = (name: Step, next: boolean) => (may.keep && canTake(name, stage) ? [way(name, next)] : [])
+  const step = (name: Step, next: boolean) => (may.keep && canTake(name, stage) ? [link(name, next)] : [])
   const {head, rows} = scoreTable(now, last, t)
   const indicator = asIndicator(marks.levels, final.overall)
   const closes = new Map(plan.map((item) => [item.id, gapOf(item)]))
@@ -128,7 +128,7 @@ async function year(reading: Reading): Promise<Section> {
       t,
     ).map((row) => ({...row, gap: closes.get(row.id), reason: plan.find(({id}) => id === row.id)?.reason ?? null})),
   }
-  const ways = [
+  const links = [
     ...step('profile', stage === 'profile'),
     ...step(
       'owners',
@@ -140,9 +140,9 @@ async function year(reading: Reading): Promise<Section> {
     ...(reported.possible ? step('indicator', reported.waits) : []),
     ...step('amendment', false),
     ...paper,
-    way('print'),
+    link('print'),
   ]
-  return {main: [{view: 'duties/pmqa/year', model}], ways}
+  return {main: [{view: 'duties/pmqa/year', model}], ways: links}
 }
 
 /** A check point above a level that is not complete is shown as met, and as not counted. */
@@ -188,14 +188,14 @@ async function item(reading: Reading, row: ItemTable): Promise<Section> {
       })),
     ],
   }
-  const way = (shows: boolean, name: string, label: string, next = false) =>
+  const link = (shows: boolean, name: string, label: string, next = false) =>
     shows ? [{name: `pmqa-${name}`, label: t(`pmqa.way.${label}`), href: itemWay(row.id, name), next}] : []
-  const ways = [
-    ...way(may.answer && !hasReached(now.stage, 'reviewed'), 'answer', 'answer', row.state === 'open'),
-    ...way(may.keep, 'gap', 'gap'),
-    ...way(true, 'print', 'printItem'),
+  const links = [
+    ...link(may.answer && !hasReached(now.stage, 'reviewed'), 'answer', 'answer', row.state === 'open'),
+    ...link(may.keep, 'gap', 'gap'),
+    ...link(true, 'print', 'printItem'),
   ]
-  return {main: [{view: 'duties/pmqa/item', model}], ways}
+  return {main: [{view: 'duties/pmqa/item', model}], ways: links}
 }
 
 export const pmqaWork: WorkOfKind = {

@@ -64,15 +64,15 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   ])
   const [counts, {shown, tabs}] = [tally(all, today), partOf(ctx, id, all)]
   const {changed, wrong} = may.keep ? newsOfList(deps, duty) : {changed: false, wrong: null}
-  const way = (offered: boolean, name: string, next = false) =>
+  const link = (offered: boolean, name: string, next = false) =>
     offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyPath(id)}/${name}`, next}] : []
-  const ways = [
-    ...way(changed, 'list', true),
-    ...way(may.keep, 'owners', counts.orphans > 0),
-    ...way(may.keep, 'item'),
-    ...way(may.keep, 'closing', counts.settled === counts.all),
-    ...way(closedOn !== null && can(caller.ability, 'keep', dutySubject, duty), 'reopening'),
-    ...way(true, 'print'),
+  const links = [
+    ...link(changed, 'list', true),
+    ...link(may.keep, 'owners', counts.orphans > 0),
+    ...link(may.keep, 'item'),
+    ...link(may.keep, 'closing', counts.settled === counts.all),
+    ...link(closedOn !== null && can(caller.ability, 'keep', dutySubject, duty), 'reopening'),
+    ...link(true, 'print'),
   ]
   const fact = (name: string, value: string, note: string | null = null) => ({
     label: t(`duty.field.${name}`),
@@ -87,7 +87,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     badge: {tone: closedOn ? 'good' : 'info', label: t(closedOn ? 'duty.closed' : 'duty.open')},
     lead: t(closedOn ? 'duty.closedLead' : 'duty.tally', {...counts, day: closedOn ?? ''}),
     notice: wrong && {tone: 'attention', title: null, text: t(wrong.key, wrong.values), items: []},
-    ...sectionsOf(section, ways),
+    ...sectionsOf(section, links),
     head: Object.fromEntries(
       ['title', 'dueOn', 'evidence', 'state'].map((name) => [name, t(`dutyItem.field.${name}`)]),
     ),

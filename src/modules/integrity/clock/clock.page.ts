@@ -9,7 +9,7 @@ import type {Section} from '../docket/section.ts'
 import {type LawNumber, lawNumbers, lawOf} from '../law.ts'
 import {type Clock, type ClockState, isInYears, isOpen, type Owner, type Timing, timingOf} from './clock.ts'
 import {clocksOf} from './clocks.ts'
-import {clocksOnPage, type Watched, type Way, wayOf} from './ticking.ts'
+import {clocksOnPage, linkOf, type NextStep, type Watched} from './ticking.ts'
 
 export async function wordingOf(deps: Deps, lang: Lang, t: Translate) {
   const [calendar, sourceOf] = await Promise.all([holidayCalendar(deps.db), numberSources(deps)])
@@ -49,7 +49,7 @@ function sourceWords(number: LawNumber, {sourceOf, t}: Wording) {
   return {href, words: t(isOwn ? 'deadline.ownNumber' : `rules.certainty.${certainty}`)}
 }
 
-function shownClock(clock: Clock, timing: Timing, way: Way | null, wording: Wording) {
+function shownClock(clock: Clock, timing: Timing, link: NextStep | null, wording: Wording) {
   const {name, whose, from, number, count, addedDays, metOn} = clock
   const {lastDay, holiday, state} = timing
   const {t} = wording
@@ -71,7 +71,7 @@ function shownClock(clock: Clock, timing: Timing, way: Way | null, wording: Word
     counted: addedDays > 0 ? `${counted} ${t('deadline.added', {addedDays})}` : counted,
     source: number && sourceWords(number, wording),
     missed: state === 'met' ? null : t(`deadline.${name}.missed`, {day: addDays(lastDay, 1)}),
-    way: way && isOpen(state) ? {label: t(`docket.step.${way.kind}`), href: way.href} : null,
+    way: link && isOpen(state) ? {label: t(`docket.step.${link.kind}`), href: link.href} : null,
   }
 }
 
@@ -79,12 +79,12 @@ export const clockSection: Section = async ({deps, opened, lang, t}) => {
   const [law, wording] = await Promise.all([lawOf({deps, db: deps.db}), wordingOf(deps, lang, t)])
   const {calendar, today} = wording
   const clocks = clocksOf(opened, law, today).map((clock) => {
-    const way = clock.metOn === null ? wayOf(opened, clock, today) : null
+    const link = clock.metOn === null ? linkOf(opened, clock, today) : null
     const who = opened.accused.length > 1 ? opened.accused.find(({id}) => id === clock.accusedId) : undefined
     const shown = shownClock(
       clock,
       timingOf(clock, calendar, today),
-      way && opened.allowed[way.by] ? way : null,
+      link && opened.allowed[link.by] ? link : null,
       wording,
     )
     return {...shown, accusedId: clock.accusedId, about: who?.name ?? null, href: null}
@@ -105,8 +105,8 @@ export function clocksByDay(watched: Watched[], params: {whose: Owner | null; sk
     )
     .filter(({clock, timing}) => isOpen(timing.state) && (params.whose ?? clock.whose) === clock.whose)
     .sort((one, other) => order(one.timing.lastDay, other.timing.lastDay) || order(one.docket.id, other.docket.id))
-  const items = open.slice(params.skip, params.skip + pageSize).map(({docket, clock, timing, way, place}) => ({
-    ...shownClock(clock, timing, way && docket[way.by] === 1 ? way : null, wording),
+  const items = open.slice(params.skip, params.skip + pageSize).map(({docket, clock, timing, way: link, place}) => ({
+    ...shownClock(clock, timing, link && docket[link.by] === 1 ? link : null, wording),
     reference: docket.reference,
     about: t(place === null ? 'deadline.about' : 'deadline.aboutOne', {reference: docket.reference, place: place ?? 0}),
     href: clocksOnPage(docket.id),

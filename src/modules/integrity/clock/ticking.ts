@@ -14,10 +14,10 @@ import {docketsById, docketsUnderWay, type UnderWay} from './clock.store.ts'
 import {type Clock, clockKindOf} from './clock.ts'
 import {clocksOf} from './clocks.ts'
 
-export type Way = {kind: StepName; by: Exclude<Action, 'read'>; href: string}
+export type NextStep = {kind: StepName; by: Exclude<Action, 'read'>; href: string}
 
 /** The step that meets a clock, if it can be taken now: one that is next before one that is only possible. */
-export function wayOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): Way | null {
+export function linkOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): NextStep | null {
   const ways = clockKindOf(name).steps.flatMap((step) => {
     const kind = kindOf(step)
     if (!kind?.by) return []
@@ -29,7 +29,7 @@ export function wayOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): W
 }
 
 /** `place`: of the accused, where there are several. */
-export type Ticking = {clock: Clock; way: Way | null; place: number | null}
+export type Ticking = {clock: Clock; way: NextStep | null; place: number | null}
 /** `payerUntold`: the accused whose payer has still to be told of an order. */
 export type Watched = {docket: UnderWay; clocks: Ticking[]; payerUntold: string[]}
 
@@ -80,6 +80,6 @@ const tickingIn = (dossier: Dossier, clocks: Clock[], today: Day): Ticking[] =>
     .filter(({metOn}) => metOn === null)
     .map((clock) => ({
       clock,
-      way: wayOf(dossier, clock, today),
+      way: linkOf(dossier, clock, today),
       place: (dossier.accused.length > 1 && dossier.accused.findIndex(({id}) => id === clock.accusedId) + 1) || null,
     }))

@@ -25,12 +25,12 @@ export const docketCrumbs = (docket: DocketTable, t: Translate) => [
 ]
 
 /** A step that the reader can take now. `next`: the proceedings wait for it. */
-export type Way = {kind: string; accusedId: string | null; label: string; href: string; next: boolean}
+export type StepLink = {kind: string; accusedId: string | null; label: string; href: string; next: boolean}
 
 export type Sections = {top: Panel[]; main: Panel[]; aside: Panel[]}
 
 type Beside = {
-  ways: Way[]
+  ways: StepLink[]
   steps: object[]
   waiting: object[]
   returned: object[]
@@ -45,7 +45,12 @@ const stepsInView = 6
 
 const texts = ['against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
 
-export function docketPage(opened: Opened, {ways, history, people, ...beside}: Beside, lang: Lang, t: Translate) {
+export function docketPage(
+  opened: Opened,
+  {ways: links, history, people, ...beside}: Beside,
+  lang: Lang,
+  t: Translate,
+) {
   const {docket} = opened
   const fact = (name: string, value: string | null) =>
     value === null ? [] : [{label: t(`docket.field.${name}`), value, href: null, note: null}]
@@ -58,8 +63,8 @@ export function docketPage(opened: Opened, {ways, history, people, ...beside}: B
     crumbs: [listCrumb(docket, t), {label: docket.reference, href: null}],
     lead: docket.title,
     badge: stateBadge(docket.state, t),
-    next: ways.filter(({next}) => next),
-    otherWays: ways.filter(({next}) => !next),
+    next: links.filter(({next}) => next),
+    otherWays: links.filter(({next}) => !next),
     texts: texts.flatMap((name) => fact(name, docket[name])),
     facts: [
       ...fact('receivedOn', formatDay(docket.receivedOn, lang, 'long')),

@@ -3,7 +3,7 @@ import {cell, figure, memo, type PaperBlock, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay, type Lang} from '#thai'
 import {listPage} from '#web'
 import {interestsPath} from '../interest/interest.ts'
-import {factsOf, waysOf} from '../record-form.ts'
+import {factsOf, linksOf} from '../record-form.ts'
 import {giftForms, isChangeable, rulingsOf} from './gift.actions.ts'
 import {giftName, giftPath, giftSubject, giftsPath, itemsOf, policiesPath} from './gift.ts'
 import type {GiftLaw} from './law.ts'
@@ -80,8 +80,8 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     outcome,
     settledWords: settledText,
   } = gift
-  const ways = waysOf(giftForms, gift, ability, t)
-  const main = ways.find(({name}) => name !== 'withdrawal') ?? null
+  const links = linksOf(giftForms, gift, ability, t)
+  const main = links.find(({name}) => name !== 'withdrawal') ?? null
   const corrects = isChangeable(gift) && can(ability, 'report', giftSubject, gift)
   return {
     title,
@@ -96,9 +96,9 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     menu: [
       {label: t('gift.print'), href: `${path}/print`, icon: 'printer'},
       ...(corrects ? [{label: t('gift.correct'), href: `${path}/edit`, icon: 'pencil'}] : []),
-      ...ways
-        .filter((way) => way !== main)
-        .map((way) => ({...way, icon: way.name === 'withdrawal' ? 'trash' : 'check'})),
+      ...links
+        .filter((link) => link !== main)
+        .map((link) => ({...link, icon: link.name === 'withdrawal' ? 'trash' : 'check'})),
     ],
     items: itemsOf(gift).map((item) => ({...item, kind: t(`gift.kind.${item.kind}`)})),
     amount: gift.amount,

@@ -3,7 +3,7 @@ import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {listPage} from '#web'
 import {giftTabs, type PageReader} from '../gift/gift.page.ts'
 import type {GiftLaw} from '../gift/law.ts'
-import {factsOf, waysOf} from '../record-form.ts'
+import {factsOf, linksOf} from '../record-form.ts'
 import {interestForms, postChangeForms} from './interest.actions.ts'
 import {
   awaitsDeclaration,
@@ -86,7 +86,7 @@ export function interestsCard(
       badge: row.givenUpOn
         ? {tone: 'neutral', label: t('interest.givenUp', {day: row.givenUpOn})}
         : {tone: 'info', label: t('interest.declared', {day: row.declaredOn})},
-      end: waysOf(interestForms, row, ability, t)[0] ?? null,
+      end: linksOf(interestForms, row, ability, t)[0] ?? null,
     })),
   }
 }
@@ -95,8 +95,8 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
   const {ability, lang, t} = reader
   const {name, postTaken, postLeft, effectiveOn, naccLetter} = change
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
-  const ways = waysOf(postChangeForms, change, ability, t)
-  const main = ways.find(({name}) => name === 'declaration' || name === 'notice') ?? null
+  const links = linksOf(postChangeForms, change, ability, t)
+  const main = links.find(({name}) => name === 'declaration' || name === 'notice') ?? null
   const years = law('yearsAfterLeaving', effectiveOn)
   const asked = postTaken
     ? t('postChange.taken', {days: law('giveUpDays', effectiveOn)})
@@ -111,9 +111,9 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
     badge: badgeOf(change, interests, t),
     lead: change.state === 'standing' ? asked : t('postChange.asksNothing'),
     main,
-    menu: ways
-      .filter((way) => way !== main)
-      .map((way) => ({...way, icon: {waiver: 'close', revival: 'check'}[way.name] ?? 'mail'})),
+    menu: links
+      .filter((link) => link !== main)
+      .map((link) => ({...link, icon: {waiver: 'close', revival: 'check'}[link.name] ?? 'mail'})),
     facts: factsOf(
       'postChange',
       {

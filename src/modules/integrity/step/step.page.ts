@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
 import type {Day} from '#thai'
-import type {Way} from '../docket/docket.page.ts'
+import type {StepLink} from '../docket/docket.page.ts'
 import {newStepPath, stepPath} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {Opened} from '../docket/held.ts'
@@ -19,7 +19,7 @@ export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accu
   return who ? `${t(`docket.step.${kind}`)} (${who.name})` : t(`docket.step.${kind}`)
 }
 
-export const waysIn = (opened: Opened, today: Day, t: Translate): Way[] =>
+export const waysIn = (opened: Opened, today: Day, t: Translate): StepLink[] =>
   kinds
     .filter(({by}) => by !== null && opened.allowed[by])
     .flatMap((kind) =>
@@ -84,11 +84,11 @@ export function shownSteps(opened: Opened, rows: readonly StepTable[], files: Ma
 }
 
 /** A step whose paper came back, and that can still be taken, begins from what was typed. */
-export function withReturned(ways: readonly Way[], steps: ReturnType<typeof shownSteps>['steps']) {
-  const backOf = ({kind, accusedId}: Way) =>
+export function withReturned(links: readonly StepLink[], steps: ReturnType<typeof shownSteps>['steps']) {
+  const backOf = ({kind, accusedId}: StepLink) =>
     steps.find((step) => step.again && step.kind === kind && step.accusedId === accusedId)
   return {
-    ways: ways.map((way) => ({...way, href: backOf(way)?.again ?? way.href})),
-    returned: ways.flatMap((way) => backOf(way) ?? []),
+    ways: links.map((link) => ({...link, href: backOf(link)?.again ?? link.href})),
+    returned: links.flatMap((link) => backOf(link) ?? []),
   }
 }

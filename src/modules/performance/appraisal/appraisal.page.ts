@@ -64,7 +64,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
     grieve: may('grieve') ? `${path}/grievances/new` : null,
     result: sees && form.score !== null ? resultOf(form, reader) : null,
     pending: sees || form.state === 'under-way' ? null : t('appraisal.notTold'),
-    next: cards.flatMap(({ways}) => ways).find(({main}) => main) ?? null,
+    next: cards.flatMap(({ways: links}) => links).find(({main}) => main) ?? null,
     shares: cards,
     reviews: sees
       ? reviews.map((each) => ({

@@ -54,7 +54,7 @@ export function pathWith(list: string, fields: Readonly<Record<string, string | 
   return given.length === 0 ? list : `${list}?${new URLSearchParams(given)}`
 }
 
-const ways = [
+const links = [
   {key: 'progress', href: progressPath, icon: 'clock', action: 'follow'},
   {key: 'spread', href: spreadPath, icon: 'chart', action: 'calibrate'},
   {key: 'scores', href: scoresPath, icon: 'people', action: 'calibrate'},
@@ -63,7 +63,7 @@ const ways = [
 
 /** The menu that leads from a round to the pages about its forms. */
 export const followMenu = (round: string, {ability, t}: {ability: Ability; t: Translate}) =>
-  ways
+  links
     .filter(({action}) => action === null || canSome(ability, action, 'Appraisal'))
     .map(({key, href, icon}) => ({label: t(`calibration.${key}.title`), href: pathWith(href, {round}), icon}))
 

@@ -32,7 +32,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Read
   const path = positionPath(row.id)
   const keeps = row.abolishedOn === null && can(ability, 'keep', 'Position', row)
   const since = vacantSince(holdings, today)
-  const way = (verb: string, icon: string) => ({label: t(`position.verb.${verb}`), href: `${path}/${verb}`, icon})
+  const link = (verb: string, icon: string) => ({label: t(`position.verb.${verb}`), href: `${path}/${verb}`, icon})
   return {
     title,
     crumbs: [
@@ -46,7 +46,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Read
         : {tone: 'neutral', label: t('position.abolished')},
     lead: [row.kind, row.positionType, levelsName(row), directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
     change: keeps ? `${path}/change` : null,
-    menu: keeps ? [way(row.frozen === 1 ? 'release' : 'freeze', 'lock'), way('abolition', 'trash')] : [],
+    menu: keeps ? [link(row.frozen === 1 ? 'release' : 'freeze', 'lock'), link('abolition', 'trash')] : [],
     holders: holders.map(({official, unitId}) => ({
       name: official ? fullName(official) : t('position.holderUnseen'),
       href: official ? officialPath(official.id) : null,

@@ -92,7 +92,7 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
 export function requestPage(row: RequestTable, {ability}: Caller, today: Day, lang: Lang) {
   const [t, path, until] = [translator(lang), requestPath(row.id), copyUntil(row)]
   const may = (action: Action<'DataRequest'>) => can(ability, action, requestSubject, row)
-  const way = (name: string, href: string, next = false) => ({label: t(`dataRequest.way.${name}`), href, next})
+  const link = (name: string, href: string, next = false) => ({label: t(`dataRequest.way.${name}`), href, next})
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const card = (title: string, values: Record<string, string | null>) => ({
     title: t(title),
@@ -112,13 +112,13 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
     badge,
     callout: text && {tone: waits ? badge.tone : 'info', title: null, text, items: []},
     ways: [
-      ...(waits && may('answer') ? [way('answer', `${path}/answer`, true)] : []),
-      ...(waits && may('answer') && may('copy') && officialId ? [way('file', officialPath(officialId))] : []),
-      ...(waits && may('redate') ? [way('receipt', `${path}/receipt`)] : []),
+      ...(waits && may('answer') ? [link('answer', `${path}/answer`, true)] : []),
+      ...(waits && may('answer') && may('copy') && officialId ? [link('file', officialPath(officialId))] : []),
+      ...(waits && may('redate') ? [link('receipt', `${path}/receipt`)] : []),
       ...(hasCopy(row, today) && may('copy')
-        ? [way('zip', `${path}/copy/zip`, true), way('copy', `${path}/copy`)]
+        ? [link('zip', `${path}/copy/zip`, true), link('copy', `${path}/copy`)]
         : []),
-      ...(waits ? [] : [way('letter', `${path}/letter`)]),
+      ...(waits ? [] : [link('letter', `${path}/letter`)]),
     ],
     cards: [
       card('dataRequest.one', {

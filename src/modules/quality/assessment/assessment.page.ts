@@ -101,13 +101,13 @@ function leadOf(read: AssessmentRead, {ability, t}: PageReader) {
 /** Where an external assessor begins. The unit's own people have the preparation steps instead. */
 function guideOf({row, steps}: AssessmentRead, {t}: PageReader) {
   if (steps !== null || isSelf(row) || !isAssessorsTurn(row.state)) return []
-  const way = (key: string, href: string) => ({
+  const link = (key: string, href: string) => ({
     label: t(`assessment.guide.${key}`),
     note: t(`assessment.guide.${key}Note`),
     href,
     tone: 'info',
   })
-  return [way('sample', samplePath(row.id)), way('notes', notesPath(row.id))]
+  return [link('sample', samplePath(row.id)), link('notes', notesPath(row.id))]
 }
 
 /** What this reader may do next, the main thing first: an address or a button for each, null for what he may not do. */

@@ -21,7 +21,7 @@ import {closeFinding, decideExtension, recordFollowUp, reopenFinding, verifyFind
 import {type FindingRow, findingFor, followUpsOf, hasEvidence} from './follow-up.store.ts'
 import {closure, extensionDecision, followedUp, isFollowedUp, notHeard, reopening, verification} from './follow-up.ts'
 
-type Way = {
+type FollowUpAction = {
   /** The last part of the address. */
   end: 'follow-ups' | 'extension' | 'verification' | 'closure' | 'reopening'
   action: Action<'Finding'>
@@ -34,7 +34,7 @@ type Way = {
 
 const because = (key: string): Message => ({key: `followUp.problem.${key}`})
 const notOpen = (finding: FindingRow) => (isFollowedUp(finding) ? null : because('notOpen'))
-const words = (end: Way['end'], max = 4000): FieldDefinition => ({
+const words = (end: FollowUpAction['end'], max = 4000): FieldDefinition => ({
   name: 'words',
   kind: 'textarea',
   label: `followUp.form.${end}.words`,
@@ -53,14 +53,14 @@ const returned = ({toReturn}: FindingRow): FieldDefinition[] =>
           optional: true,
         },
       ]
-const choice = (end: Way['end'], values: readonly string[], {t}: PageReader): FieldDefinition => ({
+const choice = (end: FollowUpAction['end'], values: readonly string[], {t}: PageReader): FieldDefinition => ({
   name: 'outcome',
   kind: 'radios',
   label: `followUp.form.${end}.outcome`,
   options: values.map((value) => ({value, label: t(`followUp.outcome.${value}`)})),
 })
 
-const ways: Way[] = [
+const ways: FollowUpAction[] = [
   {
     end: 'follow-ups',
     action: 'follow-up',
@@ -135,7 +135,7 @@ async function findingOf(ctx: Ctx, deps: Deps): Promise<FindingRow> {
   return row
 }
 
-async function showWay(ctx: Ctx, deps: Deps, way: Way, formState: FormState): Promise<void> {
+async function showWay(ctx: Ctx, deps: Deps, way: FollowUpAction, formState: FormState): Promise<void> {
   const finding = await findingOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   if (!can(reader.ability, way.action, 'Finding', finding)) throw forbidden()
@@ -169,7 +169,7 @@ async function showWay(ctx: Ctx, deps: Deps, way: Way, formState: FormState): Pr
   show(ctx, deps, 'form', page, formState.status)
 }
 
-async function submitWay(ctx: Ctx, deps: Deps, way: Way): Promise<Done> {
+async function submitWay(ctx: Ctx, deps: Deps, way: FollowUpAction): Promise<Done> {
   const {id} = await findingOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await way.act(tx, id, ctx)

@@ -21,17 +21,17 @@ const waysOf =
 /** An accused is asked about his account only after service: the question would tell him of the docket. */
 export async function accusedWays(reading: Reading) {
   const {opened, deps} = reading
-  const way = waysOf(reading)
+  const link = waysOf(reading)
   const served = opened.accused.filter((who) => opened.allowed.keep && isServed({...opened, who}))
   const accounts = served.length > 0 ? await accountsOf(deps.db, officialsIn(served)) : []
   const of = opened.accused.map(({id, officialId, accountId}) => {
     const awaits = accounts.some((account) => account.officialId === officialId && account.id !== accountId)
-    return [id, [...way(removal, mayRemove(opened, id), id), ...way(ownAdmission, awaits, id)]] as const
+    return [id, [...link(removal, mayRemove(opened, id), id), ...link(ownAdmission, awaits, id)]] as const
   })
   return {
     of: new Map(of),
-    add: [accusation, outsider].flatMap((form) => way(form, takesAccused(opened))),
-    correct: way(correction, true)[0] ?? null,
+    add: [accusation, outsider].flatMap((form) => link(form, takesAccused(opened))),
+    correct: link(correction, true)[0] ?? null,
   }
 }
 
@@ -48,7 +48,7 @@ async function mentioned({opened, deps}: Reading): Promise<string[]> {
 export const peopleSection: Section = async (reading) => {
   const {opened, deps, caller, t} = reading
   const {docket, allowed} = opened
-  const way = waysOf(reading)
+  const link = waysOf(reading)
   const held = opened.duties.filter((duty) => !isLapsed(duty, deps.clock.today()))
   const isShut = held.some(({accountId, restedOn}) => accountId === null || restedOn !== null)
   const toAdmit = isShut && allowed.assign ? await dutiesToAdmit(deps.db, caller.ability, {docketId: docket.id}) : []
@@ -66,7 +66,7 @@ export const peopleSection: Section = async (reading) => {
         duty,
         what: untilOn ? t('dockets.readsUntil', {letter: letter ?? '-', day: untilOn}) : t(`docket.duty.${duty}`),
         shut: account ? t('dockets.toAdmit', {account}) : shut,
-        ways: [...way(admission, account, id), ...way(ending, duty !== 'investigator', id)],
+        ways: [...link(admission, account, id), ...link(ending, duty !== 'investigator', id)],
       }
     }),
     bars: barred.map(({id, name, why}) => ({
@@ -74,11 +74,11 @@ export const peopleSection: Section = async (reading) => {
       name,
       why,
       what: t(why === 'accused' ? 'dockets.onceAccused' : `docket.why.${why}`),
-      ways: way(lifting, true, id),
+      ways: link(lifting, true, id),
     })),
     mentioned: names.length > 0 ? t('dockets.mentioned', {names: names.join(', ')}) : null,
-    assigning: [...way(assignment, true), ...way(reader, true)],
-    barring: [...way(barring, true), ...way(recusal, true)],
+    assigning: [...link(assignment, true), ...link(reader, true)],
+    barring: [...link(barring, true), ...link(recusal, true)],
   }
   return {view: 'integrity/docket/_people', model}
 }
