@@ -13,7 +13,7 @@ import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
 import {clockOn, newId} from '#lib'
 import {checkAll, compliance} from '#modules/compliance'
 import {catalogueOf, rulesOf} from '#modules/compliance/catalogue.ts'
-import {judgedOfficial} from '#modules/personnel/facts.ts'
+import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {newRow} from '#modules/personnel/official/official-row.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {holidayCalendar} from '#services/settings'
@@ -77,7 +77,7 @@ async function fill({db, keys}: Deps) {
 async function allFacts(deps: Deps): Promise<{id: string; facts: unknown}[]> {
   const all: {id: string; facts: unknown}[] = []
   for (let after: string | null = null; ; ) {
-    const some = await judgedOfficial.facts(deps, {after, limit: 250})
+    const some = await officialRuleSubject.facts(deps, {after, limit: 250})
     all.push(...some)
     after = some.at(-1)?.id ?? null
     if (some.length < 250) return all
@@ -86,9 +86,9 @@ async function allFacts(deps: Deps): Promise<{id: string; facts: unknown}[]> {
 
 /** Judges the facts by all rules with the engine alone. */
 async function engineAlone(deps: Deps): Promise<() => Promise<void>> {
-  const {subject} = judgedOfficial
+  const {subject} = officialRuleSubject
   const calendar = await holidayCalendar(deps.db)
-  const judgings = rulesOf(catalogueOf(deps), judgedOfficial).map((rule) => ({rule, periods: periodsOf(rule, [])}))
+  const judgings = rulesOf(catalogueOf(deps), officialRuleSubject).map((rule) => ({rule, periods: periodsOf(rule, [])}))
   const read = (await allFacts(deps)).flatMap(({facts}) => {
     const known = readFacts(subject, facts, today)
     return known.ok ? [known.facts] : []
@@ -130,7 +130,9 @@ try {
   await migrate(db)
   const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
   // the other slices keep only what is judged, so that their listeners are not measured
-  const judging = modules.map(({name, judged = []}) => (name === compliance.name ? compliance : {name, judged}))
+  const judging = modules.map(({name, ruleSubjects = []}) =>
+    name === compliance.name ? compliance : {name, ruleSubjects},
+  )
   const config = readConfig({DATA_DIR: folder, LOG_LEVEL: 'silent'}, {demo: false})
   const deps = createDeps(config, judging, {db, keys, log: pino({level: 'silent'}), clock: clockOn(today)})
   await fill(deps)

@@ -20,7 +20,7 @@ import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse} f
 const shippedCatalogue = (): Catalogue =>
   loadCatalogue(
     fileURLToPath(new URL('../../../rules/', import.meta.url)),
-    modules.flatMap((module) => module.judged ?? []).map((judged) => judged.subject),
+    modules.flatMap((module) => module.ruleSubjects ?? []).map((ruleSubject) => ruleSubject.subject),
   )
 
 export const rules: Command = {

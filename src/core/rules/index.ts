@@ -34,7 +34,7 @@ export {
   stepsOf,
   type Version,
 } from './rule.ts'
-export type {JudgedRecord, JudgedSubject} from './rule-subject.ts'
+export type {RuleRecord, RuleSubject} from './rule-subject.ts'
 export {fittingSentence, hole, inText, isSame, sentenceOf} from './sentence.ts'
 export {shapeProblems} from './shape-problems.ts'
 export {

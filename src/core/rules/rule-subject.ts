@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import type {Facts, Subject} from './subject.ts'
 
 /** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
-export type JudgedSubject = {
+export type RuleSubject = {
   subject: Subject
   /** Rules of one other subject that judge these records too, by their ids. It has their facts, and no rules of its own. */
   borrows?: readonly string[]
@@ -21,7 +21,7 @@ export type JudgedSubject = {
     deps: Deps,
     which: {ids: string[]} | {after: string | null; limit: number},
     on?: Day | null,
-  ): Promise<JudgedRecord[]>
+  ): Promise<RuleRecord[]>
   /** The address at which a fact can be corrected. */
   mend(subjectId: string, fact: string): string
   /** The role that keeps these records and sets those numbers of their rules that an office may set. */
@@ -39,11 +39,11 @@ export type JudgedSubject = {
   touchedBy?: Required<Hearing> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
 }
 
-export type JudgedRecord = {id: string; label: string; unitId: string | null; facts: Facts}
+export type RuleRecord = {id: string; label: string; unitId: string | null; facts: Facts}
 
 declare module '#core' {
   interface Module {
     /** Its records as facts for the rules. */
-    judged?: JudgedSubject[]
+    ruleSubjects?: RuleSubject[]
   }
 }

@@ -1,5 +1,5 @@
 import type {Recorded} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {fullName} from '#thai'
 import {auditUnit} from './audit-unit-facts.ts'
 import {auditorsToJudge, auditorsToJudgeOn, auditUnits, recordsOf} from './auditor/auditor.store.ts'
@@ -14,7 +14,7 @@ const places: Record<string, string> = {
 }
 
 /** Officials posted to an audit unit, as the rules check them. */
-export const judgedAuditor: JudgedSubject = {
+export const auditorRuleSubject: RuleSubject = {
   subject: auditor,
   record: 'Auditor',
   keeper: 'chief-auditor',
@@ -48,7 +48,7 @@ export const judgedAuditor: JudgedSubject = {
 const about = (events: readonly Recorded[]): string[] => [...new Set(events.map(({subjectId}) => subjectId))]
 
 /** Audit units. The tree of units says to whom they report. */
-export const judgedAuditUnit: JudgedSubject = {
+export const auditUnitRuleSubject: RuleSubject = {
   subject: auditUnit,
   record: 'AuditUnit',
   keeper: 'chief-auditor',

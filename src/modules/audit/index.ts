@@ -9,21 +9,21 @@ import {auditPath} from './audit-tabs.ts'
 import {stampOnAudits} from './audit-year.store.ts'
 import {noticesPath} from './auditee/notice.ts'
 import {charterMatter} from './charter/audit-charter.ts'
-import {judgedCharter} from './charter/charter-judged.ts'
+import {charterRuleSubject} from './charter/charter-judged.ts'
 import {engagementAbilities} from './engagement/abilities.ts'
 import {engagementsPath} from './engagement/engagement.ts'
-import {judgedEngagement} from './engagement/engagement-judged.ts'
-import {judgedAuditor, judgedAuditUnit} from './facts.ts'
+import {engagementRuleSubject} from './engagement/engagement-judged.ts'
+import {auditorRuleSubject, auditUnitRuleSubject} from './facts.ts'
 import {forgetFindingCounts} from './finding/board/board.counts.store.ts'
 import {exportFindingsJob} from './finding/board/board.ts'
 import {editionMatter} from './finding/edition/edition.ts'
-import {judgedFinding} from './finding/judged/judged.ts'
+import {findingRuleSubject} from './finding/judged/judged.ts'
 import {offeredFindings} from './finding/offer/offer.ts'
 import {readLedgerJob} from './ledger/ledger.ts'
 import {longTermMatter} from './long-term-plan/long-term-audit-plan.ts'
 import {auditDeadline} from './my-work/deadline.ts'
 import {planMatter} from './plan/annual-audit-plan.ts'
-import {judgedPlan} from './plan/plan-judged.ts'
+import {planRuleSubject} from './plan/plan-judged.ts'
 import {records} from './records.ts'
 import {auditRecords} from './records-begin.store.ts'
 import {reportMatter} from './report/report.ts'
@@ -116,7 +116,14 @@ export const audit: Module = {
     [exportHitsJob]: exportJob(later(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
     [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
   },
-  judged: [judgedAuditor, judgedAuditUnit, judgedCharter, judgedPlan, judgedEngagement, judgedFinding],
+  ruleSubjects: [
+    auditorRuleSubject,
+    auditUnitRuleSubject,
+    charterRuleSubject,
+    planRuleSubject,
+    engagementRuleSubject,
+    findingRuleSubject,
+  ],
   nav: [
     {
       label: 'audit.nav',

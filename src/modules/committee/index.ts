@@ -6,17 +6,17 @@ import {itemSubject} from './agenda/agenda-item.ts'
 import {noteRecord} from './agenda/item-note.store.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, followSeatsJob} from './committee/committee.ts'
-import {judgedCommittee} from './committee/committee-judged.ts'
+import {committeeRuleSubject} from './committee/committee-judged.ts'
 import {meetings} from './meeting/meeting.store.ts'
 import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
-import {judgedMeeting} from './meeting/meeting-judged.ts'
+import {meetingRuleSubject} from './meeting/meeting-judged.ts'
 import {allMinutes} from './minutes/minutes.store.ts'
 import {oversightRecords} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutions} from './resolution/resolution.store.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
-import {judgedResolution} from './resolution/resolution-judged.ts'
+import {resolutionRuleSubject} from './resolution/resolution-judged.ts'
 import {committeeTies} from './ties.ts'
 
 export {namesTyped} from './agenda/agenda-item.ts'
@@ -65,7 +65,7 @@ export const committee: Module = {
     hears: [meetingSubject, 'Committee', resolutionSubject, 'OversightProject'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
-  judged: [judgedCommittee, judgedMeeting, judgedResolution],
+  ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject],
   panels: later(async () => (await import('./panels.ts')).panels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   calendar: {entries: later(async () => (await import('./calendar.ts')).committeeEntries)},

@@ -3,13 +3,13 @@ import {type Caller, type Deps, hasRole} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
-import {judgedOf} from './judged.ts'
+import {ruleSubjectsOf} from './judged.ts'
 import {comingDays} from './result-list.store.ts'
 import {pathOf} from './result-list.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export async function lawEntries(deps: Deps, {actor, ability}: Caller, days: Days): Promise<CalendarEntry[]> {
-  const kept = judgedOf(deps.modules).filter(({keeper, secret}) => !secret && keeper && hasRole(actor, keeper))
+  const kept = ruleSubjectsOf(deps.modules).filter(({keeper, secret}) => !secret && keeper && hasRole(actor, keeper))
   if (kept.length === 0) return []
   const subjects = kept.map(({subject}) => subject.name)
   const {rules} = catalogueOf(deps)

@@ -1,8 +1,8 @@
 import {fileURLToPath} from 'node:url'
 import type {Module} from '#core'
-import type {JudgedSubject, Rule} from '#core/rules'
+import type {Rule, RuleSubject} from '#core/rules'
 import {type Catalogue, loadCatalogue} from '#core/rules/engine'
-import {judgedOf} from './judged.ts'
+import {ruleSubjectsOf} from './judged.ts'
 
 const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
 
@@ -17,14 +17,14 @@ export function catalogueOf({modules}: {modules: readonly Module[]}): Catalogue 
   if (read) return read
   const catalogue = loadCatalogue(
     folder,
-    judgedOf(modules).map(({subject}) => subject),
+    ruleSubjectsOf(modules).map(({subject}) => subject),
   )
   known.set(modules, catalogue)
   return catalogue
 }
 
 /** The rules that judge a subject. */
-export const rulesOf = (catalogue: Catalogue, {subject, borrows, leaves}: JudgedSubject): Rule[] =>
+export const rulesOf = (catalogue: Catalogue, {subject, borrows, leaves}: RuleSubject): Rule[] =>
   [...catalogue.rules.values()].filter(
     (rule) => (rule.subject.name === subject.name && !leaves?.includes(rule.id)) || borrows?.includes(rule.id),
   )

@@ -1,6 +1,6 @@
 import {setImmediate} from 'node:timers/promises'
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {type JudgedRecord, type JudgedSubject, type Outcome, outcomes, type Rule} from '#core/rules'
+import {type Outcome, outcomes, type Rule, type RuleRecord, type RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
 import {type CheckState, takeTurn} from './check.store.ts'
@@ -67,24 +67,24 @@ export const resultsInOne = 500
 export const stopped = ({options}: Check): boolean => options.signal?.aborted ?? false
 
 /** The rules of a subject that this check is about. */
-export const requestedRules = ({catalogue, options}: Check, judged: JudgedSubject): Rule[] =>
-  rulesOf(catalogue, judged).filter(({id}) => !options.rule || id === options.rule)
+export const requestedRules = ({catalogue, options}: Check, ruleSubject: RuleSubject): Rule[] =>
+  rulesOf(catalogue, ruleSubject).filter(({id}) => !options.rule || id === options.rule)
 
 /** What is done about secret records is counted apart, and so is in no report and no progress. */
-const countedFor = (check: Check, {secret}: JudgedSubject): Check =>
+const countedFor = (check: Check, {secret}: RuleSubject): Check =>
   secret ? {...check, done: {...check.done}, options: {}} : check
 
 /** Goes through all records of a subject, in order of id, part by part. */
-export async function walk(check: Check, judged: JudgedSubject, rules: Rule[], keep: Keep): Promise<void> {
+export async function walk(check: Check, ruleSubject: RuleSubject, rules: Rule[], keep: Keep): Promise<void> {
   const limit = stretchFor(rules)
   let after: string | null = null
   while (!stopped(check)) {
     const from: string | null = after
-    const {through}: {through: string | null} = await step(countedFor(check, judged), async (tx) => {
-      const records = await factsFor(check, tx, judged, {after: from, limit})
+    const {through}: {through: string | null} = await step(countedFor(check, ruleSubject), async (tx) => {
+      const records = await factsFor(check, tx, ruleSubject, {after: from, limit})
       const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
-      const found = await judgedOf(check, judged, rules, records)
-      const changed = await keep(tx, judgedBy(judged, rules, {after: from, through}), found)
+      const found = await judgedOf(check, ruleSubject, rules, records)
+      const changed = await keep(tx, judgedBy(ruleSubject, rules, {after: from, through}), found)
       return {through, changed, records: records.length, judged: records.length * rules.length}
     })
     if (through === null) return
@@ -93,14 +93,14 @@ export async function walk(check: Check, judged: JudgedSubject, rules: Rule[], k
 }
 
 /** Goes through some records of a subject. */
-export async function walkAmong(check: Check, judged: JudgedSubject, rules: Rule[], ids: string[], keep: Keep) {
+export async function walkAmong(check: Check, ruleSubject: RuleSubject, rules: Rule[], ids: string[], keep: Keep) {
   const limit = stretchFor(rules)
   for (let from = 0; from < ids.length && !stopped(check); from += limit) {
     const some = ids.slice(from, from + limit)
-    await step(countedFor(check, judged), async (tx) => {
-      const records = await factsFor(check, tx, judged, {ids: some})
-      const found = await judgedOf(check, judged, rules, records)
-      const changed = await keep(tx, judgedBy(judged, rules, {ids: some}), found)
+    await step(countedFor(check, ruleSubject), async (tx) => {
+      const records = await factsFor(check, tx, ruleSubject, {ids: some})
+      const found = await judgedOf(check, ruleSubject, rules, records)
+      const changed = await keep(tx, judgedBy(ruleSubject, rules, {ids: some}), found)
       return {changed, records: records.length, judged: records.length * rules.length}
     })
   }
@@ -110,22 +110,22 @@ export async function walkAmong(check: Check, judged: JudgedSubject, rules: Rule
 async function factsFor(
   {deps, asOf, on}: Check,
   {db}: Tx,
-  judged: JudgedSubject,
-  which: Parameters<JudgedSubject['facts']>[1],
+  ruleSubject: RuleSubject,
+  which: Parameters<RuleSubject['facts']>[1],
 ) {
-  const records = await judged.facts({...deps, db, clock: {...deps.clock, today: () => asOf}}, which, on)
+  const records = await ruleSubject.facts({...deps, db, clock: {...deps.clock, today: () => asOf}}, which, on)
   await setImmediate()
   return records
 }
 
 /** Pages get another turn before the results are written. */
-async function judgedOf(check: Check, ...of: [JudgedSubject, readonly Rule[], readonly JudgedRecord[]]) {
+async function judgedOf(check: Check, ...of: [RuleSubject, readonly Rule[], readonly RuleRecord[]]) {
   const found = await judge(check, ...of)
   await setImmediate()
   return found
 }
 
-const judgedBy = ({subject}: JudgedSubject, rules: readonly Rule[], stretch: Stretch): Judged => ({
+const judgedBy = ({subject}: RuleSubject, rules: readonly Rule[], stretch: Stretch): Judged => ({
   subject: subject.name,
   rules: rules.map(({id}) => id),
   stretch,

@@ -5,7 +5,7 @@ import {catalogueOf} from './catalogue.ts'
 import {checkState, openCheckState} from './check.store.ts'
 import type {Check, CheckOptions, CheckReport} from './check-steps.ts'
 import {checkDay} from './day-check.ts'
-import {judgedOf} from './judged.ts'
+import {ruleSubjectsOf} from './judged.ts'
 import {lawOf, periodsByRule} from './law.ts'
 import {officeParameters} from './office-parameter.store.ts'
 import {checkStanding, checkSubject} from './standing-check.ts'
@@ -26,7 +26,7 @@ export async function checkAll(deps: Deps, options: CheckOptions = {}): Promise<
 /** Judges the secret records that have changed. Neither the trail nor the time of the last check tells of it. */
 export async function checkSecrets(deps: Deps, options: CheckOptions): Promise<void> {
   const check = await openCheck(deps, options)
-  for (const judged of judgedOf(deps.modules)) if (judged.secret) await checkSubject(check, judged)
+  for (const ruleSubject of ruleSubjectsOf(deps.modules)) if (ruleSubject.secret) await checkSubject(check, ruleSubject)
 }
 
 async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {

@@ -13,7 +13,7 @@ import {
   walk,
 } from './check-steps.ts'
 import {countsOfDay, forgetOthers, keepCheckedDay, storedOfDay, writeDay} from './day-result.store.ts'
-import {judgedOf, secretSubjects} from './judged.ts'
+import {ruleSubjectsOf, secretSubjects} from './judged.ts'
 import {differenceOf} from './result.ts'
 
 /**
@@ -22,9 +22,9 @@ import {differenceOf} from './result.ts'
  */
 export async function checkDay(check: Check, day: Day): Promise<CheckReport> {
   const {deps, options} = check
-  for (const judged of judgedOf(deps.modules)) {
-    const rules = requestedRules(check, judged)
-    if (rules.length > 0) await walk(check, judged, rules, keepOf(day))
+  for (const ruleSubject of ruleSubjectsOf(deps.modules)) {
+    const rules = requestedRules(check, ruleSubject)
+    if (rules.length > 0) await walk(check, ruleSubject, rules, keepOf(day))
   }
   if (!stopped(check)) await conclude(check, day)
   return reportOf(check, await countsOfDay(deps.db, day, options.rule ?? null, secretSubjects(deps.modules)))

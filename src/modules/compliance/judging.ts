@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import type {JudgedRecord, JudgedSubject, Rule} from '#core/rules'
+import type {Rule, RuleRecord, RuleSubject} from '#core/rules'
 import {
   type Catalogue,
   evaluateByClosures,
@@ -27,9 +27,9 @@ export type Law = {
 /** Judges records by some rules of their subject. */
 export async function judge(
   check: Law & {deps: Pick<Deps, 'log'>},
-  {subject}: JudgedSubject,
+  {subject}: RuleSubject,
   rules: readonly Rule[],
-  records: readonly JudgedRecord[],
+  records: readonly RuleRecord[],
 ): Promise<Found[]> {
   const {catalogue, asOf, calendar, numbers: officeParameters} = check
   const params = {asOf, calendar, officeParameters, rules: rules.map(({id}) => id)}
@@ -44,9 +44,9 @@ export async function judge(
 
 function findingsOf(
   {asOf, calendar, periods, catalogue}: Law,
-  subject: JudgedSubject['subject'],
+  subject: RuleSubject['subject'],
   evaluations: readonly SubjectEvaluation[],
-  records: readonly JudgedRecord[],
+  records: readonly RuleRecord[],
 ): Found[] {
   const known = new Map(
     records.map((record) => {

@@ -1,9 +1,9 @@
 import {heardBy, type Listener, type Module, type Recorded, type Tx} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {idPattern} from '#lib'
 import {planJob} from '#services/jobs'
 import {markPending} from './check.store.ts'
-import {judgedOf, secretSubjects} from './judged.ts'
+import {ruleSubjectsOf, secretSubjects} from './judged.ts'
 
 /** The job that checks what has changed. */
 export const checkJob = 'compliance.check'
@@ -25,14 +25,14 @@ const looks = /\.(viewed|revealed|exported|printed|downloaded)$/
 
 /** Plans one check for everything that a transaction changed, within that transaction. */
 export function checkWhatChanges(modules: readonly Module[]): Listener {
-  const subjects = judgedOf(modules)
+  const subjects = ruleSubjectsOf(modules)
   const secret = secretSubjects(modules)
   return {
     hears: [...lawful, ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
     async listen(tx, events) {
       const changes = events.filter(({type}) => !looks.test(type))
       const marks = []
-      for (const judged of subjects) marks.push(...(await marksOf(tx, judged, changes)))
+      for (const ruleSubject of subjects) marks.push(...(await marksOf(tx, ruleSubject, changes)))
       const isLawChanged = changes.some(({subject}) => lawful.includes(subject))
       if (marks.length === 0 && !isLawChanged) return
       await markPending(tx.db, marks, tx.now)
@@ -42,7 +42,7 @@ export function checkWhatChanges(modules: readonly Module[]): Listener {
   }
 }
 
-async function marksOf({db}: Tx, {subject: {name}, record, touchedBy}: JudgedSubject, events: readonly Recorded[]) {
+async function marksOf({db}: Tx, {subject: {name}, record, touchedBy}: RuleSubject, events: readonly Recorded[]) {
   const all = [{subject: name, subjectId: null}]
   const own = events.filter(({subject}) => subject === record).map(({subjectId}) => subjectId)
   const heard = touchedBy ? heardBy(touchedBy, events) : []

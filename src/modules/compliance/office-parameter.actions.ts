@@ -1,5 +1,5 @@
 import {isDuplicate, type Tx} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {conflict, invalidField, newId} from '#lib'
 import {wrongDays} from '#services/settings'
 import {addParameter, parameterRows, provinceUnit} from './office-parameter.store.ts'
@@ -9,9 +9,9 @@ import {numberOn, numbersInForce, type ParameterChange, type Setting} from './of
  * Sets a number of the office's own from a day on (today by default), or restores the shipped one. What was judged by
  * the earlier number keeps it. @throws Refusal forbidden; invalid; conflict when it was changed meanwhile
  */
-export async function setParameter(tx: Tx, judged: JudgedSubject, setting: Setting, change: ParameterChange) {
+export async function setParameter(tx: Tx, ruleSubject: RuleSubject, setting: Setting, change: ParameterChange) {
   const {rule, name} = setting
-  tx.require('set', 'OfficeParameter', {keeper: judged.keeper ?? null, unitId: await provinceUnit(tx.db)})
+  tx.require('set', 'OfficeParameter', {keeper: ruleSubject.keeper ?? null, unitId: await provinceUnit(tx.db)})
   const own = change.shipped ? null : change.value
   if (!change.shipped && own === null) throw invalidField('value', 'form.required')
   const from = change.from ?? tx.today

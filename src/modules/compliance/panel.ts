@@ -2,7 +2,7 @@ import type {Ability} from '#core'
 import {cacheFor} from '#lib'
 import type {PanelsFor} from '#web'
 import {awaitsCheck} from './check.store.ts'
-import {judgedOf} from './judged.ts'
+import {ruleSubjectsOf} from './judged.ts'
 import {lineOf, type Reading, readingOf} from './reading.ts'
 import {citationOf, mendOf} from './result.page.ts'
 import {pressing} from './result.ts'
@@ -20,12 +20,12 @@ const fewOthers = 6
  */
 export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const {db, modules} = deps
-  const judged = judgedOf(modules)
-  const own = judged.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
+  const ruleSubjects = ruleSubjectsOf(modules)
+  const own = ruleSubjects.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
   const known = (subjects: readonly string[]) =>
     knowable(ability, subjects.join(), () => ({subjects, visible: visibleResults(db, deps, ability, subjects)}))
   // subjects of the same kind of record find their records in the same way
-  const within = [...Map.groupBy(judged, ({record}) => record).values()].flatMap((alike) => {
+  const within = [...Map.groupBy(ruleSubjects, ({record}) => record).values()].flatMap((alike) => {
     const ids = alike[0]?.within?.(db, of)
     return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []
   })
@@ -37,7 +37,7 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const reading = readingOf(deps, ability, lang)
   const lines = rows.map((row) => panelLine(reading, row, own))
   // on another record's page, only results that need action
-  const pageless = judged.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
+  const pageless = ruleSubjects.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
   const concerned = lines.filter(({outcome, of: whom, record}) =>
     whom === null || own.length === 0 || pageless.includes(record.subject)
       ? outcome !== 'not-applicable'

@@ -1,11 +1,11 @@
 import {type Ability, type Deps, type RecordKind, type Translate, translator} from '#core'
-import {isUnsure, type JudgedSubject, type Rule, sentenceOf} from '#core/rules'
+import {isUnsure, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
 import type {Lang} from '#thai'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {readGrounds} from './grounds.ts'
-import {judgedOf} from './judged.ts'
+import {ruleSubjectsOf} from './judged.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {shownFacts} from './rule-facts.ts'
 
@@ -15,7 +15,7 @@ export type Reading = {
   lang: Lang
   t: Translate
   catalogue: Catalogue
-  judged: ReadonlyMap<string, JudgedSubject>
+  judged: ReadonlyMap<string, RuleSubject>
   records: Readonly<Record<string, RecordKind>>
 }
 
@@ -25,7 +25,7 @@ export function readingOf(deps: Pick<Deps, 'modules'>, ability: Ability, lang: L
     lang,
     t: translator(lang),
     catalogue: catalogueOf(deps),
-    judged: new Map(judgedOf(deps.modules).map((judged) => [judged.subject.name, judged])),
+    judged: new Map(ruleSubjectsOf(deps.modules).map((ruleSubject) => [ruleSubject.subject.name, ruleSubject])),
     records: Object.assign({}, ...deps.modules.map(({records}) => records ?? {})),
   }
 }

@@ -1,5 +1,5 @@
 import {hash} from 'node:crypto'
-import type {JudgedRecord, Outcome, Rule} from '#core/rules'
+import type {Outcome, Rule, RuleRecord} from '#core/rules'
 import {nothingMissing, outcomeName, type SubjectEvaluation} from '#core/rules/engine'
 import type {Day} from '#thai'
 import {writeGrounds} from './grounds.ts'
@@ -17,7 +17,7 @@ export type Found = Omit<RuleResultTable, 'id' | 'since' | 'asOf' | 'judgedAt'>
 /** Turns the evaluation of a record into what is stored; for `againOn` see `again-on.ts`. */
 export function foundOf(
   rule: Rule,
-  record: JudgedRecord,
+  record: RuleRecord,
   evaluation: SubjectEvaluation,
   againOn: Day | null,
   missed: boolean,

@@ -1,6 +1,6 @@
 import {setImmediate} from 'node:timers/promises'
 import {transact} from '#core'
-import type {JudgedSubject, Rule} from '#core/rules'
+import type {Rule, RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
 import {forgetPending, keepCheckState, pendingOf, takeTurn} from './check.store.ts'
@@ -17,7 +17,7 @@ import {
   walk,
   walkAmong,
 } from './check-steps.ts'
-import {judgedOf, secretSubjects} from './judged.ts'
+import {ruleSubjectsOf, secretSubjects} from './judged.ts'
 import {
   judgedPairs,
   recordsToLookAt,
@@ -31,24 +31,24 @@ import {differenceOf} from './result.ts'
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
 export async function checkStanding(check: Check): Promise<CheckReport> {
   const {deps, options} = check
-  for (const judged of judgedOf(deps.modules)) await checkSubject(check, judged)
+  for (const ruleSubject of ruleSubjectsOf(deps.modules)) await checkSubject(check, ruleSubject)
   if (!options.rule && !stopped(check)) await forgetRules(check)
   const report = reportOf(check, await standingCounts(deps.db, options.rule ?? null, secretSubjects(deps.modules)))
   if (!stopped(check)) await conclude(check, report)
   return report
 }
 
-export async function checkSubject(check: Check, judged: JudgedSubject): Promise<void> {
+export async function checkSubject(check: Check, ruleSubject: RuleSubject): Promise<void> {
   const {deps, asOf, before, law, options} = check
-  const subject = judged.subject.name
-  const rules = requestedRules(check, judged)
+  const subject = ruleSubject.subject.name
+  const rules = requestedRules(check, ruleSubject)
   if (rules.length === 0) return
   const pending = await pendingOf(deps.db, subject)
   const all =
     options.full || before.asOf === null || asOf < before.asOf || pending.some(({subjectId}) => subjectId === null)
   const anew = all ? rules : rules.filter(({id}) => before.law[id] !== law[id])
-  if (anew.length > 0) await walk(check, judged, anew, keepStanding(check))
-  if (!all) await lookAt(check, judged, rules, pending)
+  if (anew.length > 0) await walk(check, ruleSubject, anew, keepStanding(check))
+  if (!all) await lookAt(check, ruleSubject, rules, pending)
   if (options.rule || stopped(check)) return
   await transact(deps, check.caller, ({db}) =>
     forgetPending(
@@ -59,11 +59,11 @@ export async function checkSubject(check: Check, judged: JudgedSubject): Promise
 }
 
 /** Judges records that have changed, or whose results time may have changed. */
-async function lookAt(check: Check, judged: JudgedSubject, rules: Rule[], pending: {subjectId: string | null}[]) {
+async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], pending: {subjectId: string | null}[]) {
   const ruleIds = rules.map(({id}) => id)
-  const days = await recordsToLookAt(check.deps.db, judged.subject.name, check.asOf, ruleIds)
+  const days = await recordsToLookAt(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
   const marked = pending.flatMap(({subjectId}) => (subjectId === null ? [] : [subjectId]))
-  await walkAmong(check, judged, rules, [...new Set([...marked, ...days])].sort(), keepStanding(check))
+  await walkAmong(check, ruleSubject, rules, [...new Set([...marked, ...days])].sort(), keepStanding(check))
 }
 
 /** Makes the new results the current ones. */
@@ -78,7 +78,7 @@ const keepStanding =
 /** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
 async function forgetRules(check: Check): Promise<void> {
   const {deps, catalogue, asOf} = check
-  const judged = new Map(judgedOf(deps.modules).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
+  const judged = new Map(ruleSubjectsOf(deps.modules).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
   for (const pair of await judgedPairs(deps.db)) {
     if (judged.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {

@@ -1,9 +1,9 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import type {Ability, Module, Reader, RecordKind, Subject} from '#core'
-import type {JudgedSubject, Rule} from '#core/rules'
+import type {Rule, RuleSubject} from '#core/rules'
 import {catalogueOf, rulesOf} from './catalogue.ts'
-import {judgedOf} from './judged.ts'
+import {ruleSubjectsOf} from './judged.ts'
 import {demandedFacts} from './rule-facts.ts'
 
 const nothing = sql<SqlBool>`(1 = 0)`
@@ -21,9 +21,9 @@ export function visibleResults(
 ): Expression<SqlBool> {
   const catalogue = catalogueOf({modules})
   const kinds: Record<string, RecordKind> = Object.assign({}, ...modules.map(({records}) => records ?? {}))
-  const parts = judgedOf(modules).flatMap((judged) => {
-    const kind = among && !among.includes(judged.subject.name) ? undefined : kinds[judged.record]
-    return kind ? ofSubject(db, ability, judged, kind, rulesOf(catalogue, judged), among !== undefined) : []
+  const parts = ruleSubjectsOf(modules).flatMap((ruleSubject) => {
+    const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds[ruleSubject.record]
+    return kind ? ofSubject(db, ability, ruleSubject, kind, rulesOf(catalogue, ruleSubject), among !== undefined) : []
   })
   return parts.length > 0 ? sql<SqlBool>`(${sql.join(parts, sql` or `)})` : nothing
 }
@@ -32,7 +32,7 @@ export function visibleResults(
 function ofSubject(
   db: Reader,
   ability: Ability,
-  {subject, record, secret}: JudgedSubject,
+  {subject, record, secret}: RuleSubject,
   kind: RecordKind,
   rules: readonly Rule[],
   areFew: boolean,

@@ -7,7 +7,7 @@ import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {completions} from './completions.ts'
 import {assessmentSubject, controlPath, matters, reportSubject} from './control.ts'
-import {judgedPlan, judgedReport} from './judged.ts'
+import {planRuleSubject, reportRuleSubject} from './judged.ts'
 import {plans} from './plan/plan.store.ts'
 import {reports, reviews} from './report/report.store.ts'
 
@@ -31,7 +31,7 @@ export const control: Module = {
     },
   ],
   records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
-  judged: [judgedReport, judgedPlan],
+  ruleSubjects: [reportRuleSubject, planRuleSubject],
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).tasks),
   monday: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),

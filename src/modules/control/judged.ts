@@ -1,5 +1,5 @@
 // The report and the plan as facts for the rules.
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {planPath, planSubject, reportPath, reportSubject} from './control.ts'
 import {firstReportDays, toJudge} from './year.store.ts'
@@ -9,7 +9,7 @@ const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as con
 /** A report cannot be signed, nor therefore sent, without all four. */
 const forms = ['1', '4', '5', '6']
 
-export const judgedReport: JudgedSubject = {
+export const reportRuleSubject: RuleSubject = {
   subject: {
     name: 'internal-control-report',
     label: {th: 'รายงานการควบคุมภายใน', en: 'internal-control report'},
@@ -37,7 +37,7 @@ export const judgedReport: JudgedSubject = {
   mend: reportPath,
 }
 
-export const judgedPlan: JudgedSubject = {
+export const planRuleSubject: RuleSubject = {
   subject: {
     name: 'risk-management',
     label: {th: 'การบริหารจัดการความเสี่ยง', en: 'risk management'},

@@ -1,6 +1,6 @@
 // The report and the plan by their year, and for the rules.
 import type {Reader} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {matters, planSubject} from './control.ts'
 import type {PlanTable, ReportTable} from './tables.ts'
 
@@ -16,7 +16,7 @@ export const ofYear = async <T extends keyof Yearly>(db: Reader, table: T, unitI
 export async function toJudge<T extends keyof Yearly>(
   db: Reader,
   table: T,
-  which: Parameters<JudgedSubject['facts']>[1],
+  which: Parameters<RuleSubject['facts']>[1],
 ): Promise<Yearly[T][]> {
   if ('ids' in which && which.ids.length === 0) return []
   const all = rowsIn(db, table).orderBy('id')

@@ -17,7 +17,7 @@ import {layouts} from './outside/outside.store.ts'
 import {centreRecords} from './records-begin.store.ts'
 import {sentReports} from './report/sent-report.store.ts'
 import {tellDoor} from './tell/tell.door.ts'
-import {judgedMatters} from './telling/judged.ts'
+import {mattersRuleSubject} from './telling/judged.ts'
 import {resultListener} from './telling/listener.ts'
 
 const tellingTasks = later(async () => (await import('./telling/my-work.ts')).tellingTasks)
@@ -62,7 +62,7 @@ export const damrongtham: Module = {
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? (await import('./report/agencies.page.ts')).riskPanels(deps, caller, of, lang)
       : link.linkPanels(deps, caller, of, lang),
-  judged: [...counter.judged, link.judgedLink, judgedMatters],
+  ruleSubjects: [...counter.ruleSubjects, link.linkRuleSubject, mattersRuleSubject],
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
   livePages: {

@@ -9,9 +9,9 @@ import {ethicsCompletions} from './ethics/completions.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
 import {ethicsPath} from './ethics/ethics.ts'
 import {completionsOf} from './item/completion.ts'
-import {judgedYear} from './office-year.ts'
+import {yearRuleSubject} from './office-year.ts'
 import {openness} from './openness/index.ts'
-import {judgedPmqa} from './pmqa/judged.ts'
+import {pmqaRuleSubject} from './pmqa/judged.ts'
 import {pmqaMatter} from './pmqa/pmqa.ts'
 
 export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
@@ -76,7 +76,7 @@ export const duties: Module = {
     },
   ],
   jobs: {'duties.follow-records': later(async () => (await import('./item/completion.actions.ts')).followRecords)},
-  judged: [judgedYear, judgedPmqa],
+  ruleSubjects: [yearRuleSubject, pmqaRuleSubject],
   disposables: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,

@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {giftPolicyDeclaredOn} from '#modules/integrity'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from './duty.store.ts'
@@ -30,7 +30,7 @@ async function factsOf(db: Reader, duty: DutyTable) {
   }
 }
 
-export const yearFacts: JudgedSubject['facts'] = async ({db}, which) => {
+export const yearFacts: RuleSubject['facts'] = async ({db}, which) => {
   const all = judged(db).selectAll()
   const some =
     'ids' in which

@@ -1,6 +1,6 @@
 // The office in a fiscal year as the rules see it: the year of ethics and that of openness each tell their part.
 
-import type {JudgedSubject, Subject} from '#core/rules'
+import type {RuleSubject, Subject} from '#core/rules'
 import {later} from '#lib'
 import {dutyPath, dutySubject, itemSubject} from './duty.ts'
 
@@ -32,7 +32,7 @@ const subject: Subject = {
   terms: {},
 }
 
-export const judgedYear: JudgedSubject = {
+export const yearRuleSubject: RuleSubject = {
   subject,
   record: dutySubject,
   keeper: 'hr-head',

@@ -12,12 +12,12 @@ import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
 import {gifts} from './gift/gift.store.ts'
 import {giftTiles, policyMatter} from './gift/gift.ts'
-import {judgedGifts} from './gift/judged.ts'
+import {giftsRuleSubject} from './gift/judged.ts'
 import {policies} from './gift/policy.store.ts'
 import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
-import {judgedPostChanges} from './interest/judged.ts'
-import {judgedDockets, judgedRecords} from './judged/judged.ts'
+import {postChangesRuleSubject} from './interest/judged.ts'
+import {docketRuleSubjects, judgedRecords} from './judged/judged.ts'
 import {subjects} from './judged/subjects.ts'
 import {ownTiles} from './own/own.tiles.ts'
 import {complaintRecords, giftRecords} from './records-begin.store.ts'
@@ -55,7 +55,7 @@ export const integrity: Module = {
     ...postChanges.record,
   },
   door: {...reportDoor, read: async () => (await import('./report/report.routes.ts')).reportRoutes},
-  judged: [...judgedDockets, judgedGifts, judgedPostChanges],
+  ruleSubjects: [...docketRuleSubjects, giftsRuleSubject, postChangesRuleSubject],
   nav: [
     {
       label: 'dockets.nav',

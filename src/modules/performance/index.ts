@@ -4,14 +4,14 @@ import {exportJob} from '#services/exports'
 import {abilities} from './abilities.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementMatter, agreementSubject, agreementsPath} from './agreement/agreement.ts'
-import {judgedAgreement} from './agreement/agreement-judged.ts'
+import {agreementRuleSubject} from './agreement/agreement-judged.ts'
 import {offeredAgreements} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
 import {followJob, formsPath, makeFormsJob} from './appraisal/appraisal.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
 import {exportScoresJob, exportSpreadJob, exportWaitingJob, forgetCounts} from './calibration/calibration.ts'
-import {judgedAppraisal} from './calibration/judged/index.ts'
+import {appraisalRuleSubject} from './calibration/judged/index.ts'
 import {indicatorsPath} from './indicator/result.ts'
 import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
 
@@ -44,7 +44,7 @@ export const performance: Module = {
   },
   records: {...agreementRecords, ...appraisalRecords},
   tables: {agreement: later(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
-  judged: [judgedAgreement, judgedAppraisal],
+  ruleSubjects: [agreementRuleSubject, appraisalRuleSubject],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},
   calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},

@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Deps, inBatches, type Reader} from '#core'
-import type {JudgedRecord, JudgedSubject} from '#core/rules'
+import type {RuleRecord, RuleSubject} from '#core/rules'
 import {type Day, fullName} from '#thai'
 import {pastCircumstances} from './official/judged/judged.past.store.ts'
 import {type CircumstancesThen, circumstancesOn, official} from './official/judged/judged.ts'
@@ -42,7 +42,7 @@ type RowOfToday = Awaited<ReturnType<ReturnType<typeof inService>['execute']>>[n
 /** For a past day, some values may not be known. */
 type Row = Omit<RowOfToday, keyof CircumstancesThen> & CircumstancesThen
 
-type Which = Parameters<JudgedSubject['facts']>[1]
+type Which = Parameters<RuleSubject['facts']>[1]
 
 async function rowsOf(db: Reader, which: Which, from: typeof inService): Promise<RowOfToday[]> {
   if (!('ids' in which)) {
@@ -82,7 +82,7 @@ async function servingOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[
  * facts are left out if they are not known: whether an absence is excused, a national id whose key is lost, and the
  * number of evaluations on a past day.
  */
-const factsOf = (row: Row, keys: Deps['keys']): JudgedRecord => ({
+const factsOf = (row: Row, keys: Deps['keys']): RuleRecord => ({
   id: row.id,
   label: fullName(row),
   unitId: row.unitId,
@@ -109,7 +109,7 @@ function nationalIdFact(row: Row, keys: Deps['keys']): {nationalId?: string} {
 }
 
 /** Officials as the subject of rules of law. */
-export const judgedOfficial: JudgedSubject = {
+export const officialRuleSubject: RuleSubject = {
   subject: official,
   record: 'Official',
   async facts({db, keys}, which, on = null) {

@@ -9,7 +9,7 @@ import {abilities, exportOfficialsJob} from './abilities.ts'
 import {certificateAbilities} from './certificate/certificate.abilities.ts'
 import {certificateRecord} from './certificate/certificate.record.ts'
 import {entryRecords} from './entry/entry.record.ts'
-import {judgedOfficial} from './facts.ts'
+import {officialRuleSubject} from './facts.ts'
 import {importAbilities} from './import/import.abilities.ts'
 import {imports} from './import/import.store.ts'
 import {importJobs} from './import/import.ts'
@@ -18,7 +18,7 @@ import {scopeOf} from './official/list/list.ts'
 import {ownPath} from './official/official.ts'
 import {forgetCounts, writeShelves} from './official/search/index.ts'
 import {offeredOrders} from './order/draft/draft.offer.ts'
-import {judgedAppointment, judgedResignation} from './order/judged/judged.ts'
+import {appointmentRuleSubject, resignationRuleSubject} from './order/judged/judged.ts'
 import {orderAbilities} from './order/order.abilities.ts'
 import {orderRecords} from './order/order.record.ts'
 import {applyOrdersJob, orderMatter, ordersPath} from './order/order.ts'
@@ -75,7 +75,7 @@ export {isGroup} from './unit/unit-kind.ts'
 export {type Successor, successorOf} from './unit/unit-successor.store.ts'
 export {unitsFor, unitWords} from './workbook/unit-words.ts'
 
-export const appointmentSubject = judgedAppointment.subject
+export const appointmentSubject = appointmentRuleSubject.subject
 
 export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
 export const entryInWords = later(async () => (await import('./entry/entry-said.ts')).entryInWords)
@@ -152,7 +152,7 @@ export const personnel: Module = {
     comparison: later(async () => (await import('./liaison/comparison.actions.ts')).exportIntake),
     units: later(async () => (await import('./unit/unit-seed.actions.ts')).unitsIntake),
   },
-  judged: [judgedOfficial, judgedAppointment, judgedResignation],
+  ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject],
   sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   papers: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
   livePages: {

@@ -7,7 +7,7 @@ import {counting} from '#services/live-pages'
 import {activities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
-import {judgedBreach, judgedRequest} from './judged.store.ts'
+import {breachRuleSubject, requestRuleSubject} from './judged.store.ts'
 import {privacyPath} from './privacy.ts'
 import {privacyRecords} from './records-begin.store.ts'
 import {requests} from './request/request.store.ts'
@@ -31,7 +31,7 @@ export const privacy: Module = {
   ],
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...activities.record, ...requests.record, ...breaches.record},
-  judged: [judgedRequest, judgedBreach],
+  ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).privacyTasks),
   panels: async (_parts, {actor}, {subject, id}) =>

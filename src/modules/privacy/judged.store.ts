@@ -1,7 +1,7 @@
 // Requests and breaches as facts for the rules.
 
 import {anyTable, type Reader, type RowOf} from '#core'
-import type {JudgedSubject, Subject, Term} from '#core/rules'
+import type {RuleSubject, Subject, Term} from '#core/rules'
 import {codeOf} from '#lib'
 import {bangkokDay} from '#thai'
 import {breachPath, breachSubject, hourMs, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
@@ -10,7 +10,7 @@ import {requestPath, requestSubject} from './request/request.ts'
 function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
   db: Reader,
   table: T,
-  which: Parameters<JudgedSubject['facts']>[1],
+  which: Parameters<RuleSubject['facts']>[1],
 ) {
   const all = anyTable(db)
     .selectFrom(table as 'any')
@@ -27,7 +27,7 @@ function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
 
 const label = (th: string, en: string) => ({label: {th, en}})
 
-export const judgedRequest: JudgedSubject = {
+export const requestRuleSubject: RuleSubject = {
   subject: {
     name: 'access-request',
     ...label('คำขอของเจ้าของข้อมูลส่วนบุคคล', 'request of a data subject'),
@@ -94,7 +94,7 @@ const breach: Subject = {
   terms,
 }
 
-export const judgedBreach: JudgedSubject = {
+export const breachRuleSubject: RuleSubject = {
   subject: breach,
   record: breachSubject,
   keeper: 'privacy-officer',

@@ -3,7 +3,7 @@ import {later} from '#lib'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {assessmentMatter} from './assessment/assessment.ts'
-import {judgedExternalAssessment} from './assessment/external-assessment-judged.ts'
+import {externalAssessmentRuleSubject} from './assessment/external-assessment-judged.ts'
 import {assessorAbilities} from './assessor/assessor.abilities.ts'
 import {assessors} from './assessor/assessor.store.ts'
 import {assessorsSeen, viewRecord} from './assessor/assessor-viewing.ts'
@@ -11,7 +11,7 @@ import {assessmentScope} from './assessor/reach.ts'
 import {evidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {notes} from './note/assessor-note.store.ts'
-import {judgedProgramme, programmeRecord} from './programme/quality-programme-judged.ts'
+import {programmeRecord, programmeRuleSubject} from './programme/quality-programme-judged.ts'
 import {qualityPath} from './quality-tabs.ts'
 
 export const quality: Module = {
@@ -45,7 +45,7 @@ export const quality: Module = {
     (await import('./assessment/assessment-letter.paper.ts')).assessmentLetter,
   ],
   papers: {[assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentPaper},
-  judged: [judgedProgramme, judgedExternalAssessment],
+  ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject],
   panels: later(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
 }

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import type {Facts} from '#core/rules'
 import {newId} from '#lib'
-import {judgedEngagement} from '#modules/audit/engagement/engagement-judged.ts'
+import {engagementRuleSubject} from '#modules/audit/engagement/engagement-judged.ts'
 import type {WorkingPaperTable} from '#modules/audit/engagement/tables.ts'
 import {testDeps} from '../../support/app.ts'
 import {engagementIn, findingIn, type Place, recorded} from '../../support/judged-work.ts'
@@ -22,7 +22,7 @@ async function auditUnit(t: ExecutionContext) {
 }
 
 async function factsOf(deps: Deps, id: string, on: string | null = null): Promise<Facts | undefined> {
-  const [found] = await judgedEngagement.facts(deps, {ids: [id]}, on)
+  const [found] = await engagementRuleSubject.facts(deps, {ids: [id]}, on)
   return found?.facts
 }
 
@@ -227,7 +227,7 @@ test('a paper, a finding, a plan and an auditor name the engagements they bear o
   const paper = await paperIn(deps, place, one)
   const finding = await findingIn(deps, place, {engagementId: two})
   const of = (subject: string, subjectId: string) =>
-    judgedEngagement.touchedBy?.ids(deps.db, [{type: 'test.happened', subject, subjectId}])
+    engagementRuleSubject.touchedBy?.ids(deps.db, [{type: 'test.happened', subject, subjectId}])
   t.deepEqual(await of('WorkingPaper', paper), [one])
   t.deepEqual(await of('Finding', finding), [two])
   t.deepEqual(await of('Complaint', paper), [])
@@ -246,16 +246,16 @@ test('a batch of engagements costs the same queries, however many they are', asy
   const engagementId = await engagementIn(deps, place, reported)
   await findingIn(deps, place, {engagementId, seriousNotedOn: '2026-12-01'})
   // the table of holidays is read once and cached
-  await judgedEngagement.facts(deps, {ids: [engagementId]})
+  await engagementRuleSubject.facts(deps, {ids: [engagementId]})
   const queries = countQueries(deps)
-  t.is((await judgedEngagement.facts(deps, {ids: [engagementId]})).length, 1)
+  t.is((await engagementRuleSubject.facts(deps, {ids: [engagementId]})).length, 1)
   const alone = queries.count()
   queries.reset()
-  const all = await judgedEngagement.facts(deps, {after: null, limit: 100})
+  const all = await engagementRuleSubject.facts(deps, {after: null, limit: 100})
   t.is(all.length, 61)
   t.is(queries.count(), alone)
   t.deepEqual(
-    (await judgedEngagement.facts(deps, {after: all[59]?.id ?? null, limit: 100})).map(({id}) => id),
+    (await engagementRuleSubject.facts(deps, {after: all[59]?.id ?? null, limit: 100})).map(({id}) => id),
     [all[60]?.id],
   )
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {judgedMeeting} from '#modules/committee/meeting/meeting-judged.ts'
+import {meetingRuleSubject} from '#modules/committee/meeting/meeting-judged.ts'
 import {checkAll} from '#modules/compliance'
 import {heldMeeting, send} from '../../support/meetings.ts'
 
@@ -16,6 +16,6 @@ test('minutes are due at the next meeting: nobody is late as soon as the meeting
   t.is((await outcome())?.outcome, 'not-applicable', 'no meeting is planned that could confirm them')
   await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
   t.like(await outcome(), {outcome: 'due', dueOn: '2027-02-26'})
-  const [facts] = await judgedMeeting.facts(deps, {ids: [id]}, null)
+  const [facts] = await meetingRuleSubject.facts(deps, {ids: [id]}, null)
   t.like(facts?.facts, {nextMeetingHeldOn: null, nextMeetingPlannedOn: '2027-02-26', absentWithoutReason: 1})
 })

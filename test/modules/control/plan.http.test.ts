@@ -1,5 +1,5 @@
 import test from 'ava'
-import {judgedPlan} from '#modules/control/judged.ts'
+import {planRuleSubject} from '#modules/control/judged.ts'
 import {auditOffice} from '../../support/audit-office.ts'
 import {controlOffice, fill, sectionOf} from '../../support/control.ts'
 
@@ -37,7 +37,7 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   await decide(await send(secretary, `${plan}/results`), 'note')
   t.regex((await live('corruption-risk-report', 2570)) ?? '', /หมุนเวียนแล้ว","ต่ำ \(1 × 4 = 4\)/)
   t.regex((await auditor.client.get(`${plan}/results/print`)).text, /หมุนเวียนแล้ว.*\(ผู้ว่า\)/s)
-  const [judged] = await judgedPlan.facts(deps, {after: null, limit: 5})
+  const [judged] = await planRuleSubject.facts(deps, {after: null, limit: 5})
   t.deepEqual(judged?.facts, {
     plannedOn: '2027-01-15',
     fiscalYearStartsOn: '2026-10-01',

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {judgedReport} from '#modules/control/judged.ts'
+import {reportRuleSubject} from '#modules/control/judged.ts'
 import {dutyPath, openDuty} from '#modules/duties'
 import {auditOffice} from '../../support/audit-office.ts'
 import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
@@ -34,7 +34,7 @@ test('the report is signed with its four forms, names who did not send, and is s
   t.deepEqual(fieldsOf((await fill(secretary, `${report}/sending`, {sentOn: '9/12/2569'})).text), ['letter', 'sentOn'])
   await send(secretary, `${report}/sending`, {letter: 'มห 0017/1', sentOn: '10/12/2569'})
   t.is(await state(), 'ส่งรายงานแล้ว')
-  t.like((await judgedReport.facts(deps, {after: null, limit: 5}))[0]?.facts, {filedOn: '2026-12-10'})
+  t.like((await reportRuleSubject.facts(deps, {after: null, limit: 5}))[0]?.facts, {filedOn: '2026-12-10'})
 
   const says = {
     1: /ยังไม่ได้ส่งผลการประเมิน ได้แก่ สำนักงานที่ดิน.*1\.1 ยังมีลูกหนี้ค้าง.*2\.1 เตือนก่อนครบกำหนด.*\(ผู้ว่า\)/s,

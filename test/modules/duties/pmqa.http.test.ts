@@ -4,7 +4,7 @@ import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {drawLive} from '#modules/duties/evidence/live.ts'
-import {judgedPmqa} from '#modules/duties/pmqa/judged.ts'
+import {pmqaRuleSubject} from '#modules/duties/pmqa/judged.ts'
 import {profileParts, room} from '#modules/duties/pmqa/pmqa.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
@@ -19,7 +19,7 @@ type Office = Awaited<ReturnType<typeof pmqaOffice>>
 
 const all = [0, 1, 2, 3, 4]
 const today = ({deps}: Office) => formatDay(deps.clock.today(), 'th', 'numeric')
-const factsOf = async ({deps, year}: Office) => (await judgedPmqa.facts(deps, {ids: [year.id]}))[0]?.facts
+const factsOf = async ({deps, year}: Office) => (await pmqaRuleSubject.facts(deps, {ids: [year.id]}))[0]?.facts
 
 async function submitted(office: Office) {
   await office.step('review')

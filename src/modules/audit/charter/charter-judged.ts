@@ -1,10 +1,10 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {chartersToJudge} from './audit-charter.store.ts'
 import {charterPath} from './audit-charter.ts'
 import {auditCharter} from './audit-charter-facts.ts'
 
 /** The charter in force of each audit unit or, if there is none, the draft, as the rules check it. */
-export const judgedCharter: JudgedSubject = {
+export const charterRuleSubject: RuleSubject = {
   subject: auditCharter,
   record: 'AuditCharter',
   keeper: 'chief-auditor',

@@ -7,8 +7,8 @@ import {endGrantsOverRecord} from '#services/accounts'
 import {type Content, type Disposable, wipe, wordsIn} from '#services/disposal'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import {engagements} from '../engagement/engagement.store.ts'
-import {judgedEngagement} from '../engagement/engagement-judged.ts'
-import {judgedFinding} from '../finding/judged/judged.ts'
+import {engagementRuleSubject} from '../engagement/engagement-judged.ts'
+import {findingRuleSubject} from '../finding/judged/judged.ts'
 import {peersOf} from '../team/team.store.ts'
 import {belongings, deleteWithin, idsWithin, removedWithin, writtenWithin} from './belongings.store.ts'
 import {endedEngagements, referenceOf, undestroyed} from './ended.store.ts'
@@ -57,8 +57,8 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   await wipe(tx, records)
   await deleteWithin(db, ids)
   await inBatches([...ids.values()].flat(), (some) => db.deleteFrom('searchEntry').where('id', 'in', some).execute())
-  await forgetResults(db, judgedEngagement.subject.name, [id])
-  await forgetResults(db, judgedFinding.subject.name, ids.get('finding') ?? [])
+  await forgetResults(db, engagementRuleSubject.subject.name, [id])
+  await forgetResults(db, findingRuleSubject.subject.name, ids.get('finding') ?? [])
   await engagements.update(tx, row, {...emptied, endedOn: ended.endedOn, destroyedOn: today})
 }
 

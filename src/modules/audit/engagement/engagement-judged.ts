@@ -1,4 +1,4 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {engagementPath, isConsulting} from './engagement.ts'
 import {engagementFacts} from './engagement-facts.store.ts'
 import {engagement as subject} from './engagement-facts.ts'
@@ -18,7 +18,7 @@ const places: Record<string, string> = {
 }
 
 /** Engagements that are not cancelled, as the rules check them. */
-export const judgedEngagement: JudgedSubject = {
+export const engagementRuleSubject: RuleSubject = {
   subject,
   record: 'Engagement',
   keeper: 'chief-auditor',

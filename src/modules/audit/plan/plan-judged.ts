@@ -1,4 +1,4 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {fiscalYearStart} from '#thai'
 import {planPath} from './annual-audit-plan.ts'
 import {allPlanIds, planFacts} from './annual-audit-plan-facts.store.ts'
@@ -13,7 +13,7 @@ const places: Record<string, string> = {
 }
 
 /** Annual audit plans, as the rules check them. */
-export const judgedPlan: JudgedSubject = {
+export const planRuleSubject: RuleSubject = {
   subject: annualAuditPlan,
   record: 'AnnualAuditPlan',
   keeper: 'chief-auditor',

@@ -1,5 +1,5 @@
 // The facts about committees that the rules look at, read for many committees at once.
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
@@ -73,7 +73,7 @@ export function factsOf(
   }
 }
 
-export const judgedCommittee: JudgedSubject = {
+export const committeeRuleSubject: RuleSubject = {
   subject: committeeSubject,
   record: 'Committee',
   keeper: 'committee-secretary',

@@ -1,4 +1,4 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {kindOn} from '../committee/committee-kind.ts'
 import {electronicControls, meetingPath, meetingSubject} from './meeting.ts'
 import {accountedFor, daysOfMeetings, heldMeetings, meetingsTouched} from './meeting-facts.store.ts'
@@ -22,7 +22,7 @@ function controlsOf({electronic, electronicControls: kept}: Held) {
 }
 
 /** Meetings that were held, as the rules look at them. */
-export const judgedMeeting: JudgedSubject = {
+export const meetingRuleSubject: RuleSubject = {
   subject: meetingFacts,
   record: meetingSubject,
   keeper: 'committee-secretary',

@@ -1,4 +1,4 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {recalledOf} from '../room/sitting.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
 import {reasonsGiven, resolutionsJudged} from './resolution-facts.store.ts'
@@ -8,7 +8,7 @@ import {resolutionFacts} from './resolution-facts.ts'
 const dissents = (way: string, against: number, reasons: number): number =>
   way === 'show' || way === 'by-name' ? Math.max(0, against - reasons) : 0
 
-export const judgedResolution: JudgedSubject = {
+export const resolutionRuleSubject: RuleSubject = {
   subject: resolutionFacts,
   record: resolutionSubject,
   keeper: 'committee-secretary',

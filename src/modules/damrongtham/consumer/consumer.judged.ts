@@ -1,4 +1,4 @@
-import type {JudgedSubject, Subject} from '#core/rules'
+import type {RuleSubject, Subject} from '#core/rules'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeIds, disputesJudged, meetingsOf} from './consumer.store.ts'
 import {disputeSubject, drops, notices, noticesMissing} from './consumer.ts'
@@ -24,7 +24,7 @@ const subject: Subject = {
   },
 }
 
-export const judgedDispute: JudgedSubject = {
+export const disputeRuleSubject: RuleSubject = {
   subject,
   record: disputeSubject,
   keeper: 'centre-head',

@@ -2,16 +2,16 @@
 
 import type {Module} from '#core'
 import {later} from '#lib'
-import {judgedDispute} from '../consumer/consumer.judged.ts'
+import {disputeRuleSubject} from '../consumer/consumer.judged.ts'
 import {offeredDisputes} from '../consumer/consumer.offer.ts'
 import {disputeRecords} from '../consumer/consumer.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
-import {judgedRequest} from '../permission/permission.judged.ts'
+import {requestRuleSubject} from '../permission/permission.judged.ts'
 import {manuals, requests} from '../permission/permission.store.ts'
 
 export const counter = {
   records: {...disputeRecords, ...manuals.record, ...requests.record},
-  judged: [judgedDispute, judgedRequest],
+  ruleSubjects: [disputeRuleSubject, requestRuleSubject],
   offers: {[disputeSubject]: offeredDisputes},
   tasks: later(async () => (await import('./my-work.ts')).counterTasks),
   sends: async () => [

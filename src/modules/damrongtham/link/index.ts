@@ -6,7 +6,7 @@ import type {PanelsFor} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {linkPaper, linkSubject} from './link.ts'
 
-export {judgedLink} from './judged.ts'
+export {linkRuleSubject} from './judged.ts'
 export {linkRecords} from './link.store.ts'
 export {linkPath, linkSubject} from './link.ts'
 export {linkNav, linkTasks, linkTiles} from './my-work.ts'

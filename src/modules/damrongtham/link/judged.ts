@@ -1,9 +1,9 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {judgedLinks} from './link.store.ts'
 import {linkPath, linkSubject} from './link.ts'
 import {linkFacts} from './link-facts.ts'
 
-export const judgedLink: JudgedSubject = {
+export const linkRuleSubject: RuleSubject = {
   subject: linkFacts,
   record: linkSubject,
   keeper: 'centre-head',

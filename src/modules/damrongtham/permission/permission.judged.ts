@@ -1,4 +1,4 @@
-import type {JudgedSubject, Subject} from '#core/rules'
+import type {RuleSubject, Subject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import {delaysOf, requestsJudged} from './permission.store.ts'
@@ -27,7 +27,7 @@ const subject: Subject = {
 const longestSilence = (dueOn: Day | null, letters: readonly Day[]): number =>
   Math.max(0, ...letters.map((day, at) => daysBetween(letters[at - 1] ?? dueOn ?? day, day)))
 
-export const judgedRequest: JudgedSubject = {
+export const requestRuleSubject: RuleSubject = {
   subject,
   record: requestSubject,
   keeper: 'centre-head',

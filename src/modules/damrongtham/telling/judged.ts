@@ -1,13 +1,13 @@
 // The rules on answering and routing a complaint hold for the centre's matters too.
 
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {complaintSubject} from '#modules/integrity'
 import {readSetting} from '#services/settings'
 import {answerClock, isOpen, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {mattersToJudge} from './telling.store.ts'
 import {tellingRule, thai} from './telling.ts'
 
-export const judgedMatters: JudgedSubject = {
+export const mattersRuleSubject: RuleSubject = {
   subject: {...complaintSubject, name: 'centre-matter', label: {th: 'เรื่องร้องทุกข์', en: 'matter of the centre'}},
   borrows: [tellingRule.rule, 'interior/complaint-routed'],
   record: matterSubject,

@@ -1,6 +1,6 @@
 import type {ExpressionBuilder} from 'kysely'
 import {type Ability, type Database, type Reader, visible, withEvents} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {matterSubject, openStates} from '../matter/matter.ts'
 import type {NoteTable} from '../matter/tables.ts'
@@ -149,7 +149,7 @@ export const unanswered = (db: Reader, ability: Ability, since: Day, most: numbe
     .execute()
 
 /** One that was joined is answered with the other; one that was handed over is judged as a docket. */
-export function mattersToJudge(db: Reader, which: Parameters<JudgedSubject['facts']>[1]) {
+export function mattersToJudge(db: Reader, which: Parameters<RuleSubject['facts']>[1]) {
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])

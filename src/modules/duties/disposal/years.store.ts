@@ -7,9 +7,9 @@ import {type Disposable, wipe, wordsIn} from '#services/disposal'
 import {fiscalYearEnd} from '#thai'
 import {duties, dutyOfYear, evidenceOf, itemsOf} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutySubject, evidenceSubject, itemSubject} from '../duty.ts'
-import {judgedYear} from '../office-year.ts'
+import {yearRuleSubject} from '../office-year.ts'
 import {opennessFacts} from '../openness/year-facts.ts'
-import {judgedPmqa} from '../pmqa/judged.ts'
+import {pmqaRuleSubject} from '../pmqa/judged.ts'
 
 /** The tables whose rows go with their year, each before those to which it points. */
 export const tablesOfYear = [
@@ -73,7 +73,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     [itemSubject]: [...idsOf(await itemsOf(db, id)), ...(await removedCopies(db, duty))],
     [evidenceSubject]: idsOf(await evidenceOf(db, 'dutyId', id)),
   })
-  for (const {subject} of [judgedYear, judgedPmqa]) await forgetResults(db, subject.name, [id])
+  for (const {subject} of [yearRuleSubject, pmqaRuleSubject]) await forgetResults(db, subject.name, [id])
   for (const table of tablesOfYear) await db.deleteFrom(table).where('dutyId', '=', id).execute()
   await duties.update(tx, duty, {listSource: '', more: JSON.stringify(more), destroyedOn: tx.today})
 }

@@ -1,4 +1,4 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemSubject} from '../duty.ts'
@@ -6,7 +6,7 @@ import {dutyPath, dutySubject, itemSubject} from '../duty.ts'
 const store = () => import('./pmqa.store.ts')
 
 /** A check for another day uses today's answers. */
-export const judgedPmqa: JudgedSubject = {
+export const pmqaRuleSubject: RuleSubject = {
   subject: {
     name: 'pmqa-assessment',
     label: {th: 'การประเมินตนเอง PMQA 4.0', en: 'PMQA 4.0 self-assessment'},

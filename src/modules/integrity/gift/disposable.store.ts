@@ -5,7 +5,7 @@ import {forgetResults} from '#modules/compliance'
 import {deletedWhole, wipe} from '#services/disposal'
 import {bangkokDay, fiscalYearOf} from '#thai'
 import {giftSubject} from './gift.ts'
-import {judgedGifts} from './judged.ts'
+import {giftsRuleSubject} from './judged.ts'
 
 /** Only the trail has this day. */
 async function withdrawnOn(db: Reader, subjectId: string) {
@@ -26,7 +26,7 @@ export const disposableGifts = deletedWhole('gift', {
   },
   async clear(tx, {id, unitId, state, receivedOn}) {
     await wipe(tx, {[giftSubject]: [id]})
-    await forgetResults(tx.db, judgedGifts.subject.name, [id])
+    await forgetResults(tx.db, giftsRuleSubject.subject.name, [id])
     return {unitId, fiscalYear: state === 'withdrawn' ? null : fiscalYearOf(receivedOn)}
   },
 })

@@ -1,4 +1,4 @@
-import type {Fact, JudgedSubject, Subject} from '#core/rules'
+import type {Fact, RuleSubject, Subject} from '#core/rules'
 import {standingGifts} from './gift.store.ts'
 import {countsFrom, giftName, giftPath, giftSubject} from './gift.ts'
 
@@ -35,7 +35,7 @@ const subject: Subject = {
   },
 }
 
-export const judgedGifts: JudgedSubject = {
+export const giftsRuleSubject: RuleSubject = {
   subject,
   record: giftSubject,
   keeper: 'hr-head',

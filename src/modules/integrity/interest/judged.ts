@@ -1,10 +1,10 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {appointmentSubject, rulesOfListedPosts} from '#modules/personnel'
 import {ownInterests, standingPostChanges} from './interest.store.ts'
 import {givingUpOf, interestSubject, postChangePath, postChangeSubject} from './interest.ts'
 
 /** Not the lines of the order themselves: whoever leaves is judged too, and not all who read an order may know this. */
-export const judgedPostChanges: JudgedSubject = {
+export const postChangesRuleSubject: RuleSubject = {
   subject: {
     ...appointmentSubject,
     name: 'post-change',

@@ -1,10 +1,10 @@
 import {sql} from 'kysely'
 import type {Ability, Reader} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {docketsFor} from '../docket/access.store.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
-export type Which = Parameters<JudgedSubject['facts']>[1]
+export type Which = Parameters<RuleSubject['facts']>[1]
 
 export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Which) {
   const query = db

@@ -1,7 +1,7 @@
 // Complaints and grievances are judged by docket; cases, penalties and appeals by accused.
 
 import type {RecordKind} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {later} from '#lib'
 import {docketsFor, maySome} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
@@ -29,7 +29,7 @@ export const judgedRecords: Record<string, RecordKind> = {
   },
 }
 
-const byDocket = (name: keyof typeof subjects): JudgedSubject => ({
+const byDocket = (name: keyof typeof subjects): RuleSubject => ({
   subject: subjects[name],
   record: docketSubject,
   keeper: 'hr-head',
@@ -38,7 +38,7 @@ const byDocket = (name: keyof typeof subjects): JudgedSubject => ({
   mend: docketPath,
 })
 
-const byAccused = (name: keyof typeof subjects): JudgedSubject => ({
+const byAccused = (name: keyof typeof subjects): RuleSubject => ({
   ...byDocket(name),
   record: accusedSubject,
   mend: accusedPath,
@@ -53,7 +53,7 @@ const byAccused = (name: keyof typeof subjects): JudgedSubject => ({
   },
 })
 
-export const judgedDockets: JudgedSubject[] = [
+export const docketRuleSubjects: RuleSubject[] = [
   byDocket('complaint'),
   byDocket('grievance'),
   byAccused('disciplinaryCase'),

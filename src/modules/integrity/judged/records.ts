@@ -1,5 +1,5 @@
 // Dockets and their accused as records for the rules. Results are listed and exported, so no label bears a name.
-import type {Facts, JudgedSubject} from '#core/rules'
+import type {Facts, RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {dossiersOf} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
@@ -9,7 +9,7 @@ import {caseFacts} from './case-facts.ts'
 import {appealFacts, complaintFacts, grievanceFacts, penaltyFacts, proceedingsOf} from './facts.ts'
 import {accusedToJudge, docketsToJudge} from './judged.store.ts'
 
-type ReadFacts = JudgedSubject['facts']
+type ReadFacts = RuleSubject['facts']
 
 /** A docket as it stood on another day. */
 const asOn = (dossier: Dossier, on: Day | null): Dossier =>

@@ -1,4 +1,4 @@
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {hasTargets, weightsTotal} from '../indicator/indicator.ts'
 import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
@@ -9,7 +9,7 @@ import {agreementFacts} from './agreement-facts.ts'
  * Agreements as the rules check them. A draft breaks no rule before its fiscal year has begun, so it is left out until
  * it is sent to be signed. Checks for another day use today's indicators.
  */
-export const judgedAgreement: JudgedSubject = {
+export const agreementRuleSubject: RuleSubject = {
   subject: agreementFacts,
   record: agreementSubject,
   keeper: 'hr-head',

@@ -8,7 +8,7 @@ import {type Disposable, wipe} from '#services/disposal'
 import {type Day, fullName} from '#thai'
 import {appraisalSubject, grievanceSubject, resultSubject} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {judgedAppraisal} from '../calibration/judged/index.ts'
+import {appraisalRuleSubject} from '../calibration/judged/index.ts'
 import {rounds} from './round.store.ts'
 import {roundCode, roundSubject} from './round.ts'
 
@@ -83,7 +83,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     [resultSubject]: forms,
     [grievanceSubject]: idsOf(await grievancesOf(db, id).select('appraisalGrievance.id').execute()),
   })
-  await forgetResults(db, judgedAppraisal.subject.name, forms)
+  await forgetResults(db, appraisalRuleSubject.subject.name, forms)
   for (const table of ['appraisalOpinion', 'appraisalScreening', 'appraisalHonours', 'appraisalReminder'] as const)
     await db.deleteFrom(table).where('roundId', '=', id).execute()
   await inBatches(shares, (some) => db.deleteFrom('appraisalItem').where('shareId', 'in', some).execute())

@@ -5,7 +5,7 @@ import {codeOf} from '#lib'
 import {forgetResults} from '#modules/compliance'
 import {type Disposable, wipe} from '#services/disposal'
 import {bangkokDay} from '#thai'
-import {judgedBreach} from '../judged.store.ts'
+import {breachRuleSubject} from '../judged.store.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachSubject, owed} from './breach.ts'
 
@@ -62,7 +62,7 @@ export const disposableBreaches: Disposable = {
   lock: (tx, id) => breaches.locked(tx, id, null),
   async destroy(tx, id) {
     await wipe(tx, {[breachSubject]: [id]})
-    await forgetResults(tx.db, judgedBreach.subject.name, [id])
+    await forgetResults(tx.db, breachRuleSubject.subject.name, [id])
     const left = {title: translator('th')('disposal.placeholder'), destroyedOn: tx.today}
     await breaches.update(tx, await breaches.locked(tx, id, null), {...emptied, ...left})
   },

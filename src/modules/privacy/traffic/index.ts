@@ -1,5 +1,5 @@
 import {canSome, type Module} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {later} from '#lib'
 import {daysBetween} from '#thai'
 import {keepWriting, writeTraffic} from './recorder.ts'
@@ -8,7 +8,7 @@ import {dayNow, logSubject, trafficPath} from './traffic.ts'
 
 const label = {th: 'ข้อมูลจราจรทางคอมพิวเตอร์', en: 'traffic log'}
 
-const judgedLog: JudgedSubject = {
+const logRuleSubject: RuleSubject = {
   subject: {
     name: 'traffic-log',
     label,
@@ -41,7 +41,7 @@ export const traffic: Module = {
   name: 'traffic',
   pages: {under: ['traffic'], read: async () => (await import('./traffic.routes.ts')).trafficRoutes},
   records: logs.record,
-  judged: [judgedLog],
+  ruleSubjects: [logRuleSubject],
   jobs: {[forgetJob]: later(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
   tiles: async (_parts, {ability}) =>
     canSome(ability, 'take', logSubject)

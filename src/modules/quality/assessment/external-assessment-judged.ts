@@ -1,5 +1,5 @@
 import {translator} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {assessorsById} from '../assessor/assessor.store.ts'
 import {teamPath} from '../assessor/assessor.ts'
 import {selectionsOf} from '../assessor/selection.store.ts'
@@ -15,7 +15,7 @@ import {externalAssessment} from './external-assessment-facts.ts'
 const ofTeam = new Set(['assessorsIndependent', 'assessorsQualified', 'teamHoldsCia'])
 
 /** External assessments of every kind. */
-export const judgedExternalAssessment: JudgedSubject = {
+export const externalAssessmentRuleSubject: RuleSubject = {
   subject: externalAssessment,
   record: assessmentSubject,
   keeper: 'chief-auditor',

@@ -1,5 +1,5 @@
 import {canSome, type RecordKind} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import {auditUnitNames} from '#modules/audit'
 import type {Day} from '#thai'
 import {assessmentsPath, selfKind} from '../assessment/assessment.ts'
@@ -28,7 +28,7 @@ export function programmeFacts(openedOn: Day | null, done: readonly Done[]) {
 }
 
 /** The quality programme of each audit unit, under the unit's id. */
-export const judgedProgramme: JudgedSubject = {
+export const programmeRuleSubject: RuleSubject = {
   subject: qualityProgramme,
   record: programmeSubject,
   keeper: 'chief-auditor',

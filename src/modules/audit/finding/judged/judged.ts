@@ -1,4 +1,4 @@
-import type {JudgedSubject, Subject} from '#core/rules'
+import type {RuleSubject, Subject} from '#core/rules'
 import {findingPath} from '../finding.ts'
 import {type FindingFacts, findingFacts, followUpsOf, standingOf, standingThen} from './judged.store.ts'
 
@@ -32,7 +32,7 @@ const auditFinding: Subject = {
 }
 
 /** Issued findings, as the rules check them. */
-export const judgedFinding: JudgedSubject = {
+export const findingRuleSubject: RuleSubject = {
   subject: auditFinding,
   record: 'Finding',
   keeper: 'chief-auditor',

@@ -1,4 +1,4 @@
-import type {Facts, JudgedSubject} from '#core/rules'
+import type {Facts, RuleSubject} from '#core/rules'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {gradeOf} from '../../appraisal/score.ts'
 import {appraisalFacts} from './appraisal-facts.ts'
@@ -30,7 +30,7 @@ export function factsOfAppraisal(
 }
 
 /** The appraisal of one official in one round, as the rules check it. */
-export const judgedAppraisal: JudgedSubject = {
+export const appraisalRuleSubject: RuleSubject = {
   subject: appraisalFacts,
   record: 'AppraisalResult',
   keeper: 'hr-head',

@@ -1,1 +1,1 @@
-export {judgedAppraisal} from './appraisal-judged.ts'
+export {appraisalRuleSubject} from './appraisal-judged.ts'

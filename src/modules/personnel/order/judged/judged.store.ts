@@ -1,14 +1,14 @@
 // Loads lines of orders for the rules of law, with a fixed number of queries per batch.
 import {sql} from 'kysely'
 import {type Ability, inBatches, type Reader, type Recorded, visible} from '#core'
-import type {JudgedSubject} from '#core/rules'
+import type {RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {leftService} from '../../official/official-status.ts'
 import {appoints, binding, type OrderAction, resigns} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {JudgedLine} from './judged-line.ts'
 
-type Which = Parameters<JudgedSubject['facts']>[1]
+type Which = Parameters<RuleSubject['facts']>[1]
 
 /** With the columns that identify it in a list. */
 export type LineRead = JudgedLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person

@@ -1,5 +1,5 @@
 import {translator} from '#core'
-import type {Facts, JudgedSubject, Subject} from '#core/rules'
+import type {Facts, RuleSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
 import {appoints, linePath, type OrderAction, resigns} from '../order.ts'
 import {type LineRead, lineIdsWithin, linesToJudge, linesTouched} from './judged.store.ts'
@@ -16,7 +16,7 @@ const judgedLines = (
   subject: Subject,
   actions: readonly OrderAction[],
   factsOf: (line: JudgedLine) => Facts,
-): JudgedSubject => ({
+): RuleSubject => ({
   subject,
   record: 'OrderLine',
   keeper: 'hr-head',
@@ -51,5 +51,8 @@ const places: Readonly<Record<string, string>> = {
 /** Their facts are kept with the declarations of interests. */
 export const rulesOfListedPosts = ['anti-corruption/post-change-notified', 'anti-corruption/interests-given-up']
 
-export const judgedAppointment = {...judgedLines(appointment, appoints, appointmentFactsOf), leaves: rulesOfListedPosts}
-export const judgedResignation = judgedLines(resignation, resigns, resignationFactsOf)
+export const appointmentRuleSubject = {
+  ...judgedLines(appointment, appoints, appointmentFactsOf),
+  leaves: rulesOfListedPosts,
+}
+export const resignationRuleSubject = judgedLines(resignation, resigns, resignationFactsOf)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {conductRows} from '#modules/audit'
 import {figuresOf} from '#modules/audit/annual-report/annual-report-figures.store.ts'
-import {judgedFinding} from '#modules/audit/finding/judged/judged.ts'
+import {findingRuleSubject} from '#modules/audit/finding/judged/judged.ts'
 import {disagreement, hearing, textOf} from '../../../../support/answers.ts'
 import {approval, problemsOf, read, send, sendBack, takenNote} from '../../../../support/audit-plans.ts'
 import {finding} from '../../../../support/findings.ts'
@@ -52,7 +52,7 @@ test('the agency has its time anew, and its silence leaves its earlier objection
   const verified = {outcome: 'not-verified', onDay: '15/1/2570', words: 'ก', version: await office.version(id)}
   t.is((await auditor.client.post(`/audit/findings/${id}/verification`, verified)).status, 409)
   const issuedOn = async (of: string, on: string | null) =>
-    (await judgedFinding.facts(deps, {ids: [of]}, on))[0]?.facts.issuedOn
+    (await findingRuleSubject.facts(deps, {ids: [of]}, on))[0]?.facts.issuedOn
   t.deepEqual(
     [await issuedOn(id, null), await issuedOn(unanswered, null), await issuedOn(unanswered, '2027-01-12')],
     ['2027-01-10', '2027-01-15', '2027-01-10'],
@@ -99,7 +99,7 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
     const text = await textOf(who, list)
     t.deepEqual([text.includes('เรื่องที่ผิด'), text.includes('เรื่องที่คงไว้')], [false, true], list)
   }
-  t.deepEqual(await judgedFinding.facts(deps, {ids: [id]}, null), [])
+  t.deepEqual(await findingRuleSubject.facts(deps, {ids: [id]}, null), [])
   t.like(await figuresOf(deps.db, unit, 2570, '2027-01-15'), {issued: 1, toReturn: 1_250_050})
   t.is((await conductRows(deps.db, unit, '2026-10-01', '2027-01-15')).findings.length, 1)
   const report = await textOf(governor, await office.sendsUp())

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {newId} from '#lib'
-import {judgedFinding} from '#modules/audit/finding/judged/judged.ts'
+import {findingRuleSubject} from '#modules/audit/finding/judged/judged.ts'
 import type {FollowUpKind} from '#modules/audit/finding/tables.ts'
 import {testDeps} from '../../../../support/app.ts'
 import {findingIn, type Place, recorded} from '../../../../support/judged-work.ts'
@@ -16,7 +16,7 @@ async function auditUnit(t: ExecutionContext): Promise<{deps: Deps; place: Place
 }
 
 const factsOf = async (deps: Deps, id: string, on: string | null = null) =>
-  (await judgedFinding.facts(deps, {ids: [id]}, on))[0]?.facts
+  (await findingRuleSubject.facts(deps, {ids: [id]}, on))[0]?.facts
 
 async function happened(
   deps: Deps,
@@ -63,12 +63,12 @@ test('a finding is judged from its issue on, and no more once withdrawn', async 
   const draft = await findingIn(deps, place, {state: 'draft', issuedOn: null})
   const withdrawn = await findingIn(deps, place, {state: 'withdrawn'})
   const issued = await findingIn(deps, place)
-  const found = await judgedFinding.facts(deps, {after: null, limit: 10})
+  const found = await findingRuleSubject.facts(deps, {after: null, limit: 10})
   t.deepEqual(
     found.map(({id}) => id),
     [issued],
   )
-  t.deepEqual(await judgedFinding.facts(deps, {ids: [draft, withdrawn]}), [])
+  t.deepEqual(await findingRuleSubject.facts(deps, {ids: [draft, withdrawn]}), [])
 })
 
 test('as of a past day a finding stands as its follow-up tells: closed, reopened, extended', async (t) => {
@@ -98,11 +98,11 @@ test('a batch of findings is one query, of a past day two, however many they are
   const {deps, place} = await auditUnit(t)
   for (let at = 0; at < 70; at++) await findingIn(deps, place)
   const queries = countQueries(deps)
-  const some = await judgedFinding.facts(deps, {after: null, limit: 50})
+  const some = await findingRuleSubject.facts(deps, {after: null, limit: 50})
   t.is(some.length, 50)
   t.is(queries.count(), 1)
   queries.reset()
-  const rest = await judgedFinding.facts(deps, {after: some[49]?.id ?? null, limit: 50}, '2027-01-01')
+  const rest = await findingRuleSubject.facts(deps, {after: some[49]?.id ?? null, limit: 50}, '2027-01-01')
   t.is(rest.length, 20)
   t.is(queries.count(), 2)
 })

@@ -1,6 +1,6 @@
 import {randomBytes} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
-import {judgedOfficial} from '#modules/personnel/facts.ts'
+import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {official as subject} from '#modules/personnel/official/judged/judged.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {addDays} from '#thai'
@@ -22,7 +22,7 @@ async function register(t: ExecutionContext, count: number) {
 test('the rules learn of an official what is recorded: none and not happened are known, an unknown cause is not', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
   const [row] = people
-  t.deepEqual(await judgedOfficial.facts(deps, {ids: [row?.id ?? '']}), [
+  t.deepEqual(await officialRuleSubject.facts(deps, {ids: [row?.id ?? '']}), [
     {
       id: row?.id ?? '',
       label: 'นายสมชาย ใจดี',
@@ -47,7 +47,7 @@ test('the rules learn of an official what is recorded: none and not happened are
     .updateTable('official')
     .set({absentSince: '2027-01-04', absenceExcused: 0, positionType: null, probationExtended: 1})
     .execute()
-  const [again] = await judgedOfficial.facts(deps, {ids: [row?.id ?? '']})
+  const [again] = await officialRuleSubject.facts(deps, {ids: [row?.id ?? '']})
   t.like(again?.facts, {absentSince: '2027-01-04', absenceExcused: false, positionType: null, probationExtended: true})
 })
 
@@ -65,21 +65,21 @@ test('every official is judged once, in pieces, by one query a piece; who has le
   const queries = countQueries(deps)
   const found: string[] = []
   for (let after: string | null = null; ; ) {
-    const piece = await judgedOfficial.facts(deps, {after, limit: 3})
+    const piece = await officialRuleSubject.facts(deps, {after, limit: 3})
     found.push(...piece.map(({id}) => id))
     if (piece.length < 3) break
     after = piece.at(-1)?.id ?? null
   }
   t.deepEqual(found, expected)
   t.is(queries.count(), 3)
-  const named = await judgedOfficial.facts(deps, {ids: people.map(({id}) => id)})
+  const named = await officialRuleSubject.facts(deps, {ids: people.map(({id}) => id)})
   t.deepEqual(named.map(({id}) => id).sort(), expected)
 })
 
 test('an id sealed with a key that is lost is not known, and stops neither a check nor the page', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
   const lost = {...deps, keys: {...deps.keys, field: randomBytes(32)}}
-  const [judged] = await judgedOfficial.facts(lost, {ids: [people[0]?.id ?? '']})
+  const [judged] = await officialRuleSubject.facts(lost, {ids: [people[0]?.id ?? '']})
   t.false('nationalId' in (judged?.facts ?? {}))
   t.is(judged?.facts.birthDate, '1988-03-05')
   const {cookie} = await person(lost, {roles: ['hr-officer'], unitId})
@@ -96,7 +96,7 @@ test('whatever a rule finds missing can be put right at its place in the form', 
   const {cookie} = await person(deps, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, deps)).as(cookie)
   for (const fact of Object.keys(subject.facts)) {
-    const [path = '', place = ''] = judgedOfficial.mend(people[0]?.id ?? '', fact).split('#')
+    const [path = '', place = ''] = officialRuleSubject.mend(people[0]?.id ?? '', fact).split('#')
     const form = await client.get(path)
     t.is(form.status, 200)
     t.true(form.text.includes(`id="${place}"`), fact)
@@ -108,7 +108,7 @@ test('the rule on retirement finds the day right that the register works out', a
   for (let number = 1; number <= 4; number += 1) {
     const birth = addDays('1967-09-30', number)
     const row = await officialIn(deps, number, unitId, {birthDate: birth, enteredOn: '1990-01-01'})
-    const [judged] = await judgedOfficial.facts(deps, {ids: [row.id]})
+    const [judged] = await officialRuleSubject.facts(deps, {ids: [row.id]})
     t.is(judged?.facts.retiresOn, number === 1 ? '2027-10-01' : '2028-10-01', birth)
   }
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {clockOn} from '#lib'
-import {judgedOfficial} from '#modules/personnel/facts.ts'
+import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {storedValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
@@ -32,7 +32,7 @@ async function register(t: ExecutionContext) {
       await correctOfficial(tx, deps.keys, official, body)
     })
   }
-  const on = async (day: string) => (await judgedOfficial.facts(deps, {ids: [official]}, day))[0]?.facts
+  const on = async (day: string) => (await officialRuleSubject.facts(deps, {ids: [official]}, day))[0]?.facts
   return {deps, caller, provinceId, official, write, on}
 }
 

@@ -4,7 +4,7 @@ import {clockOn} from '#lib'
 import {discardOrder, draftOrder, recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {judgedAppointment} from '#modules/personnel/order/judged/judged.ts'
+import {appointmentRuleSubject} from '#modules/personnel/order/judged/judged.ts'
 import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import type {NewLine} from '#modules/personnel/order/line/line.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
@@ -33,7 +33,7 @@ async function house(t: ExecutionContext) {
       return order
     })
   }
-  const judged = async (day: string | null = null) => judgedAppointment.facts(deps, {after: null, limit: 2}, day)
+  const judged = async (day: string | null = null) => appointmentRuleSubject.facts(deps, {after: null, limit: 2}, day)
   return {deps, caller, provinceId, officials, order, judged}
 }
 
@@ -85,7 +85,7 @@ test('many lines are judged in lots, each by the same few queries, and none is m
   for (const limit of [1, 3, 10]) {
     const before = queries.count()
     const after: string | null = found.at(-1) ?? null
-    found.push(...(await judgedAppointment.facts(deps, {after, limit})).map(({id}) => id))
+    found.push(...(await appointmentRuleSubject.facts(deps, {after, limit})).map(({id}) => id))
     counts.push(queries.count() - before)
   }
   t.is(new Set(found).size, 4)
