@@ -66,7 +66,7 @@ const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? html
 /** The first paper of each kind in the example province. */
 async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string; address: string; client: Client}[]> {
   const nobody = await serve(t, deps)
-  const forms = await Promise.all(deps.modules.flatMap(({sends}) => (sends ? [sends()] : [])))
+  const forms = await Promise.all(deps.modules.flatMap(({issuedDocuments: sends}) => (sends ? [sends()] : [])))
   t.deepEqual(
     forms.flatMap((some) => some.map(({name}) => name)).sort(),
     [

@@ -2,15 +2,15 @@
 
 import type {Module} from '#core'
 import {newId} from '#lib'
-import type {Ended, Paper, PaperKind, RouteTemplate} from '#services/approvals'
+import type {ApprovalKind, ApprovalRequest, Ended, RouteTemplate} from '#services/approvals'
 import type {RouteStep} from '#services/approvals/paper.ts'
 
 export type Purchases = {
   slice: Module
   /** A purchase of a unit, in satang; returns its id. */
-  make(unitId: string, amount: number | null, asks?: Paper['asks']): string
+  make(unitId: string, amount: number | null, asks?: ApprovalRequest['asks']): string
   /** Changes the record behind a paper. */
-  change(id: string, changes: Partial<Paper>): void
+  change(id: string, changes: Partial<ApprovalRequest>): void
   ended: Ended[]
 }
 
@@ -18,7 +18,7 @@ const opinion = (office: RouteStep['office']): RouteStep => ({office, kind: 'opi
 const governor: RouteStep = {office: 'governor', kind: 'decision'}
 const route = (id: string, ...steps: RouteStep[]): RouteTemplate => ({id, label: 'audit.route.governor', steps})
 
-export const usualRoutes: PaperKind['routes'] = [
+export const usualRoutes: ApprovalKind['routes'] = [
   route('governor', governor),
   route('deputy', opinion('deputy-governor'), governor),
   route('long', opinion('unit-head'), opinion('head-of-office'), opinion('deputy-governor'), governor),
@@ -27,10 +27,10 @@ export const usualRoutes: PaperKind['routes'] = [
 ]
 
 /** Purchases and hirings: two matters that work in the same way. */
-export function purchases(routes: PaperKind['routes'] = usualRoutes): Purchases {
-  const cache = new Map<string, Paper>()
+export function purchases(routes: ApprovalKind['routes'] = usualRoutes): Purchases {
+  const cache = new Map<string, ApprovalRequest>()
   const ended: Ended[] = []
-  const kind: PaperKind = {
+  const kind: ApprovalKind = {
     label: 'audit.charter.one',
     subject: 'Purchase',
     routes,
@@ -41,7 +41,7 @@ export function purchases(routes: PaperKind['routes'] = usualRoutes): Purchases 
     },
   }
   return {
-    slice: {name: 'purchases', papers: {purchase: async () => kind, hiring: async () => ({...kind})}},
+    slice: {name: 'purchases', approvalKinds: {purchase: async () => kind, hiring: async () => ({...kind})}},
     make(unitId, amount, asks) {
       const id = newId()
       const document = {opening: 'ขออนุมัติจัดซื้อ', blocks: [{kind: 'text' as const, text: `รายการ ${id}`}], closing: ''}

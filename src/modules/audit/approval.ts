@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import type {Ended, RouteTemplate} from '#services/approvals'
 import type {Approver} from './approver.ts'
 import type {ReportState} from './finding/tables.ts'
-import type {PaperState} from './tables.ts'
+import type {ApprovalState} from './tables.ts'
 
 /** The audit unit reports to the governor, so its papers go straight to him. */
 export const toGovernor: RouteTemplate = {
@@ -28,14 +28,14 @@ export const approverOf = ({office}: Pick<Ended, 'office'>): Approver => (office
 
 /** The state of a paper after the decision. If it was sent back or recalled, it is a draft again. */
 export function changesOf(ended: Ended): {
-  state: PaperState
+  state: ApprovalState
   approvedOn: string | null
   approvedBy: Approver | null
   decisionId: string
 } {
   const {state, on, decisionId} = ended
   if (state === 'approved') return {state, approvedOn: on, approvedBy: approverOf(ended), decisionId}
-  const became: PaperState = state === 'rejected' ? 'rejected' : 'draft'
+  const became: ApprovalState = state === 'rejected' ? 'rejected' : 'draft'
   return {state: became, approvedOn: null, approvedBy: null, decisionId}
 }
 
@@ -55,7 +55,7 @@ export const stateTones = {
   approved: 'good',
   rejected: 'neutral',
   superseded: 'neutral',
-} as const satisfies Record<PaperState, string>
+} as const satisfies Record<ApprovalState, string>
 
 export const reportTones = {
   draft: 'neutral',

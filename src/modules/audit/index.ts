@@ -44,7 +44,7 @@ export {levelOf, levelsFrom} from './matrix/matrix.ts'
 export {memorandum} from './memorandum.ts'
 export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
 export {drawSample, hashOfLines} from './paper/sample.ts'
-export {type PaperRef, paperRefs, proposalForm, returnedNotice} from './paper-refs.ts'
+export {type ApprovalRef, approvalRefs, proposalForm, returnedNotice} from './paper-refs.ts'
 export {type PageReader, readerOf} from './reader.ts'
 export {standings} from './standing.ts'
 export {kinOfUnit} from './team/auditor-kin.store.ts'
@@ -64,7 +64,7 @@ export const audit: Module = {
   scopes: {engagement: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
   ties: tortTies,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
-  sends: async () => [
+  issuedDocuments: async () => [
     (await import('./charter/audit-charter.paper.ts')).charterSheet,
     (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermSheet,
     (await import('./plan/annual-audit-plan.paper.ts')).planSheet,
@@ -76,7 +76,7 @@ export const audit: Module = {
     (await import('./annual-report/annual-report.paper.ts')).annualReportSheet,
   ],
   dispatches: {Engagement: async () => (await import('./report/distribution.mail.ts')).auditMail},
-  papers: {
+  approvalKinds: {
     [planMatter]: async () => (await import('./plan/annual-audit-plan.paper.ts')).planPaper,
     [longTermMatter]: async () => (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermPaper,
     [charterMatter]: async () => (await import('./charter/audit-charter.paper.ts')).charterPaper,

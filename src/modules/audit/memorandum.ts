@@ -1,20 +1,20 @@
 // The print pages of what the audit unit lays before the governor. They are kept once he has decided.
 import type {Deps, Reader} from '#core'
 import {
+  type ApprovalRequest,
   contentOf,
   decisionsOf,
   letterheadOf,
   memo,
   officeNames,
-  type Paper,
   postOf,
   unarchivedDecided,
   wentOut,
 } from '#services/approvals'
-import type {Drawn, PaperForm} from '#services/documents'
+import type {DocumentTemplate, Drawn} from '#services/documents'
 import type {Day} from '#thai'
 
-type Content = Pick<Paper, 'unitId' | 'title' | 'document'>
+type Content = Pick<ApprovalRequest, 'unitId' | 'title' | 'document'>
 type Memorandum = {
   matter: string
   subject: string
@@ -23,7 +23,7 @@ type Memorandum = {
   draw(db: Reader, id: string, today: Day): Promise<Content | null>
 }
 
-export const memorandum = ({matter, subject, back, draw}: Memorandum): PaperForm => ({
+export const memorandum = ({matter, subject, back, draw}: Memorandum): DocumentTemplate => ({
   name: matter,
   view: 'audit/print',
   async draw(deps, db, id, on) {

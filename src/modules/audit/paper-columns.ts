@@ -3,10 +3,10 @@ import type {Approver} from './approver.ts'
 
 export type Recorded = {recordedAt: string; recordedByName: string}
 
-export type PaperState = 'draft' | 'proposed' | 'approved' | 'rejected' | 'superseded'
+export type ApprovalState = 'draft' | 'proposed' | 'approved' | 'rejected' | 'superseded'
 
 export type Approved = {
-  state: PaperState
+  state: ApprovalState
   approvedOn: string | null
   approvedBy: Approver | null
   decisionId: string | null

@@ -4,7 +4,7 @@ import type {Reader, Translate} from '#core'
 import {type DecisionTable, decisionPath, decisionsOf, type RouteTemplate} from '#services/approvals'
 import {type Crumb, type FormState, formPage} from '#web'
 
-export type PaperRef = {
+export type ApprovalRef = {
   href: string
   title: string
   state: DecisionTable['state']
@@ -12,7 +12,7 @@ export type PaperRef = {
   closedOn: string | null
 }
 
-export async function paperRefs(db: Reader, subject: string, id: string): Promise<PaperRef[]> {
+export async function approvalRefs(db: Reader, subject: string, id: string): Promise<ApprovalRef[]> {
   const rows = await decisionsOf(db, subject, id)
   return rows.map((row) => ({
     href: decisionPath(row.id),
@@ -24,7 +24,7 @@ export async function paperRefs(db: Reader, subject: string, id: string): Promis
 }
 
 /** A notice that the latest paper of a draft was sent back, with a link to the reason. */
-export function returnedNotice([latest]: PaperRef[], isDraft: boolean, t: Translate) {
+export function returnedNotice([latest]: ApprovalRef[], isDraft: boolean, t: Translate) {
   if (!isDraft || latest?.state !== 'returned') return null
   return {
     tone: 'attention',

@@ -85,7 +85,7 @@ export const committee: Module = {
     },
     {hears: ['Order'], listen: later(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],
-  sends: async () => [
+  issuedDocuments: async () => [
     (await import('./meeting/agenda.paper.ts')).agenda,
     (await import('./meeting/invitation.paper.ts')).invitation,
     (await import('./resolution/resolution-letter.page.ts')).resolutionLetter,

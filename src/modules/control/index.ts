@@ -44,12 +44,12 @@ export const control: Module = {
     live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])]),
   ),
   completions,
-  papers: {
+  approvalKinds: {
     [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificatePaper,
     [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planPapers.plan,
     [matters.results]: async () => (await import('./plan/plan.paper.ts')).planPapers.results,
   },
-  sends: async () => [
+  issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,
     ...Object.values((await import('./report/report.paper.ts')).reportSheets),
     ...Object.values((await import('./plan/plan.paper.ts')).planSheets),

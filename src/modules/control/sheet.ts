@@ -1,7 +1,7 @@
 // The forms of the Ministry of Finance as leaves of a paper. Their words are Thai, as on every official paper.
 
 import {type Translate, translator} from '#core'
-import {cell, heading, lines, type PaperBlock, shownBlocks} from '#services/approvals'
+import {cell, type DocumentBlock, heading, lines, shownBlocks} from '#services/approvals'
 import type {Drawn, Note} from '#services/documents'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {fiveComponents} from './control.ts'
@@ -10,7 +10,7 @@ import type {Components, RowTable} from './tables.ts'
 export const sheetView = 'control/print'
 
 /** `form` stands in the upper right corner. `wide`: the page lies on its side. */
-export type Leaf = {form: string | null; head: string[]; to?: string; blocks: PaperBlock[]; wide?: true}
+export type Leaf = {form: string | null; head: string[]; to?: string; blocks: DocumentBlock[]; wide?: true}
 
 /**
  * Without a day it is a draft, unless it `isUp` and may be signed with a pen as it stands. `signature` is JSON; `post`
@@ -27,7 +27,7 @@ export const yearEnd = (fiscalYear: number): string => longDay(fiscalYearEnd(fis
 export const thai = (key: string): string => translator('th')(`control.${key}`)
 export const stacked = (...texts: (string | null | undefined)[]): string => texts.filter(Boolean).join('\n')
 
-export const table = (head: string[], rows: (string | null)[][]): PaperBlock => ({
+export const table = (head: string[], rows: (string | null)[][]): DocumentBlock => ({
   kind: 'table',
   head: head.map(cell),
   rows: rows.map((row) => row.map((text) => cell(text || '-'))),

@@ -105,10 +105,10 @@ export const damrongtham: Module = {
     ),
     'damrongtham.bar-stored': later(async () => (await import('./concern/follow.ts')).barStored),
   },
-  papers: link.linkPapers,
+  approvalKinds: link.linkPapers,
   dispatches: link.linkDispatches,
-  sends: async () => [
-    ...(await counter.sends()),
+  issuedDocuments: async () => [
+    ...(await counter.issuedDocuments()),
     await link.linkLetter(),
     await link.linkReminder(),
     ...Object.values((await import('./report/report.paper.ts')).reportForms),

@@ -81,8 +81,8 @@ export const duties: Module = {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
   },
-  papers: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaPaper},
-  sends: async () => [
+  approvalKinds: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaPaper},
+  issuedDocuments: async () => [
     (await import('./ethics/report.ts')).reportPaper,
     (await import('./pmqa/pmqa.paper.ts')).pmqaDocument,
     (await import('./evidence/live.ts')).evidencePaper,

@@ -112,7 +112,7 @@ export const integrity: Module = {
       later(async () => (await import('./statistics/live.ts')).complaintStatistics),
     ),
   },
-  papers: {
+  approvalKinds: {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
   },
@@ -128,7 +128,7 @@ export const integrity: Module = {
       ? (await import('./resolution/resolution.panel.ts')).itemPanels(deps, caller, of, lang)
       : []
   },
-  sends: async () => [
+  issuedDocuments: async () => [
     (await import('./step/paper.ts')).stepPaper,
     (await import('./gift/policy.paper.ts')).policySheet,
   ],

@@ -38,7 +38,7 @@ export const performance: Module = {
     under: ['agreements', 'indicators', 'appraisal', 'appraisals'],
     read: async () => (await import('./routes.ts')).routes,
   },
-  papers: {
+  approvalKinds: {
     [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementPaper,
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundPaper,
   },
@@ -57,7 +57,7 @@ export const performance: Module = {
     [exportScoresJob]: exportJob(later(async () => (await import('./calibration/scores/index.ts')).scoresSheet)),
     [exportSpreadJob]: exportJob(later(async () => (await import('./calibration/spread/index.ts')).spreadSheet)),
   },
-  sends: async () => [
+  issuedDocuments: async () => [
     (await import('./paper/agreement.paper.ts')).agreementSheet,
     (await import('./paper/report.paper.ts')).reportSheet,
     (await import('./round/announcement.paper.ts')).announcement,

@@ -153,8 +153,8 @@ export const personnel: Module = {
     units: later(async () => (await import('./unit/unit-seed.actions.ts')).unitsIntake),
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject],
-  sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
-  papers: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
+  issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
+  approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
   livePages: {
     structure: later(async () => (await import('./live/live.ts')).structure),
     'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),

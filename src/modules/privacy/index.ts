@@ -47,7 +47,7 @@ export const privacy: Module = {
       later(async () => (await import('./live.store.ts')).privacyReport),
     ),
   },
-  async sends() {
+  async issuedDocuments() {
     const {noticePaper, tellingPaper} = await import('./breach/breach.papers.ts')
     return [(await import('./request/request.paper.ts')).answerPaper, noticePaper, tellingPaper]
   },

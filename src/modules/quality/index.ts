@@ -40,11 +40,11 @@ export const quality: Module = {
     ...viewRecord,
     ...programmeRecord,
   },
-  sends: async () => [
+  issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,
     (await import('./assessment/assessment-letter.paper.ts')).assessmentLetter,
   ],
-  papers: {[assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentPaper},
+  approvalKinds: {[assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentPaper},
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject],
   panels: later(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),

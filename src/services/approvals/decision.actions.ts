@@ -12,7 +12,7 @@ import {
   stepsOf,
   updateDecision,
 } from './decision.store.ts'
-import {currentStep, hashOf, paperKind, type Signature, signatureProblems} from './decision.ts'
+import {approvalKind, currentStep, hashOf, type Signature, signatureProblems} from './decision.ts'
 import {entitled, entitlement} from './entitled.ts'
 import {headNames, officeNames} from './office-names.ts'
 import {close, settle} from './settle.ts'
@@ -29,7 +29,7 @@ type Proposal = {matter: string; subjectId: string; route: string | null; note: 
  * @throws Refusal invalid at `route` when nobody can decide; conflict when a paper of this record is on its way already
  */
 export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
-  const kind = await paperKind(deps.modules, matter)
+  const kind = await approvalKind(deps.modules, matter)
   const paper = await kind.draw(tx.db, subjectId)
   if (!paper) throw notFound()
   if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
@@ -133,7 +133,7 @@ export async function recordOnPaper(tx: Tx, deps: Deps, id: string, input: OnPap
 }
 
 /** Lets the proposer take his paper back before it is decided. */
-export async function recallPaper(
+export async function recallRequest(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -147,7 +147,7 @@ export async function recallPaper(
   await close(tx, decision, 'recalled', tx.today)
   tx.record({...eventOf('recalled', decision), reason})
   const ended = {decisionId: id, state: 'recalled' as const, on: tx.today, office: null, words: reason}
-  const kind = await paperKind(deps.modules, decision.matter)
+  const kind = await approvalKind(deps.modules, decision.matter)
   await kind.ended(tx, decision.subjectId, ended, deps)
 }
 
@@ -163,7 +163,7 @@ export async function withdrawReturned(tx: Tx, subject: string, subjectId: strin
 }
 
 /** The same for a record that is given up or rewritten while its paper may still be on its way. */
-export async function withdrawPaper(tx: Tx, subject: string, subjectId: string): Promise<void> {
+export async function withdrawRequest(tx: Tx, subject: string, subjectId: string): Promise<void> {
   const open = await openDecision(tx.db, subject, subjectId)
   const decision = open && (await lockedDecision(tx.db, open.id))
   if (decision?.state !== 'open') return withdrawReturned(tx, subject, subjectId)

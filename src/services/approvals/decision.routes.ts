@@ -16,17 +16,17 @@ import {
   translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
-import {noteReading, recallPaper, recordOnPaper, sign} from './decision.actions.ts'
+import {noteReading, recallRequest, recordOnPaper, sign} from './decision.actions.ts'
 import {decisionPage, type Known} from './decision.page.ts'
 import {hasRead, isAbout, knownDecision, stepsOf} from './decision.store.ts'
 import {
+  approvalKinds,
   currentStep,
   decisionPath,
   decisionsPath,
   namesOf,
   newPaperSignature,
   newSignature,
-  paperKinds,
   recall,
   wentOut,
 } from './decision.ts'
@@ -34,10 +34,10 @@ import {entitled, entitledSince, entitlement} from './entitled.ts'
 import {inboxRoutes} from './inbox.routes.ts'
 import {waiting} from './inbox.store.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
-import type {PaperKind} from './paper.ts'
+import type {ApprovalKind} from './paper.ts'
 import {paperForm, recallForm, scans} from './paper-form.page.ts'
 import {printPage} from './print.page.ts'
-import {isSecretPaper} from './secret-paper.ts'
+import {isSecretRequest} from './secret-paper.ts'
 
 const one = `${decisionsPath}/:id`
 
@@ -71,7 +71,7 @@ async function paperOf(ctx: Ctx, deps: Deps): Promise<Known> {
   return known
 }
 
-async function besidePaper(ctx: Ctx, deps: Deps, kind: PaperKind, id: string): Promise<Panel[]> {
+async function besidePaper(ctx: Ctx, deps: Deps, kind: ApprovalKind, id: string): Promise<Panel[]> {
   const text = await kind.doubt?.(deps.db, id, translatorFor(ctx))
   const panels = await panelsOf(deps, ctx.state.caller, {subject: kind.subject, id}, ctx.state.lang)
   return text ? [{view: 'partials/callout', model: {tone: 'info', title: null, text, items: []}}, ...panels] : panels
@@ -86,7 +86,7 @@ async function showPaper(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   const today = deps.clock.today()
   const mine = step ? await entitlement(deps, deps.db, caller.actor, step) : null
   const next = mine ? undefined : (await waiting(deps.db, caller.ability, 'decide', null))[0]
-  const kind = (await paperKinds(deps.modules)).get(decision.matter)
+  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
   const subjects = kind && readableOf(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
   const page = decisionPage(
     {
@@ -118,7 +118,7 @@ async function showPaper(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
 
 async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
   if (!readable || !wentOut(state)) return []
-  return (await paperKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
+  return (await approvalKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
 }
 
 async function signOne(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -165,7 +165,7 @@ async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
       unitId: decision.unitId,
       kinds: scans,
       field: 'scan',
-      ...((await isSecretPaper({db: tx.db, modules: deps.modules}, decision)) && {sealWith: deps.keys}),
+      ...((await isSecretRequest({db: tx.db, modules: deps.modules}, decision)) && {sealWith: deps.keys}),
     })
     return decisionPath(id)
   })
@@ -182,7 +182,7 @@ async function showRecall(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 async function takeBack(ctx: Ctx, deps: Deps): Promise<Done> {
   const {id} = await paperOf(ctx, deps)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await recallPaper(tx, deps, id, readForm(recall, ctx.state.body))
+    await recallRequest(tx, deps, id, readForm(recall, ctx.state.body))
     return decisionPath(id)
   })
   return {location, flash: {key: 'decision.said.recalled'}}
@@ -201,6 +201,6 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     from: kept?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),
     origin: deps.config.publicUrl ?? ctx.origin,
   })
-  const secrecy = (await paperKinds(deps.modules)).get(decision.matter)?.secrecy ?? null
+  const secrecy = (await approvalKinds(deps.modules)).get(decision.matter)?.secrecy ?? null
   await showDocument(ctx, deps, 'approvals/paper/print', {...model, secrecy}, await sinceDecided(ctx, deps, decision))
 }

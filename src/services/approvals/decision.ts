@@ -4,7 +4,7 @@ import {z} from 'zod'
 import type {Module} from '#core'
 import type {Problem} from '#lib'
 import {choice, optionalChoice, optionalText, requiredText, thaiDate} from '#web/fields'
-import type {Paper, PaperDocument, PaperKind, RequestedAct} from './paper.ts'
+import type {ApprovalKind, ApprovalRequest, DocumentBody, RequestedAct} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
@@ -61,18 +61,18 @@ export function signatureProblems(
 }
 
 /** All kinds of paper, by their matter. */
-export async function paperKinds(modules: readonly Module[]): Promise<Map<string, PaperKind>> {
-  const all = modules.flatMap(({papers}) => Object.entries(papers ?? {}))
+export async function approvalKinds(modules: readonly Module[]): Promise<Map<string, ApprovalKind>> {
+  const all = modules.flatMap(({approvalKinds: papers}) => Object.entries(papers ?? {}))
   return new Map(await Promise.all(all.map(async ([matter, read]) => [matter, await read()] as const)))
 }
 
-export async function paperKind(modules: readonly Module[], matter: string): Promise<PaperKind> {
-  const kind = (await paperKinds(modules)).get(matter)
+export async function approvalKind(modules: readonly Module[], matter: string): Promise<ApprovalKind> {
+  const kind = (await approvalKinds(modules)).get(matter)
   if (!kind) throw new Error(`no kind of paper: ${matter}`)
   return kind
 }
 
-type Frozen = Pick<Paper, 'title' | 'amount' | 'document'>
+type Frozen = Pick<ApprovalRequest, 'title' | 'amount' | 'document'>
 
 /** SHA-256 of everything that is decided: title, amount and text. */
 export const hashOf = ({title, amount, document}: Frozen): string =>
@@ -89,15 +89,15 @@ export const readsTheSame = (one: Frozen, other: Frozen): boolean => unspaced(on
 const unspaced = ({title, amount, document}: Frozen): string =>
   JSON.stringify([title, amount, document]).replace(/ (?=[ก-ฮเ-ไ])/g, '')
 
-export const contentOf = ({content}: Pick<DecisionTable, 'content'>): PaperDocument =>
-  JSON.parse(content) as PaperDocument
+export const contentOf = ({content}: Pick<DecisionTable, 'content'>): DocumentBody =>
+  JSON.parse(content) as DocumentBody
 
 /** Whether a paper took effect or was noted, rather than sent back, rejected or given up. */
 export const wentOut = (state: DecisionTable['state']): boolean => outStates.some((each) => each === state)
 export const outStates = ['approved', 'noted', 'ordered'] as const
 
 /** The names that people and units had when the paper was proposed. */
-export const namesOf = ({names}: Pick<DecisionTable, 'names'>): Paper['names'] =>
+export const namesOf = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>
   names === null ? undefined : (JSON.parse(names) as Record<string, string>)
 
 /** The step at which a paper waits, if it is still open. */

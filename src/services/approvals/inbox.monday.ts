@@ -1,6 +1,6 @@
 import type {Module} from '#core'
 import {asText, mostLines} from '#services/briefing'
-import {decisionPath, decisionsPath, paperKinds} from './decision.ts'
+import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {countWaiting, waiting} from './inbox.store.ts'
 
 /** What has waited longest. The sheet lies on a desk, so a secret paper stands there without its title. */
@@ -8,7 +8,7 @@ export const mondayNews: NonNullable<Module['monday']> = async ({db, modules}, {
   const [{count}, rows, kinds] = await Promise.all([
     countWaiting(db, ability, 'decide'),
     waiting(db, ability, 'decide', null),
-    paperKinds(modules),
+    approvalKinds(modules),
   ])
   const isSecret = (matter: string, id: string) => kinds.get(matter)?.secrecy ?? kinds.get(matter)?.isSecret?.(db, id)
   const lines = rows.slice(0, mostLines).map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({

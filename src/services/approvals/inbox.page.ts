@@ -2,7 +2,7 @@
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {outcomeTones, stateBadge} from './decision.page.ts'
-import {decisionPath, decisionsPath, type paperKinds} from './decision.ts'
+import {type approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {perPage} from './inbox.store.ts'
 import type {RequestedAct} from './paper.ts'
 import type {DecisionTable, Outcome} from './tables.ts'
@@ -25,7 +25,7 @@ type InboxPageData = {
   name: ListName
   rows: ListedRow[]
   read: ReadonlySet<string>
-  kinds: Awaited<ReturnType<typeof paperKinds>>
+  kinds: Awaited<ReturnType<typeof approvalKinds>>
   /** The entry after which this page begins; null for the first page. */
   after: string | null
   /** The length of the list; null when it was not counted. */

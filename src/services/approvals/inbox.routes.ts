@@ -5,7 +5,7 @@ import {actionRoute, type Ctx, callerOf, type Done, type Routes, show, translato
 import {readForm} from '#web/fields'
 import {sign} from './decision.actions.ts'
 import {hasRead, knownDecision, stepsOf} from './decision.store.ts'
-import {currentStep, decisionsPath, listPage, manySignatures, outcomesOf, paperKinds} from './decision.ts'
+import {approvalKinds, currentStep, decisionsPath, listPage, manySignatures, outcomesOf} from './decision.ts'
 import {inboxPage, type ListedRow, type ListName, listPath, lists} from './inbox.page.ts'
 import {countWaiting, proposedBy, signedBy, waiting} from './inbox.store.ts'
 
@@ -27,7 +27,7 @@ async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
   )
   const asked = askedIn[name]
   const counted = asked ? Number((await countWaiting(deps.db, caller.ability, asked)).count) : null
-  const kinds = await paperKinds(deps.modules)
+  const kinds = await approvalKinds(deps.modules)
   const model = inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
   show(ctx, deps, 'approvals/paper/index', model)
 }

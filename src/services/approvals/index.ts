@@ -8,22 +8,22 @@ import {listPath} from './inbox.page.ts'
 import {countOnTheirWay, countReturned, countWaiting} from './inbox.store.ts'
 import {records} from './records.ts'
 
-export {propose, recordOnPaper, sign, withdrawPaper, withdrawReturned} from './decision.actions.ts'
+export {propose, recordOnPaper, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastWords, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
-export {contentOf, decisionPath, hashOf, paperKinds, proposal, wentOut} from './decision.ts'
+export {approvalKinds, contentOf, decisionPath, hashOf, proposal, wentOut} from './decision.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {
+  type ApprovalKind,
+  type ApprovalRequest,
   cell,
+  type DocumentBlock,
+  type DocumentBody,
   type Ended,
   figure,
   heading,
   lines,
   nameFreezer,
-  type Paper,
-  type PaperBlock,
-  type PaperDocument,
-  type PaperKind,
   type RouteTemplate,
   shownBlocks,
   shownDocument,
@@ -39,7 +39,7 @@ export type {DecisionTable} from './tables.ts'
 const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {
   const {accountId} = actor
   const none = {count: 0, latest: null, latestSecret: null}
-  const secrets = modules.flatMap(({discreet, papers = {}}) => (discreet ? Object.keys(papers) : []))
+  const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
   const [waiting, paper, returned, open] = await Promise.all([
     canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : none,
     canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : none,

@@ -1,22 +1,22 @@
 // A paper submitted for decision: what a slice provides for it, and the form that all papers share.
 import type {Deps, Office, Reader, Translate, Tx} from '#core'
-import type {Note, PaperForm} from '#services/documents'
+import type {DocumentTemplate, Note} from '#services/documents'
 import type {Day} from '#thai'
 
-export type PaperCell = {text: string; number: boolean}
+export type DocumentCell = {text: string; number: boolean}
 
 /** The parts of an official paper, in their order. The words are always Thai, as on every official paper. */
-export type PaperBlock =
+export type DocumentBlock =
   | {kind: 'heading'; text: string}
   | {kind: 'text'; text: string}
   | {kind: 'facts'; rows: {label: string; value: string}[]}
-  | {kind: 'table'; head: PaperCell[]; rows: PaperCell[][]}
+  | {kind: 'table'; head: DocumentCell[]; rows: DocumentCell[][]}
 
 /** What is frozen when a paper is proposed, shown to those who decide, and printed. */
-export type PaperDocument = {opening: string; blocks: PaperBlock[]; closing: string}
+export type DocumentBody = {opening: string; blocks: DocumentBlock[]; closing: string}
 
 /** The blocks for the partials. Each table cell also names its column, because on a phone a cell stands alone. */
-export const shownBlocks = (blocks: readonly PaperBlock[]) =>
+export const shownBlocks = (blocks: readonly DocumentBlock[]) =>
   blocks.map((block) =>
     block.kind === 'table'
       ? {
@@ -26,9 +26,9 @@ export const shownBlocks = (blocks: readonly PaperBlock[]) =>
       : block,
   )
 
-export const shownDocument = ({blocks, ...document}: PaperDocument) => ({...document, blocks: shownBlocks(blocks)})
+export const shownDocument = ({blocks, ...document}: DocumentBody) => ({...document, blocks: shownBlocks(blocks)})
 
-export type Paper = {
+export type ApprovalRequest = {
   /** The unit whose paper it is; it determines who may decide. */
   unitId: string
   unitName: string
@@ -36,7 +36,7 @@ export type Paper = {
   title: string
   /** In satang, if the paper is about money: a delegate decides up to his limit. */
   amount: number | null
-  document: PaperDocument
+  document: DocumentBody
   /** What the paper asks of the last office; left out where it asks for approval. */
   asks?: 'information' | 'orders'
   /** The names of people and units in the paper, by id. Left out where none of these names can change. */
@@ -47,7 +47,7 @@ export type Paper = {
  * Helps to draw a paper that names units and people. Whoever is renamed while the paper is up keeps the earlier name in
  * it, because a name is not what is decided. `said` holds every name that was asked for.
  */
-export function nameFreezer(frozen: Paper['names'] = {}) {
+export function nameFreezer(frozen: ApprovalRequest['names'] = {}) {
   const said: Record<string, string> = {}
   const say = (id: string, nameNow: string): string => {
     const name = frozen[id] ?? nameNow
@@ -67,7 +67,7 @@ export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
  * What an office is asked. The last one decides, unless the paper is a report, of which it takes note (`information`) or
  * whose proposed orders it gives (`orders`).
  */
-export type RequestedAct = RouteStep['kind'] | NonNullable<Paper['asks']>
+export type RequestedAct = RouteStep['kind'] | NonNullable<ApprovalRequest['asks']>
 
 export type Ending = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
 
@@ -83,7 +83,7 @@ export type Ended = {
 }
 
 /** One kind of paper, by its matter in `Slice.papers`. */
-export type PaperKind = {
+export type ApprovalKind = {
   /** A message key. */
   label: string
   /** The record the paper is about, by its subject's name in abilities. */
@@ -95,13 +95,13 @@ export type PaperKind = {
    * Draws the paper from the record as it is now, with the names it was proposed with; null when there is no such
    * record.
    */
-  draw(db: Reader, subjectId: string, names?: Paper['names']): Promise<Paper | null>
+  draw(db: Reader, subjectId: string, names?: ApprovalRequest['names']): Promise<ApprovalRequest | null>
   /** The mark at the top and bottom of each page that is printed of it: ลับ. */
   secrecy?: string
   /** Where only some of its records are secret: whether this one is. */
   isSecret?(db: Reader, subjectId: string): Promise<boolean>
   /** Its print page, which is kept when the paper is approved or noted. */
-  printed?: PaperForm
+  printed?: DocumentTemplate
   /** How certain the law is that it rests on. It stands beside the paper while that waits, and is not signed. */
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */
@@ -110,22 +110,22 @@ export type PaperKind = {
   ended(tx: Tx, subjectId: string, ended: Ended, deps: Deps): Promise<void>
 }
 
-export const heading = (text: string): PaperBlock => ({kind: 'heading', text})
-export const text = (text: string): PaperBlock => ({kind: 'text', text})
+export const heading = (text: string): DocumentBlock => ({kind: 'heading', text})
+export const text = (text: string): DocumentBlock => ({kind: 'text', text})
 
 /** A text of several lines as one block per line; none for an empty text. */
-export const lines = (typed: string | null): PaperBlock[] =>
+export const lines = (typed: string | null): DocumentBlock[] =>
   (typed ?? '')
     .split(/\n+/)
     .filter(Boolean)
     .map((line) => text(line.trim()))
 
-export const cell = (text: string): PaperCell => ({text, number: false})
-export const figure = (text: string): PaperCell => ({text, number: true})
+export const cell = (text: string): DocumentCell => ({text, number: false})
+export const figure = (text: string): DocumentCell => ({text, number: true})
 
 declare module '#core' {
   interface Module {
     /** What it submits for approval, by matter: `annual-audit-plan`. */
-    papers?: Record<string, () => Promise<PaperKind>>
+    approvalKinds?: Record<string, () => Promise<ApprovalKind>>
   }
 }

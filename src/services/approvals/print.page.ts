@@ -3,7 +3,7 @@
 import {qrPicture} from '#services/documents'
 import {formatDay} from '#thai'
 import {contentOf, currentRound, decisionPath} from './decision.ts'
-import {type PaperDocument, shownDocument} from './paper.ts'
+import {type DocumentBody, shownDocument} from './paper.ts'
 import {type Names, postOf} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -58,7 +58,7 @@ export function printPage({decision, steps, names, from, origin}: PrintPageData)
 }
 
 /** `letter`: its number, which is left open for the pen until it is known. */
-type Memo = {title: string; day: string; to: string; from: string; document: PaperDocument; letter?: string | null}
+type Memo = {title: string; day: string; to: string; from: string; document: DocumentBody; letter?: string | null}
 
 /** บันทึกข้อความ: the head of an official memorandum with the paper under it; `from` is the letterhead of its unit. */
 export const memo = ({title, day, to, from, document, letter = null}: Memo) => ({

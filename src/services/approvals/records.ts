@@ -3,7 +3,7 @@
 import {canSome, type RecordKind} from '#core'
 import {decisionById, decisionTitles, readableIds} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
-import {isSecretPaper} from './secret-paper.ts'
+import {isSecretRequest} from './secret-paper.ts'
 
 export const records: Record<string, RecordKind> = {
   Decision: {
@@ -18,7 +18,7 @@ export const records: Record<string, RecordKind> = {
     confidential: true,
     async isSecret(deps, id) {
       const decision = await decisionById(deps.db, id)
-      return decision !== undefined && isSecretPaper(deps, decision)
+      return decision !== undefined && isSecretRequest(deps, decision)
     },
   },
 }

@@ -1,12 +1,12 @@
 import type {Module, Reader} from '#core'
-import {paperKinds} from './decision.ts'
+import {approvalKinds} from './decision.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Whether a paper is secret by its kind, or because its record is. */
-export async function isSecretPaper(
+export async function isSecretRequest(
   {db, modules}: {db: Reader; modules: Module[]},
   {matter, subjectId}: Pick<DecisionTable, 'matter' | 'subjectId'>,
 ): Promise<boolean> {
-  const kind = (await paperKinds(modules)).get(matter)
+  const kind = (await approvalKinds(modules)).get(matter)
   return kind?.secrecy !== undefined || (await kind?.isSecret?.(db, subjectId)) === true
 }

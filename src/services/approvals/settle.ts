@@ -5,7 +5,16 @@ import {conflict, forbidden, invalidField} from '#lib'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {dropSteps, insertSteps, updateDecision, updateStep} from './decision.store.ts'
-import {contentOf, currentRound, hashOf, namesOf, paperKind, readsTheSame, type Signature, wentOut} from './decision.ts'
+import {
+  approvalKind,
+  contentOf,
+  currentRound,
+  hashOf,
+  namesOf,
+  readsTheSame,
+  type Signature,
+  wentOut,
+} from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import {officeNames} from './office-names.ts'
 import type {Ending} from './paper.ts'
@@ -29,7 +38,7 @@ const endings: Partial<Record<Outcome, Ending>> = {
  * proposed
  */
 export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, input: Signature, pen: Pen) {
-  const kind = await paperKind(deps.modules, decision.matter)
+  const kind = await approvalKind(deps.modules, decision.matter)
   const {outcome, words: text} = input
   if (outcome !== 'return') await assertUnchanged(tx, deps, decision)
   const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
@@ -83,7 +92,7 @@ function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable,
 
 /** Makes sure that what is decided is what was proposed, apart from names that changed. @throws Refusal conflict */
 async function assertUnchanged(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
-  const kind = await paperKind(deps.modules, decision.matter)
+  const kind = await approvalKind(deps.modules, decision.matter)
   const now = await kind.draw(tx.db, decision.subjectId, namesOf(decision))
   const frozen = {...decision, document: contentOf(decision)}
   if (!now || hashOf(frozen) !== decision.contentHash || !readsTheSame(frozen, now))

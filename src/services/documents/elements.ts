@@ -1,7 +1,7 @@
 // The elements and classes that a print page may use inside its sheet; nothing else is allowed.
 
 /** The classes allowed on each element. An element that is missing here cannot be on a paper. */
-export const paperElements: Readonly<Record<string, readonly string[]>> = {
+export const documentElements: Readonly<Record<string, readonly string[]>> = {
   main: ['sheet', 'thai-digits'],
   h1: ['visually-hidden'],
   header: ['memo', 'letter', 'sheet-head'],
@@ -55,7 +55,7 @@ export const paperElements: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Attributes without meaning on paper, and those of a picture. */
-export const paperAttributes: ReadonlySet<string> = new Set([
+export const documentAttributes: ReadonlySet<string> = new Set([
   'class',
   'id',
   'lang',
@@ -68,22 +68,22 @@ export const paperAttributes: ReadonlySet<string> = new Set([
 
 export const withoutEnd: ReadonlySet<string> = new Set(['br', 'img'])
 
-export type PaperElement = {
+export type DocumentElement = {
   tag: string
   classes: string[]
   attributes: Record<string, string>
-  children: PaperNode[]
+  children: DocumentNode[]
 }
 
 /** An element, or the words between elements. */
-export type PaperNode = PaperElement | string
+export type DocumentNode = DocumentElement | string
 
-export const hasClass = (node: PaperNode, name: string): boolean =>
+export const hasClass = (node: DocumentNode, name: string): boolean =>
   typeof node !== 'string' && node.classes.includes(name)
 
 /** The elements within an element; words between them are only the template's line ends. */
-export const elementsIn = ({children}: PaperElement): PaperElement[] =>
+export const elementsIn = ({children}: DocumentElement): DocumentElement[] =>
   children.filter((node) => typeof node !== 'string')
 
-export const textOf = (node: PaperNode): string =>
+export const textOf = (node: DocumentNode): string =>
   typeof node === 'string' ? node : node.children.map(textOf).join('')

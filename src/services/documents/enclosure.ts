@@ -1,14 +1,14 @@
 // Papers as files that leave the program.
 import type {Deps, Reader} from '#core'
-import {hasClass, type PaperElement, type PaperNode} from './elements.ts'
+import {type DocumentElement, type DocumentNode, hasClass} from './elements.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
 import {readSheet, written} from './sheet-html.ts'
-import {noFrame, type PaperPage} from './show-document.ts'
+import {type DocumentPage, noFrame} from './show-document.ts'
 import {type Fill, filled, readBy} from './withheld.ts'
 
-export type Enclosure = {title: string; main: PaperElement}
+export type Enclosure = {title: string; main: DocumentElement}
 
-const isMarked = (node: PaperNode): boolean =>
+const isMarked = (node: DocumentNode): boolean =>
   typeof node !== 'string' && (hasClass(node, 'secrecy') || node.children.some(isMarked))
 
 /** Whether it bears a mark of secrecy. */
@@ -28,12 +28,12 @@ export async function issuedEnclosure(
   {may = () => false, fill = {}}: Reading = {},
 ): Promise<Enclosure> {
   const {model, sheet} = await editionOf(db, kind, id, await lastEdition(db, kind, id))
-  const {title} = JSON.parse(model) as PaperPage
+  const {title} = JSON.parse(model) as DocumentPage
   return {title: readBy(filled(title, fill), may), main: readSheet(readBy(filled(sheet, fill, written), may))}
 }
 
 /** For a paper that its record keeps itself. */
-export const drawnEnclosure = ({render}: Pick<Deps, 'render'>, view: string, model: PaperPage): Enclosure => ({
+export const drawnEnclosure = ({render}: Pick<Deps, 'render'>, view: string, model: DocumentPage): Enclosure => ({
   title: model.title,
   main: readSheet(render(view, {...model, ...noFrame}, 'th')),
 })

@@ -7,10 +7,10 @@ import {later} from '#lib'
 export {lengthOf} from './column-widths.ts'
 export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition} from './enclosure.ts'
 export {unarchivedIn} from './issued.store.ts'
-export {archiveIssued, type Drawn, type Named, type PaperForm, showIssued} from './issued.ts'
+export {archiveIssued, type DocumentTemplate, type Drawn, type Named, showIssued} from './issued.ts'
 export {qrPicture} from './qr.ts'
 export {readSheet, write} from './sheet-html.ts'
-export {fileName, type Note, noFrame, type PaperPage, showDocument, wordType} from './show-document.ts'
+export {type DocumentPage, fileName, type Note, noFrame, showDocument, wordType} from './show-document.ts'
 export {filledIn, withheld} from './withheld.ts'
 
 export const wordFile = later(async () => (await import('./word/word.ts')).wordFile)

@@ -1,6 +1,6 @@
 import type {Reader, Writer} from '#core'
 import type {Day} from '#thai'
-import type {IssuedPaperTable} from './tables.ts'
+import type {IssuedDocumentTable} from './tables.ts'
 
 export type Sent = {id: string; on: Day}
 
@@ -31,9 +31,9 @@ export const unarchivedIn =
       .execute()
   }
 
-export const insertIssued = (db: Writer, row: IssuedPaperTable) => db.insertInto('issuedPaper').values(row).execute()
+export const insertIssued = (db: Writer, row: IssuedDocumentTable) => db.insertInto('issuedPaper').values(row).execute()
 
-export type Edition = Pick<IssuedPaperTable, 'edition' | 'issuedOn' | 'reason' | 'hash'>
+export type Edition = Pick<IssuedDocumentTable, 'edition' | 'issuedOn' | 'reason' | 'hash'>
 
 /** All editions of a paper that went out, the first one first, without their text. */
 export const editionsOf = (db: Reader, kind: string, subjectId: string): Promise<Edition[]> =>
@@ -45,7 +45,7 @@ export const editionsOf = (db: Reader, kind: string, subjectId: string): Promise
     .orderBy('edition')
     .execute()
 
-export const editionOf = (db: Reader, kind: string, subjectId: string, edition: number): Promise<IssuedPaperTable> =>
+export const editionOf = (db: Reader, kind: string, subjectId: string, edition: number): Promise<IssuedDocumentTable> =>
   db
     .selectFrom('issuedPaper')
     .selectAll()

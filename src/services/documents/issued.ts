@@ -6,17 +6,17 @@ import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
 import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
 import {readSheet, write, written} from './sheet-html.ts'
-import {type Note, noFrame, type PaperPage, pathWith, sendPaper, showDocument} from './show-document.ts'
-import type {IssuedPaperTable} from './tables.ts'
+import {type DocumentPage, type Note, noFrame, pathWith, sendPaper, showDocument} from './show-document.ts'
+import type {IssuedDocumentTable} from './tables.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
 /** Somebody or some unit that a paper names; `kind` is its subject's name in abilities. */
 export type Named = {kind: string; id: string; name: string}
 
-export type Drawn<Model extends PaperPage = PaperPage> = {model: Model; named: Named[]}
+export type Drawn<Model extends DocumentPage = DocumentPage> = {model: Model; named: Named[]}
 
 /** A kind of paper that goes out. */
-export type PaperForm = {
+export type DocumentTemplate = {
   /** Its name among the kept papers. */
   name: string
   view: string
@@ -35,7 +35,7 @@ type Issued = {on: Day; reason?: string | null; afterwards?: boolean}
  * Keeps a paper as it goes out, within the work that sends it. If it was kept before and says something else now, it is
  * the next edition.
  */
-export async function archiveIssued(tx: Tx, deps: Deps, form: PaperForm, subjectId: string, issued: Issued) {
+export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: Issued) {
   const drawn = await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined)
   if (!drawn) throw notFound()
   const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...noFrame}, 'th')))
@@ -78,12 +78,12 @@ type IssuedQuery = {
 export async function showIssued(
   ctx: Ctx,
   deps: Deps,
-  form: PaperForm,
+  form: DocumentTemplate,
   subjectId: string,
   {may = () => true, fill = {}, drafting = false, since = [], back}: IssuedQuery = {},
 ): Promise<void> {
   const editions = await editionsOf(deps.db, form.name, subjectId)
-  const shown = (model: PaperPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
+  const shown = (model: DocumentPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
   const asked = Number(queryOf(ctx).edition)
   const edition = editions.find((each) => each.edition === asked) ?? (drafting ? undefined : editions.at(-1))
   if (!edition) {
@@ -100,7 +100,7 @@ export async function showIssued(
 }
 
 /** Who is called otherwise by now. */
-async function changedSince(deps: Deps, {named}: IssuedPaperTable, t: Translate): Promise<Note[]> {
+async function changedSince(deps: Deps, {named}: IssuedDocumentTable, t: Translate): Promise<Note[]> {
   const notes: Note[] = []
   for (const [kind, those] of Map.groupBy(JSON.parse(named) as Named[], (each) => each.kind)) {
     const record = deps.modules.map(({records}) => records?.[kind]).find((each) => each !== undefined)
@@ -117,7 +117,7 @@ async function changedSince(deps: Deps, {named}: IssuedPaperTable, t: Translate)
   return notes
 }
 
-function editionNotes(ctx: Ctx, row: IssuedPaperTable, editions: readonly Edition[], t: Translate): Note[] {
+function editionNotes(ctx: Ctx, row: IssuedDocumentTable, editions: readonly Edition[], t: Translate): Note[] {
   const others = editions.filter(({edition}) => edition !== row.edition)
   return [
     ...(row.afterwards === 1 ? [{text: t('print.afterwards'), href: null}] : []),
@@ -132,6 +132,6 @@ function editionNotes(ctx: Ctx, row: IssuedPaperTable, editions: readonly Editio
 declare module '#core' {
   interface Module {
     /** Documents that go out and are archived as they were. */
-    sends?(): Promise<PaperForm[]>
+    issuedDocuments?(): Promise<DocumentTemplate[]>
   }
 }

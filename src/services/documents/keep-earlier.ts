@@ -10,7 +10,7 @@ const atOnce = 20
 export const archiveEarlier: JobRunner = async (deps, run) => {
   const {caller, signal} = run
   let kept = 0
-  const forms = await Promise.all(deps.modules.flatMap(({sends}) => (sends ? [sends()] : [])))
+  const forms = await Promise.all(deps.modules.flatMap(({issuedDocuments: sends}) => (sends ? [sends()] : [])))
   const {only} = (run.payload ?? {}) as {only?: string[]}
   for (const form of forms.flat().filter(({name}) => only?.includes(name) ?? true))
     for (let after = ''; ; ) {

@@ -1,13 +1,13 @@
 // On a phone a row of a table becomes a card, in which each cell has to name its column.
-import type {PaperElement, PaperNode} from './elements.ts'
+import type {DocumentElement, DocumentNode} from './elements.ts'
 
-const textOf = (node: PaperNode): string => (typeof node === 'string' ? node : node.children.map(textOf).join(' '))
+const textOf = (node: DocumentNode): string => (typeof node === 'string' ? node : node.children.map(textOf).join(' '))
 
-const within = (node: PaperElement | undefined): PaperElement[] =>
+const within = (node: DocumentElement | undefined): DocumentElement[] =>
   (node?.children ?? []).filter((child) => typeof child !== 'string')
 
 /** The paper with the heading of its column on each cell that has no label of its own. */
-export function withLabels(node: PaperElement, above: readonly string[] = []): PaperElement {
+export function withLabels(node: DocumentElement, above: readonly string[] = []): DocumentElement {
   const head = within(node).find(({tag}) => tag === 'thead')
   const headings = head ? within(within(head).at(-1)).map(textOf) : above
   let column = 0

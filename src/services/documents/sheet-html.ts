@@ -1,6 +1,6 @@
 // Reads and writes the HTML of a paper. It accepts only our own templates' output: well-formed, with the allowed
 // elements.
-import {type PaperElement, type PaperNode, paperAttributes, paperElements, withoutEnd} from './elements.ts'
+import {type DocumentElement, type DocumentNode, documentAttributes, documentElements, withoutEnd} from './elements.ts'
 
 const tokens = /<(\/?)([a-z][a-z0-9]*)((?:\s+[a-z-]+="[^"<]*")*)\s*>|[^<]+|</g
 const attribute = /([a-z-]+)="([^"]*)"/g
@@ -24,7 +24,7 @@ const meant = (text: string): string =>
 export const written = (text: string): string => text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
 
 /** The paper within a page. @throws Error when the HTML is not well-formed or uses anything that is not allowed */
-export function readSheet(page: string): PaperElement {
+export function readSheet(page: string): DocumentElement {
   const root = element('root')
   const open = [root]
   for (const [token, end, tag, attributes = ''] of (sheet.exec(page)?.[0] ?? '').matchAll(tokens)) {
@@ -45,16 +45,16 @@ export function readSheet(page: string): PaperElement {
   return main
 }
 
-function element(tag: string, input = ''): PaperElement {
+function element(tag: string, input = ''): DocumentElement {
   const attributes: Record<string, string> = {}
   for (const [, name = '', value = ''] of input.matchAll(attribute)) attributes[name] = meant(value)
   return {tag, classes: attributes.class?.split(' ') ?? [], attributes, children: []}
 }
 
-function known(made: PaperElement): PaperElement {
-  const classes = paperElements[made.tag] ?? refuse(`<${made.tag}>`)
+function known(made: DocumentElement): DocumentElement {
+  const classes = documentElements[made.tag] ?? refuse(`<${made.tag}>`)
   for (const name of made.classes) if (!classes.includes(name)) refuse(`<${made.tag} class="${name}">`)
-  for (const name of Object.keys(made.attributes)) if (!paperAttributes.has(name)) refuse(`<${made.tag} ${name}>`)
+  for (const name of Object.keys(made.attributes)) if (!documentAttributes.has(name)) refuse(`<${made.tag} ${name}>`)
   return made
 }
 
@@ -63,9 +63,9 @@ function refuse(what: string): never {
 }
 
 /** The page with its paper replaced. */
-export const withSheet = (page: string, main: PaperElement): string => page.replace(sheet, () => write(main))
+export const withSheet = (page: string, main: DocumentElement): string => page.replace(sheet, () => write(main))
 
-export function write(node: PaperNode): string {
+export function write(node: DocumentNode): string {
   if (typeof node === 'string') return written(node)
   const {tag, classes, attributes, children} = node
   const named = {...attributes, ...(classes.length > 0 ? {class: classes.join(' ')} : {})}

@@ -3,21 +3,21 @@
 import type {Deps} from '#core'
 import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
 import {withThaiDigits} from './digits.ts'
-import type {PaperElement} from './elements.ts'
+import type {DocumentElement} from './elements.ts'
 import {withLabels} from './labels.ts'
 import {readSheet, withSheet} from './sheet-html.ts'
 
 export const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
 /** A page in `layouts/sheet`. `back` is the page its reader came from; the title also names the file. */
-export type PaperPage = Page & {back: string}
+export type DocumentPage = Page & {back: string}
 
 /**
  * Answers the address of a print page: with the page itself, with a Word file (`?as=word`), either of them in Thai
  * digits (`?digits=thai`), or with the model as JSON. It is one address, so whoever may open the page may have the
  * file.
  */
-export async function showDocument<Model extends PaperPage>(
+export async function showDocument<Model extends DocumentPage>(
   ctx: Ctx,
   deps: Deps,
   view: string,
@@ -36,8 +36,8 @@ export async function sendPaper(
   ctx: Ctx,
   deps: Deps,
   view: string,
-  model: PaperPage,
-  kept: {main?: PaperElement; notes: Note[]} = {notes: []},
+  model: DocumentPage,
+  kept: {main?: DocumentElement; notes: Note[]} = {notes: []},
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
   const thai = digits === 'thai'

@@ -2,12 +2,12 @@ import type {Day} from '#thai'
 
 declare module '#core' {
   interface Database {
-    issuedPaper: IssuedPaperTable
+    issuedPaper: IssuedDocumentTable
   }
 }
 
 /** A paper as it went out. A corrected one is a further `edition`, with its reason. */
-export type IssuedPaperTable = {
+export type IssuedDocumentTable = {
   id: string
   /** The name of its `PaperForm`. */
   kind: string

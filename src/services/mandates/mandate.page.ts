@@ -1,6 +1,6 @@
 import {type Action, type Caller, can, canSome, mandateKinds, offices, type Translate} from '#core'
 import {agencyList, matterList} from '#services/accounts'
-import {type Names, type PaperKind, signatureLines} from '#services/approvals'
+import {type ApprovalKind, type Names, signatureLines} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {confirmButton, type FormState, formPage, type Option} from '#web'
@@ -12,7 +12,7 @@ export type Reading = {
   today: string
   lang: Lang
   units: ReadonlyMap<string, string>
-  kinds: ReadonlyMap<string, PaperKind>
+  kinds: ReadonlyMap<string, ApprovalKind>
   t: Translate
 }
 
@@ -123,7 +123,7 @@ type Choices = {
   units: Option[]
   usualUnit: string | null
   accounts: Option[]
-  kinds: ReadonlyMap<string, PaperKind>
+  kinds: ReadonlyMap<string, ApprovalKind>
   accept: string
 }
 

@@ -1,7 +1,7 @@
 import {canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {officeNames, paperKinds} from '#services/approvals'
+import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
 import {
@@ -51,7 +51,7 @@ async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {
   const today = deps.clock.today()
   // closed units too, because an older order may name them
   const units = new Map((await officeUnits(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
-  return {caller, lang, today, units, kinds: await paperKinds(deps.modules), t: translatorFor(ctx)}
+  return {caller, lang, today, units, kinds: await approvalKinds(deps.modules), t: translatorFor(ctx)}
 }
 
 async function showMandates(ctx: Ctx, deps: Deps): Promise<void> {
@@ -108,7 +108,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
     units: units.map(({id, label}) => ({value: id, label})),
     usualUnit: units.find(({province}) => province)?.id ?? null,
     accounts: accounts.map(({id, name, accountName}) => ({value: id, label: `${name} (${accountName})`})),
-    kinds: await paperKinds(deps.modules),
+    kinds: await approvalKinds(deps.modules),
     accept: acceptedFiles(scans),
   }
   show(ctx, deps, 'form', mandateForm(choices, formState, translatorFor(ctx)), formState.status)
@@ -118,7 +118,7 @@ async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'record', 'Mandate')) throw forbidden()
   const upload = ctx.state.uploads.find(({field}) => field === 'scan')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const input = readForm(newMandate([...(await paperKinds(deps.modules)).keys()]), ctx.state.body)
+    const input = readForm(newMandate([...(await approvalKinds(deps.modules)).keys()]), ctx.state.body)
     const id = await recordMandate(tx, deps, input)
     if (upload)
       await storeFile(tx, {

@@ -4,7 +4,7 @@ import {modules} from '#app/modules.ts'
 import {type Caller, type Deps, offices, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {type DecisionTable, propose, type RouteTemplate, recordOnPaper, sign, stepsOf} from '#services/approvals'
-import {recallPaper} from '#services/approvals/decision.actions.ts'
+import {recallRequest} from '#services/approvals/decision.actions.ts'
 import {currentRound} from '#services/approvals/decision.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
@@ -115,7 +115,7 @@ async function doAct(deps: Deps, id: string, {how, who, answer, returnTo, stale}
       recordOnPaper(tx, deps, id, {...input, signer: actor.accountId, signedOn}),
     )
   if (how === 'recall' && who === 0)
-    await attempt(deps, proposer.caller, (tx) => recallPaper(tx, deps, id, {reason: 'ขอคืน', version}))
+    await attempt(deps, proposer.caller, (tx) => recallRequest(tx, deps, id, {reason: 'ขอคืน', version}))
   if (how === 'leave' || how === 'come')
     await deps.db
       .updateTable('roleGrant')

@@ -3,7 +3,7 @@ import * as steps from '#modules/audit/engagement/step.actions.ts'
 import {distribute} from '#modules/audit/report/distribution.actions.ts'
 import * as reports from '#modules/audit/report/report.actions.ts'
 import {sign} from '#services/approvals'
-import {recallPaper} from '#services/approvals/decision.actions.ts'
+import {recallRequest} from '#services/approvals/decision.actions.ts'
 import {addDays} from '#thai'
 import {type Deed, one, text} from './deed.ts'
 
@@ -38,7 +38,7 @@ export const reportDeeds = {
   'report recalled':
     ({decisions}, {pick}) =>
     (tx, deps) =>
-      recallPaper(tx, deps, one(decisions, pick).id, {reason: text, version: one(decisions, pick).version}),
+      recallRequest(tx, deps, one(decisions, pick).id, {reason: text, version: one(decisions, pick).version}),
   distribute:
     ({id, today}) =>
     (tx) =>

@@ -1,6 +1,6 @@
 // Results in a working paper: on its page, on paper, and the form that puts them there.
 import {type Ability, type Reader, type Translate, translator} from '#core'
-import {cell, figure, heading, type PaperBlock, text} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
 import {confirmButton, type FormState, formPage} from '#web'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {WorkingPaperTable} from '../paper/tables.ts'
@@ -79,11 +79,11 @@ export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: 
 const rowsOnPaper = 200
 
 /** A sample is printed whole, with room for what its examination shows. */
-export async function resultsInPrint(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<PaperBlock[]> {
+export async function resultsInPrint(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<DocumentBlock[]> {
   const t = translator('th')
   const rowsOf = ({result}: ResultRead) => (isSample(result.kind) ? (result.rowCount ?? 0) : rowsOnPaper)
   const all = await heldBy(db, ability, paper, rowsOf, {lang: 'th', t})
-  return all.flatMap((held, at): PaperBlock[] => {
+  return all.flatMap((held, at): DocumentBlock[] => {
     const blank = held.isSample ? [cell('')] : []
     const hasNotes = held.hits.some(({said}) => said.length > 0)
     const noted = (text: string) => (hasNotes ? [cell(text)] : [])

@@ -1,7 +1,7 @@
 // The annual report as a paper, always in Thai.
 
 import {translator} from '#core'
-import {cell, figure, heading, lines, type PaperBlock, type PaperDocument} from '#services/approvals'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {type Counted, type Figures, lawParts} from './annual-report.ts'
@@ -10,7 +10,7 @@ const t = translator('th')
 
 const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 
-export function annualReportDocument(row: AnnualAuditReportTable, figures: Figures): PaperDocument {
+export function annualReportDocument(row: AnnualAuditReportTable, figures: Figures): DocumentBody {
   return {
     opening: `ขอรายงานผลการดำเนินงานตรวจสอบภายใน และการบริหารความเสี่ยงและการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} ข้อมูล ณ วันที่ ${formatDay(figures.asOf, 'th', 'long')} ดังนี้`,
     blocks: [
@@ -63,7 +63,7 @@ const moneyRows = ({damage, wronglyPaid, toReturn, returned}: Figures) => [
   {label: 'ส่งคืนแล้ว', value: formatBaht(returned)},
 ]
 
-const counts = (title: string, rows: readonly Counted[]): PaperBlock[] =>
+const counts = (title: string, rows: readonly Counted[]): DocumentBlock[] =>
   rows.length === 0
     ? []
     : [

@@ -5,7 +5,7 @@ import {formatBaht, formatDay} from '#thai'
 import {type FieldDefinition, type FormState, formPage, listPage, type Panel} from '#web'
 import {reportTones} from '../approval.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
-import type {PaperRef} from '../paper-refs.ts'
+import type {ApprovalRef} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {
@@ -56,7 +56,7 @@ export function annualReportsPage(rows: AnnualAuditReportTable[], {ability, lang
 export type AnnualReportRead = {
   row: AnnualAuditReportTable
   figures: Figures
-  papers: PaperRef[]
+  papers: ApprovalRef[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }

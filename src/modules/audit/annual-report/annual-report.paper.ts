@@ -1,7 +1,7 @@
 // The annual report as a paper for the governor.
 
 import type {Reader} from '#core'
-import type {Paper, PaperDocument, PaperKind} from '#services/approvals'
+import type {ApprovalKind, ApprovalRequest, DocumentBody} from '#services/approvals'
 import type {Day} from '#thai'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
@@ -23,7 +23,7 @@ export const annualReportSheet = memorandum({
   },
 })
 
-export const annualReportPaper: PaperKind = {
+export const annualReportPaper: ApprovalKind = {
   label: 'annualReport.one',
   subject: 'AnnualAuditReport',
   routes: [toGovernor, throughDeputy],
@@ -34,12 +34,12 @@ export const annualReportPaper: PaperKind = {
 }
 
 /** The paper as it was proposed. There is none before that. */
-async function drawAnnualReport(db: Reader, id: string): Promise<Paper | null> {
+async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest | null> {
   const row = await annualReportById(db, id)
   if (!row?.document) return null
   const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
   const title = titleOf(row)
-  const document = JSON.parse(row.document) as PaperDocument
+  const document = JSON.parse(row.document) as DocumentBody
   return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document}
 }
 
@@ -47,7 +47,7 @@ export const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
   `รายงานผลการตรวจสอบภายในประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
 /** The report as it was proposed or, before that, as it would be today. */
-export async function documentToday(db: Reader, row: AnnualAuditReportTable, today: Day): Promise<PaperDocument> {
-  if (row.document) return JSON.parse(row.document) as PaperDocument
+export async function documentToday(db: Reader, row: AnnualAuditReportTable, today: Day): Promise<DocumentBody> {
+  if (row.document) return JSON.parse(row.document) as DocumentBody
   return annualReportDocument(row, await figuresOf(db, row.unitId, row.fiscalYear, today))
 }

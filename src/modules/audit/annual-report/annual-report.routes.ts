@@ -17,7 +17,7 @@ import {
 } from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
-import {paperRefs, proposalForm} from '../paper-refs.ts'
+import {approvalRefs, proposalForm} from '../paper-refs.ts'
 import {readerOf} from '../reader.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {beginAnnualReport, proposeAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
@@ -97,7 +97,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     figures: row.figures
       ? (JSON.parse(row.figures) as Figures)
       : await figuresOf(deps.db, unitId, fiscalYear, deps.clock.today()),
-    papers: await paperRefs(deps.db, 'AnnualAuditReport', id),
+    papers: await approvalRefs(deps.db, 'AnnualAuditReport', id),
     panels: await panelsOf(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
     history: await timelineFor(deps, caller, 'AnnualAuditReport', id, lang),
   }

@@ -5,7 +5,7 @@ import {formatDay} from '#thai'
 import {type FieldDefinition, type FormState, formPage, listPage, type Panel} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
-import {type PaperRef, returnedNotice} from '../paper-refs.ts'
+import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../tables.ts'
 import {charterPath, chartersPath, reviewResults} from './audit-charter.ts'
@@ -52,7 +52,7 @@ export function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: Page
 type AuditCharterPageData = {
   row: AuditCharterTable
   reviews: AuditCharterReviewTable[]
-  papers: PaperRef[]
+  papers: ApprovalRef[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }

@@ -1,7 +1,7 @@
 // The charter as a paper for the governor.
 
 import type {Reader} from '#core'
-import {nameFreezer, type Paper, type PaperKind} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, nameFreezer} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
@@ -16,7 +16,7 @@ export const charterSheet = memorandum({
   draw: (db, id) => drawCharter(db, id),
 })
 
-export const charterPaper: PaperKind = {
+export const charterPaper: ApprovalKind = {
   label: 'audit.charter.one',
   subject: 'AuditCharter',
   routes: [toGovernor, throughDeputy],
@@ -26,7 +26,7 @@ export const charterPaper: PaperKind = {
   ended: charterEnded,
 }
 
-async function drawCharter(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
+async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const row = await charterById(db, id)
   if (!row) return null
   const {say, said} = nameFreezer(frozen)

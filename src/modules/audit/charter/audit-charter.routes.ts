@@ -17,7 +17,7 @@ import {
 } from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
-import {paperRefs, proposalForm, returnedNotice} from '../paper-refs.ts'
+import {approvalRefs, proposalForm, returnedNotice} from '../paper-refs.ts'
 import {readerOf} from '../reader.ts'
 import type {AuditCharterTable} from '../tables.ts'
 import {draftCharter, editCharter, proposeCharter, publishCharter, reviewCharter} from './audit-charter.actions.ts'
@@ -93,7 +93,7 @@ async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {
   const read = {
     row,
     reviews: inspects ? await reviewsOf(deps.db, row.id) : [],
-    papers: inspects ? await paperRefs(deps.db, 'AuditCharter', row.id) : [],
+    papers: inspects ? await approvalRefs(deps.db, 'AuditCharter', row.id) : [],
     panels: inspects ? await panelsOf(deps, caller, {subject: 'AuditCharter', id: row.id}, lang) : [],
     history: await timelineFor(deps, caller, 'AuditCharter', row.id, lang),
   }
@@ -141,7 +141,7 @@ async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise
   ]
   const page = {
     ...proposalForm({name, back, above, routes: charterPaper.routes}, formState, t),
-    returned: returnedNotice(await paperRefs(deps.db, 'AuditCharter', row.id), row.state === 'draft', t),
+    returned: returnedNotice(await approvalRefs(deps.db, 'AuditCharter', row.id), row.state === 'draft', t),
     against: null,
     panels: await panelsOf(deps, ctx.state.caller, {subject: 'AuditCharter', id: row.id}, ctx.state.lang),
   }

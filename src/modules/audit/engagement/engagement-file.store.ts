@@ -7,13 +7,13 @@ import type {Heard} from '../finding/answer/answer.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {AuditProcedureTable, SignOffTable, WorkingPaperTable} from './tables.ts'
 
-export type PaperInFile = Pick<
+export type WorkingPaperInFile = Pick<
   WorkingPaperTable,
   'id' | 'reference' | 'title' | 'state' | 'procedureId' | 'preparerId' | 'reviewerId' | 'version'
 > & {openNotes: number}
 
 /** Its working papers by reference, each with the number of review notes not yet cleared. */
-export async function papersInFile(db: Reader, engagementId: string): Promise<PaperInFile[]> {
+export async function papersInFile(db: Reader, engagementId: string): Promise<WorkingPaperInFile[]> {
   const rows = await db
     .selectFrom('workingPaper')
     .select(['id', 'reference', 'title', 'state', 'procedureId', 'preparerId', 'reviewerId', 'version'])

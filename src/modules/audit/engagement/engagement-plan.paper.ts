@@ -1,7 +1,7 @@
 // The work programme, the engagement plan and its matrix as A4 papers, always in Thai.
 
 import {type Deps, translator} from '#core'
-import {cell, figure, heading, officeNames, type PaperBlock, shownBlocks} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, officeNames, shownBlocks} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {matrixBlocks} from '../matrix/matrix.paper.ts'
 import {matrixPath} from '../matrix/matrix.ts'
@@ -16,7 +16,7 @@ import type {SignOffTable} from './tables.ts'
 const t = translator('th')
 const long = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 const short = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'short'))
-const text = (text: string | null): PaperBlock => ({kind: 'text', text: text ?? '-'})
+const text = (text: string | null): DocumentBlock => ({kind: 'text', text: text ?? '-'})
 
 export type Signer = {name: string; post: string; when: string | null; how: string | null}
 
@@ -27,7 +27,7 @@ export type Sheet = {
   office: string
   under: string
   back: string
-  blocks: PaperBlock[]
+  blocks: DocumentBlock[]
   signers: Signer[]
   /** Follows the signatures, on pages that lie on their side. */
   annex: {title: string; blocks: ReturnType<typeof shownBlocks>} | null
@@ -78,7 +78,7 @@ export async function planSheet(deps: Deps, {engagement, file}: FileRead): Promi
 
 const matrixName = 'ตารางความเสี่ยงและการควบคุม'
 
-function risksBlocks({engagement: {risks}, matrix}: EngagementFile): PaperBlock[] {
+function risksBlocks({engagement: {risks}, matrix}: EngagementFile): DocumentBlock[] {
   if (matrix.length === 0) return [text(risks)]
   return [...(risks === null ? [] : [text(risks)]), text(`รายละเอียดตาม${matrixName}แนบท้าย จำนวน ${matrix.length} ข้อ`)]
 }
@@ -106,10 +106,10 @@ async function officeOf(deps: Deps, unitId: string): Promise<string> {
   return [...new Set([unit, office])].filter(Boolean).join(' ')
 }
 
-const numbered = (some: readonly string[]): PaperBlock[] =>
+const numbered = (some: readonly string[]): DocumentBlock[] =>
   some.length === 0 ? [text(null)] : some.map((each, at) => text(`${at + 1}. ${each}`))
 
-const factsOf = (agency: string, {engagement}: EngagementFile): PaperBlock => ({
+const factsOf = (agency: string, {engagement}: EngagementFile): DocumentBlock => ({
   kind: 'facts',
   rows: [
     {label: 'หน่วยรับตรวจ', value: agency},
@@ -119,7 +119,7 @@ const factsOf = (agency: string, {engagement}: EngagementFile): PaperBlock => ({
   ],
 })
 
-function teamBlocks({small}: EngagementFile): PaperBlock[] {
+function teamBlocks({small}: EngagementFile): DocumentBlock[] {
   const people = small.member
     .filter(({toDay}) => toDay === null)
     .sort((a, b) => Number(b.more === 'lead') - Number(a.more === 'lead'))
@@ -136,7 +136,7 @@ function teamBlocks({small}: EngagementFile): PaperBlock[] {
   return [{kind: 'table', head: [cell('ชื่อ'), cell('หน้าที่'), cell('ระยะเวลา'), figure('คนวัน')], rows}]
 }
 
-function programmeBlocks({procedures, small, papers}: EngagementFile): PaperBlock[] {
+function programmeBlocks({procedures, small, papers}: EngagementFile): DocumentBlock[] {
   if (procedures.length === 0) return [text('ยังไม่ได้กำหนดวิธีการตรวจสอบ')]
   return [
     {

@@ -3,7 +3,7 @@ import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {confirmButton, type Panel} from '#web'
-import type {PaperRef} from '../paper-refs.ts'
+import type {ApprovalRef} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
@@ -59,7 +59,7 @@ type EngagementPageData = {
   inPlan: boolean | null
   file: EngagementFile
   panels: Panel[]
-  papers: PaperRef[]
+  papers: ApprovalRef[]
   history: {events: TimelineEvent[]; all: string | null}
 }
 

@@ -2,7 +2,7 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
-import {type Named, type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, type Named, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
@@ -38,7 +38,7 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
   }
 }
 
-export const noticeLetter: PaperForm = {
+export const noticeLetter: DocumentTemplate = {
   name: 'audit-notice',
   view: 'audit/engagement/letter',
   async draw(deps, db, id) {

@@ -7,19 +7,19 @@ import type {Heard} from '../finding/answer/answer.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {matrixOf} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
-import type {PaperRef} from '../paper-refs.ts'
+import type {ApprovalRef} from '../paper-refs.ts'
 import {type Impairment, impairmentsOf} from '../team/impairment.store.ts'
 import {isOnFrom} from '../team/team.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {
   findingsInFile,
-  type PaperInFile,
   papersInFile,
   proceduresInFile,
   type SmallKind,
   type SmallRecord,
   signOffsInFile,
   smallRecords,
+  type WorkingPaperInFile,
 } from './engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from './tables.ts'
 
@@ -28,7 +28,7 @@ export type EngagementFile = {
   small: Record<SmallKind, SmallRecord[]>
   procedures: AuditProcedureTable[]
   matrix: MatrixRow[]
-  papers: PaperInFile[]
+  papers: WorkingPaperInFile[]
   findings: (FindingTable & Heard)[]
   signOffs: SignOffTable[]
   /** The impairments of those who are on the team today or will join it. */
@@ -76,11 +76,11 @@ export async function readEngagementFile(
 }
 
 /** Its papers for decision, the newest first. */
-export const papersIn = ({small}: Pick<EngagementFile, 'small'>): PaperRef[] =>
+export const papersIn = ({small}: Pick<EngagementFile, 'small'>): ApprovalRef[] =>
   [...small.decision].reverse().map(({id, words: text, more, fromDay, toDay}) => ({
     href: decisionPath(id),
     title: text ?? '',
-    state: more as PaperRef['state'],
+    state: more as ApprovalRef['state'],
     proposedOn: fromDay ?? '',
     closedOn: toDay,
   }))

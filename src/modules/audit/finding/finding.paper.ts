@@ -1,5 +1,5 @@
 import {translator} from '#core'
-import {cell, figure, heading, type PaperBlock, type PaperDocument, text} from '#services/approvals'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, text} from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import type {FindingRow} from './finding.store.ts'
 import {longParts, moneyParts} from './finding.ts'
@@ -11,7 +11,7 @@ const named = (part: string) => t(`finding.field.${part}`)
 export const longDay = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
 /** A table of the amounts, if there are any. */
-export function moneyBlocks(row: FindingRow): PaperBlock[] {
+export function moneyBlocks(row: FindingRow): DocumentBlock[] {
   const rows = moneyParts.flatMap((part) =>
     row[part] === null ? [] : [[cell(named(part)), figure(formatBaht(row[part]))]],
   )
@@ -19,13 +19,13 @@ export function moneyBlocks(row: FindingRow): PaperBlock[] {
 }
 
 /** The five parts of a finding, without those that are still empty. */
-export const partBlocks = (row: FindingRow): PaperBlock[] =>
+export const partBlocks = (row: FindingRow): DocumentBlock[] =>
   longParts.flatMap((part) =>
     (row[part] ?? '') === '' ? [] : [text(`${named(part)} ${(row[part] ?? '').replaceAll('\n', ' ')}`)],
   )
 
 /** One finding within a report. */
-export const findingBlocks = (row: FindingRow): PaperBlock[] => [
+export const findingBlocks = (row: FindingRow): DocumentBlock[] => [
   heading(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
   ...partBlocks(row),
   ...moneyBlocks(row),
@@ -36,8 +36,8 @@ export const findingBlocks = (row: FindingRow): PaperBlock[] => [
 export const findingSheet = (
   row: FindingRow,
   papers: readonly PaperReference[],
-  heard: PaperBlock[],
-): PaperDocument => ({
+  heard: DocumentBlock[],
+): DocumentBody => ({
   opening: `การตรวจสอบ: ${row.engagementTitle}`,
   blocks: [
     {

@@ -5,7 +5,7 @@ import {formatDay, formatNumber} from '#thai'
 import {confirmButton, listPage} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
-import {type PaperRef, returnedNotice} from '../paper-refs.ts'
+import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {
@@ -72,7 +72,7 @@ type LongTermAuditPlanPageData = {
   items: TrackedItem[]
   /** All editions that begin in the same first year. */
   editions: LongTermAuditPlanTable[]
-  papers: PaperRef[]
+  papers: ApprovalRef[]
   history: {events: TimelineEvent[]; all: string | null}
 }
 

@@ -1,7 +1,14 @@
 // The long-term plan as a paper for the governor.
 
 import {type Reader, translator} from '#core'
-import {cell, figure, nameFreezer, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  cell,
+  type DocumentBlock,
+  figure,
+  nameFreezer,
+} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
@@ -17,7 +24,7 @@ export const longTermSheet = memorandum({
   draw: (db, id) => drawLongTermPlan(db, id),
 })
 
-export const longTermPaper: PaperKind = {
+export const longTermPaper: ApprovalKind = {
   label: 'audit.longTerm.one',
   subject: 'LongTermAuditPlan',
   routes: [toGovernor, throughDeputy],
@@ -27,7 +34,11 @@ export const longTermPaper: PaperKind = {
   ended: longTermPlanEnded,
 }
 
-async function drawLongTermPlan(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
+async function drawLongTermPlan(
+  db: Reader,
+  id: string,
+  frozen?: ApprovalRequest['names'],
+): Promise<ApprovalRequest | null> {
   const row = await longTermPlanById(db, id)
   if (!row) return null
   const {say, said} = nameFreezer(frozen)
@@ -45,7 +56,7 @@ async function drawLongTermPlan(db: Reader, id: string, frozen?: Paper['names'])
       opening: `${unitName}ขอเสนอ${which} รวม ${years.length} ปี จำนวน ${items.length} เรื่อง เพื่อเป็นกรอบในการจัดทำแผนการตรวจสอบประจำปี ดังนี้`,
       blocks: [
         {kind: 'heading', text: 'ยุทธศาสตร์และแนวทางการตรวจสอบ'},
-        ...row.strategy.split(/\n{2,}/).map((text): PaperBlock => ({kind: 'text', text: text.trim()})),
+        ...row.strategy.split(/\n{2,}/).map((text): DocumentBlock => ({kind: 'text', text: text.trim()})),
         {kind: 'heading', text: 'เรื่องที่จะตรวจสอบ จำแนกตามปีงบประมาณ พ.ศ.'},
         tableOf(items, years),
         ...reasonsOf(items),
@@ -56,7 +67,7 @@ async function drawLongTermPlan(db: Reader, id: string, frozen?: Paper['names'])
   }
 }
 
-function tableOf(items: readonly LongTermItem[], years: readonly number[]): PaperBlock {
+function tableOf(items: readonly LongTermItem[], years: readonly number[]): DocumentBlock {
   const t = translator('th')
   const planned = items.map((item) => new Set(itemYears(item)))
   return {
@@ -81,7 +92,7 @@ function tableOf(items: readonly LongTermItem[], years: readonly number[]): Pape
   }
 }
 
-function reasonsOf(items: readonly LongTermItem[]): PaperBlock[] {
+function reasonsOf(items: readonly LongTermItem[]): DocumentBlock[] {
   const rows = items.flatMap(({what, why}, at) => (why ? [[figure(String(at + 1)), cell(what), cell(why)]] : []))
   if (rows.length === 0) return []
   return [

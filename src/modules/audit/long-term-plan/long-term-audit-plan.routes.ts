@@ -16,7 +16,7 @@ import {
 } from '#web'
 import {readForm} from '#web/fields'
 import {ownAuditUnit} from '../own-unit.ts'
-import {paperRefs, proposalForm, returnedNotice} from '../paper-refs.ts'
+import {approvalRefs, proposalForm, returnedNotice} from '../paper-refs.ts'
 import {readerOf} from '../reader.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
 import {
@@ -83,7 +83,7 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
       return {...item, track: thing ? trackOf(thing) : null}
     }),
     editions: await editionsOf(deps.db, row),
-    papers: await paperRefs(deps.db, 'LongTermAuditPlan', row.id),
+    papers: await approvalRefs(deps.db, 'LongTermAuditPlan', row.id),
     history: await timelineFor(deps, caller, 'LongTermAuditPlan', row.id, lang),
   }
   show(ctx, deps, 'audit/long-term-plan/show', longTermPlanPage(read, readerOf(ctx, deps)))
@@ -137,7 +137,7 @@ async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise
   ]
   const refused = formState.refused ?? whyNotProposed(await itemsOf(deps.db, row.id))
   const form = proposalForm({name, back, above, routes: longTermPaper.routes}, {...formState, refused}, t)
-  const returned = returnedNotice(await paperRefs(deps.db, 'LongTermAuditPlan', row.id), row.state === 'draft', t)
+  const returned = returnedNotice(await approvalRefs(deps.db, 'LongTermAuditPlan', row.id), row.state === 'draft', t)
   show(ctx, deps, 'audit/proposal', {...form, returned, against: null, panels: []}, formState.status)
 }
 

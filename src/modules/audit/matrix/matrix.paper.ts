@@ -1,7 +1,7 @@
 // The matrix as a table on paper, and what a report says of it. Always in Thai.
 
 import {translator} from '#core'
-import {cell, figure, heading, type PaperBlock, text} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {gapsOf, levelOf, levelsFrom, type MatrixRow, type Standing, standingOf} from './matrix.ts'
@@ -26,7 +26,7 @@ function resultCell(row: MatrixRow, standing: Standing, findings: MatrixPageData
 export function matrixBlocks(
   {matrix, procedures}: Pick<EngagementFile, 'matrix' | 'procedures'>,
   results: Pick<MatrixPageData, 'findings'> | null,
-): PaperBlock[] {
+): DocumentBlock[] {
   const numbers = (row: MatrixRow) => procedures.flatMap(({id}, at) => (row.procedureIds.includes(id) ? at + 1 : []))
   const head = ['เรื่องและวัตถุประสงค์', 'ความเสี่ยง', 'ระดับ', 'การควบคุม', 'วิธีทดสอบ', ...(results ? ['ผลการทดสอบ'] : [])]
   const rows = matrix.map((row) => [
@@ -71,13 +71,13 @@ export function summaryOf(matrix: readonly MatrixRow[]): string {
  * All that the agency and the readers of a report learn of the matrix: counts, and the gaps with the level of their
  * risk. Nothing for an engagement without one.
  */
-export function gapBlocks({matrix, findings}: MatrixPageData): PaperBlock[] {
+export function gapBlocks({matrix, findings}: MatrixPageData): DocumentBlock[] {
   if (matrix.length === 0) return []
   const rows = gapsOf(matrix).map((row) => [
     stacked(row.risk, `(ความเสี่ยง${t(`matrix.levelName.${levelOf(row).level}`)})`),
     stacked(row.control),
     resultCell(row, reportedStanding(row), findings),
   ])
-  const table: PaperBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(cell), rows}
+  const table: DocumentBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(cell), rows}
   return [heading('ผลการประเมินความเสี่ยงและการควบคุม'), text(summaryOf(matrix)), ...(rows.length > 0 ? [table] : [])]
 }

@@ -5,7 +5,7 @@ import type {EngagementTable, EvidenceTable, ReviewNoteTable} from '../engagemen
 import type {ReviewWay} from '../programme/review-way.ts'
 import {mostSent} from './evidence-sent.ts'
 import {crumbsTo} from './paper-index.page.ts'
-import type {PaperRow, procedureChoices} from './working-paper.store.ts'
+import type {procedureChoices, WorkingPaperRow} from './working-paper.store.ts'
 import {longTexts, paperPath, papersPath, secondLookChecklist} from './working-paper.ts'
 
 type Procedures = Awaited<ReturnType<typeof procedureChoices>>
@@ -65,7 +65,7 @@ export function newPaperForm(
   return {...page, theirs: []}
 }
 
-type EditRead = {engagement: EngagementTable; paper: PaperRow; procedures: Procedures; accountId: string | null}
+type EditRead = {engagement: EngagementTable; paper: WorkingPaperRow; procedures: Procedures; accountId: string | null}
 
 /**
  * If somebody else has saved the paper meanwhile, their text is shown beside what was typed, so that nothing is lost.
@@ -95,7 +95,7 @@ export function editPaperForm(
   return {...page, theirs: formState.refused?.key === 'refusal.changed' ? theirsOf(paper, formState, t) : []}
 }
 
-const writtenOf = (paper: PaperRow): Record<string, string> =>
+const writtenOf = (paper: WorkingPaperRow): Record<string, string> =>
   Object.fromEntries(
     (['reference', 'title', 'procedureId', ...longTexts] as const).map((field) => [field, paper[field] ?? '']),
   )
@@ -104,7 +104,7 @@ const typed = (formState: FormState, field: string): string =>
   String(formState.values?.[field] ?? '').replaceAll('\r\n', '\n')
 
 /** The other person's text, for each field where it differs from what was typed. */
-const theirsOf = (paper: PaperRow, formState: FormState, t: Translate) =>
+const theirsOf = (paper: WorkingPaperRow, formState: FormState, t: Translate) =>
   (['reference', 'title', ...longTexts] as const)
     .filter((field) => (paper[field] ?? '') !== typed(formState, field).trim())
     .map((field) => ({
@@ -113,7 +113,7 @@ const theirsOf = (paper: PaperRow, formState: FormState, t: Translate) =>
       href: `#f-${field}`,
     }))
 
-type Of = {engagement: EngagementTable; paper: PaperRow}
+type Of = {engagement: EngagementTable; paper: WorkingPaperRow}
 
 const placeOf = ({engagement, paper}: Of, t: Translate) => ({
   above: [...crumbsTo(engagement, t), {label: `${paper.reference} ${paper.title}`, href: paperPath(paper)}],

@@ -5,7 +5,7 @@ import type {EngagementHead} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
-import {type ListedPaper, papersPageSize} from './paper-list.store.ts'
+import {type ListedWorkingPaper, papersPageSize} from './paper-list.store.ts'
 import {paperPath, paperStates, papersPath, whyNotWritten} from './working-paper.ts'
 
 /** The filter as it appears in the address: `notes` and `mine` are `yes` or absent. */
@@ -14,7 +14,7 @@ export type PaperFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mi
 type IndexRead = {
   engagement: EngagementHead
   writes: boolean
-  rows: ListedPaper[]
+  rows: ListedWorkingPaper[]
   counts: Record<WorkingPaperTable['state'], number>
   filter: PaperFilter
   onFirst: boolean
@@ -109,7 +109,7 @@ const makeFields = (chosen: Omit<PaperFilter, 'procedure'>, t: Translate) =>
     t,
   ).list
 
-function itemsOf(rows: ListedPaper[], t: Translate) {
+function itemsOf(rows: ListedWorkingPaper[], t: Translate) {
   const badges = rowBadges(t)
   return rows.map((row) => ({
     id: row.id,

@@ -19,7 +19,7 @@ const shown = {
 } as const
 
 /** Each paper with the names of its people and the number of its open notes. */
-export type ListedPaper = Pick<
+export type ListedWorkingPaper = Pick<
   WorkingPaperTable,
   'id' | 'engagementId' | 'reference' | 'referenceKey' | 'title' | 'state' | 'preparedOn'
 > & {
@@ -60,7 +60,7 @@ function conditionsOf({engagementId, state, mine, procedure, notes: open, after}
 
 const queryOf = (db: Reader, where: string, limit: number) =>
   cachedTextsQuery(`papers|${isServer(db)}|${limit}|${where}`, () =>
-    textsQuery<ListedPaper>(
+    textsQuery<ListedWorkingPaper>(
       db,
       {columns: shown, order: ['referenceKey'], numbers: ['procedurePosition', 'openNotes']},
       (selected) => `select ${selected} from working_paper
@@ -74,7 +74,7 @@ const queryOf = (db: Reader, where: string, limit: number) =>
 export const papersPageSize = 50
 
 /** One page of them, continued after the sort key of a reference, plus the first row of the next page. */
-export async function listPapers(db: Reader, ability: Ability, query: PapersQuery): Promise<ListedPaper[]> {
+export async function listPapers(db: Reader, ability: Ability, query: PapersQuery): Promise<ListedWorkingPaper[]> {
   if (!reaches(ability, 'read', 'WorkingPaper', query)) return []
   const {where, values} = conditionsOf(query)
   return askTexts(db, queryOf(db, where, papersPageSize + 1), values)
@@ -83,8 +83,8 @@ export async function listPapers(db: Reader, ability: Ability, query: PapersQuer
 type PapersOf = Pick<PapersQuery, 'engagementId' | 'unitId'>
 
 /** All of them, for the printed index. */
-export async function allPapers(db: Reader, ability: Ability, of: PapersOf): Promise<ListedPaper[]> {
-  const all: ListedPaper[] = []
+export async function allPapers(db: Reader, ability: Ability, of: PapersOf): Promise<ListedWorkingPaper[]> {
+  const all: ListedWorkingPaper[] = []
   if (!reaches(ability, 'read', 'WorkingPaper', of)) return all
   for (let after: string | undefined; ; ) {
     const {where, values} = conditionsOf({...of, after})
@@ -97,20 +97,22 @@ export async function allPapers(db: Reader, ability: Ability, of: PapersOf): Pro
 
 const stretch = 500
 
-export type PaperCounts = Record<WorkingPaperTable['state'], number>
+export type WorkingPaperCounts = Record<WorkingPaperTable['state'], number>
 
 /** How many papers of the engagement are in each state. */
-export async function papersByState(db: Reader, engagementId: string): Promise<PaperCounts> {
+export async function papersByState(db: Reader, engagementId: string): Promise<WorkingPaperCounts> {
   const text = 'select state, count(*) as count from working_paper where engagement_id = ? group by state'
-  const counts: PaperCounts = {draft: 0, prepared: 0, reviewed: 0}
-  for (const {state, count} of await askPlainly<{state: keyof PaperCounts; count: number}>(db, text, [engagementId]))
+  const counts: WorkingPaperCounts = {draft: 0, prepared: 0, reviewed: 0}
+  for (const {state, count} of await askPlainly<{state: keyof WorkingPaperCounts; count: number}>(db, text, [
+    engagementId,
+  ]))
     counts[state] = Number(count)
   return counts
 }
 
 /** The same count, for papers that have been read already. */
-export function countByState(rows: readonly Pick<ListedPaper, 'state'>[]): PaperCounts {
-  const counts: PaperCounts = {draft: 0, prepared: 0, reviewed: 0}
+export function countByState(rows: readonly Pick<ListedWorkingPaper, 'state'>[]): WorkingPaperCounts {
+  const counts: WorkingPaperCounts = {draft: 0, prepared: 0, reviewed: 0}
   for (const {state} of rows) counts[state] += 1
   return counts
 }

@@ -2,10 +2,10 @@
 // and how.
 
 import {translator} from '#core'
-import {cell, figure, heading, type PaperBlock, shownBlocks, shownDocument, text} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, shownBlocks, shownDocument, text} from '#services/approvals'
 import {formatDay} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import type {ListedPaper} from './paper-list.store.ts'
+import type {ListedWorkingPaper} from './paper-list.store.ts'
 import {sampleLine, shortHash} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
 import {type Sample, sampleOf} from './sample.ts'
@@ -21,7 +21,7 @@ const headOf = ({title, agencyName, fiscalYear, number}: EngagementRow, unitName
 })
 
 /** `annex`: the tables of the results that it holds. */
-export function paperPrint(read: PaperRead, unitName: string, annex: readonly PaperBlock[]) {
+export function paperPrint(read: PaperRead, unitName: string, annex: readonly DocumentBlock[]) {
   const {engagement, paper} = read
   return {
     title: `${t('paper.one')} ${paper.reference}`,
@@ -52,7 +52,7 @@ function signatureLines({paper, evidence, signatures}: PaperRead) {
   })
 }
 
-function blocksOf({paper, procedure, evidence, references, ends, notes}: PaperRead): PaperBlock[] {
+function blocksOf({paper, procedure, evidence, references, ends, notes}: PaperRead): DocumentBlock[] {
   const sample = sampleOf(paper.sample)
   const current = evidence.filter(({replacedById}) => replacedById === null)
   const others = references.flatMap(({fromId, toId}) => ends.get(fromId === paper.id ? toId : fromId) ?? [])
@@ -77,13 +77,13 @@ function blocksOf({paper, procedure, evidence, references, ends, notes}: PaperRe
   ]
 }
 
-const sampleBlocks = (sample: Sample): PaperBlock[] => [
+const sampleBlocks = (sample: Sample): DocumentBlock[] => [
   text(sampleLine(sample, t)),
   ...(sample.source ? [text(t('paper.sample.from', {source: sample.source}))] : []),
   text(sample.drawn.map(({number, text: line}) => (line === null ? String(number) : `${number}. ${line}`)).join(', ')),
 ]
 
-const evidenceTable = (evidence: PaperRead['evidence']): PaperBlock => ({
+const evidenceTable = (evidence: PaperRead['evidence']): DocumentBlock => ({
   kind: 'table',
   head: [figure('ที่'), cell('หลักฐาน'), figure('ฉบับที่'), cell('รหัสตรวจสอบเนื้อหา')],
   rows: evidence.map(({name, edition, sha256, originWords: originText}, at) => [
@@ -94,7 +94,7 @@ const evidenceTable = (evidence: PaperRead['evidence']): PaperBlock => ({
   ]),
 })
 
-const noteTable = (notes: PaperRead['notes']): PaperBlock => ({
+const noteTable = (notes: PaperRead['notes']): DocumentBlock => ({
   kind: 'table',
   head: [cell('ข้อสังเกตจากการสอบทาน'), cell('คำตอบ'), cell('ผล')],
   rows: notes.map(({note, notedByName, answer, answeredByName, clearedByName}) => [
@@ -104,7 +104,7 @@ const noteTable = (notes: PaperRead['notes']): PaperBlock => ({
   ]),
 })
 
-export function indexPrint(engagement: EngagementRow, rows: readonly ListedPaper[], unitName: string) {
+export function indexPrint(engagement: EngagementRow, rows: readonly ListedWorkingPaper[], unitName: string) {
   return {
     title: t('paper.index'),
     crumbs: [],
@@ -119,7 +119,7 @@ export function indexPrint(engagement: EngagementRow, rows: readonly ListedPaper
   }
 }
 
-const indexTable = (rows: readonly ListedPaper[]): PaperBlock => ({
+const indexTable = (rows: readonly ListedWorkingPaper[]): DocumentBlock => ({
   kind: 'table',
   head: [cell('อ้างอิง'), cell('กระดาษทำการ'), cell('ผู้จัดทำ'), cell('ผู้สอบทาน'), cell('สถานะ')],
   rows: rows.map(({reference, title, preparerName, reviewerName, state}) => [

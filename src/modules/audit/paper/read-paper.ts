@@ -15,10 +15,10 @@ import {requestedPaperReview} from './paper-review.ts'
 import {
   evidenceOf,
   notesOf,
-  type PaperRow,
   procedureChoices,
   signaturesOf,
   visiblePaper,
+  type WorkingPaperRow,
 } from './working-paper.store.ts'
 import {handsOf, missingParts, whyNotWritten} from './working-paper.ts'
 
@@ -62,7 +62,7 @@ export async function writtenFileOf(
 }
 
 /** The paper named by the address, within its engagement. */
-export async function paperOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<PaperRow> {
+export async function paperOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<WorkingPaperRow> {
   const id = String(ctx.params.paperId)
   const row = idPattern.test(id) ? await visiblePaper(deps.db, ctx.state.caller.ability, engagementId, id) : undefined
   if (!row) throw notFound()
@@ -102,7 +102,7 @@ export async function readPaper(ctx: Ctx, deps: Deps) {
 async function whyNotSigned(
   {db, clock}: Deps,
   {accountId, officialId}: Actor,
-  {engagement, paper}: {engagement: EngagementRow; paper: PaperRow},
+  {engagement, paper}: {engagement: EngagementRow; paper: WorkingPaperRow},
 ): Promise<Message | null> {
   if (paper.state !== 'draft' || missingParts(paper).length > 0) return null
   if (!handsOf(paper).includes(accountId ?? '')) return {key: 'paper.problem.notPreparer'}

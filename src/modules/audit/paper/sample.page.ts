@@ -4,14 +4,14 @@ import {type FormState, formPage} from '#web'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import {mostLines, sampleMethods} from './sample.ts'
-import type {PaperRow} from './working-paper.store.ts'
+import type {WorkingPaperRow} from './working-paper.store.ts'
 import {paperPath} from './working-paper.ts'
 
 const populations = ['numbers', 'list', 'workbook'] as const
 
 /** The form: the population in one of three forms, and how to draw from it. */
 export function sampleForm(
-  {engagement, paper}: {engagement: EngagementTable; paper: PaperRow},
+  {engagement, paper}: {engagement: EngagementTable; paper: WorkingPaperRow},
   formState: FormState,
   t: Translate,
 ) {

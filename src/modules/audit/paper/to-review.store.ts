@@ -6,9 +6,9 @@ import {matricesOf} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
 import type {WorkingPaperTable} from './tables.ts'
 
-export type PaperToReview = Pick<WorkingPaperTable, 'engagementId' | 'hands'> & Pick<EngagementTable, 'title'>
+export type WorkingPaperToReview = Pick<WorkingPaperTable, 'engagementId' | 'hands'> & Pick<EngagementTable, 'title'>
 
-export const papersToReview = (db: Reader, ability: Ability): Promise<PaperToReview[]> =>
+export const papersToReview = (db: Reader, ability: Ability): Promise<WorkingPaperToReview[]> =>
   db
     .selectFrom('workingPaper')
     .innerJoin('engagement', 'engagement.id', 'workingPaper.engagementId')

@@ -5,7 +5,7 @@ import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
 import {deleteReferencesTo} from './cross-reference.store.ts'
 import {evidenceOf, notesOf, papers, procedureChoices, signaturesOf, unlessTaken} from './working-paper.store.ts'
-import {handsOf, type PaperInput, referenceKey, whyNotWritten} from './working-paper.ts'
+import {handsOf, referenceKey, type WorkingPaperInput, whyNotWritten} from './working-paper.ts'
 
 /**
  * The engagement, locked, if its papers can be written now.
@@ -18,7 +18,7 @@ export async function writtenEngagement(tx: Tx, id: string, action: Action<'Enga
   return row
 }
 
-export type PaperInHand = {engagement: EngagementTable; paper: WorkingPaperTable}
+export type LockedWorkingPaper = {engagement: EngagementTable; paper: WorkingPaperTable}
 
 /** The paper, locked. `version` is the one the person saw, or null if the change replaces nothing he typed over. */
 export async function paperInHand(
@@ -39,7 +39,7 @@ export async function paperToWrite(
   engagementId: string,
   paperId: string,
   version: number | null,
-): Promise<PaperInHand> {
+): Promise<LockedWorkingPaper> {
   const engagement = await writtenEngagement(tx, engagementId, 'work')
   const paper = await paperInHand(tx, engagement, paperId, version)
   tx.require('work', 'WorkingPaper', paper)
@@ -71,7 +71,7 @@ async function procedureNamed(tx: Tx, engagementId: string, procedureId: string 
 export async function openPaper(
   tx: Tx,
   engagementId: string,
-  {version: _version, ...input}: PaperInput,
+  {version: _version, ...input}: WorkingPaperInput,
 ): Promise<string> {
   const engagement = await writtenEngagement(tx, engagementId, 'work')
   await requireTeam(tx, engagement)
@@ -95,7 +95,7 @@ export async function editPaper(
   tx: Tx,
   engagementId: string,
   paperId: string,
-  {version, ...input}: PaperInput,
+  {version, ...input}: WorkingPaperInput,
 ): Promise<void> {
   const {paper} = await paperToWrite(tx, engagementId, paperId, version)
   const is = await procedureNamed(tx, engagementId, input.procedureId)

@@ -26,14 +26,14 @@ export const papers = entity('workingPaper', {
   ],
 })
 
-export type PaperRow = WorkingPaperTable & {preparerName: string | null; reviewerName: string | null}
+export type WorkingPaperRow = WorkingPaperTable & {preparerName: string | null; reviewerName: string | null}
 
 export const visiblePaper = (
   db: Reader,
   ability: Ability,
   engagementId: string,
   id: string,
-): Promise<PaperRow | undefined> =>
+): Promise<WorkingPaperRow | undefined> =>
   db
     .selectFrom('workingPaper')
     .leftJoin('account as preparer', 'preparer.id', 'workingPaper.preparerId')

@@ -64,7 +64,7 @@ export const workingPaper = z.object({
   version: z.coerce.number().int().catch(0),
 })
 
-export type PaperInput = z.output<typeof workingPaper>
+export type WorkingPaperInput = z.output<typeof workingPaper>
 
 /** The parts a preparer must have written before signing. */
 export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[number]>) =>

@@ -4,7 +4,7 @@ import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import type {Panel} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
-import {type PaperRef, returnedNotice} from '../paper-refs.ts'
+import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import {notWhole, riskPath} from '../risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../tables.ts'
@@ -34,7 +34,7 @@ export type PlanRead = {
     longTerm: {href: string; name: string} | null
     longTermThere: boolean
     leftOut: LeftOut[]
-    papers: PaperRef[]
+    papers: ApprovalRef[]
     panels: Panel[]
   } | null
   history: {events: TimelineEvent[]; all: string | null}

@@ -3,13 +3,13 @@
 
 import {type Reader, translator} from '#core'
 import {
+  type ApprovalKind,
+  type ApprovalRequest,
   cell,
+  type DocumentBlock,
   figure,
   heading,
   nameFreezer,
-  type Paper,
-  type PaperBlock,
-  type PaperKind,
   text,
 } from '#services/approvals'
 import {holidayCalendar} from '#services/settings'
@@ -34,7 +34,7 @@ export const planSheet = memorandum({
   draw: (db, id) => drawPlan(db, id),
 })
 
-export const planPaper: PaperKind = {
+export const planPaper: ApprovalKind = {
   label: 'audit.plan.one',
   subject: 'AnnualAuditPlan',
   routes: [toGovernor, throughDeputy],
@@ -53,7 +53,11 @@ const gapKey = 'unscored'
 const monthWord = (month: number): string => t(`audit.month.${month}`)
 
 /** The edition that is being written or decided, which is always the latest. */
-async function drawPlan(db: Reader, planId: string, frozen?: Paper['names']): Promise<Paper | null> {
+async function drawPlan(
+  db: Reader,
+  planId: string,
+  frozen?: ApprovalRequest['names'],
+): Promise<ApprovalRequest | null> {
   const plan = await planById(db, planId)
   const [edition] = await editionsOfPlans(db, [planId])
   if (!edition || !plan) return null
@@ -85,7 +89,7 @@ async function blocksOf(
   edition: PlanEditionTable,
   items: PlanItemRow[],
   {say, tellsGap}: {say: ReturnType<typeof nameFreezer>['say']; tellsGap: boolean},
-): Promise<PaperBlock[]> {
+): Promise<DocumentBlock[]> {
   const {unitId, fiscalYear: year} = plan
   const assessment = await assessmentOf(db, unitId, year)
   const gap = tellsGap && notWhole(assessment, t)
@@ -134,7 +138,7 @@ const earlierRow = ({earlierOn, earlierBy, earlierLetter}: PlanEditionTable) =>
       ]
     : []
 
-const itemTable = (items: PlanItemRow[]): PaperBlock => ({
+const itemTable = (items: PlanItemRow[]): DocumentBlock => ({
   kind: 'table',
   head: [
     figure('ที่'),
@@ -170,7 +174,7 @@ const itemTable = (items: PlanItemRow[]): PaperBlock => ({
   ],
 })
 
-function detailsOf(items: PlanItemRow[], names: ReadonlyMap<string, string>): PaperBlock[] {
+function detailsOf(items: PlanItemRow[], names: ReadonlyMap<string, string>): DocumentBlock[] {
   const line = (item: PlanItemRow, at: number) => {
     const people = (JSON.parse(item.auditors) as string[]).map((id) => names.get(id) ?? '').filter(Boolean)
     const order = item.orderedBy
@@ -182,7 +186,7 @@ function detailsOf(items: PlanItemRow[], names: ReadonlyMap<string, string>): Pa
   return [heading('วัตถุประสงค์และผู้รับผิดชอบ'), ...items.map((item, at) => text(line(item, at)))]
 }
 
-function leftOutBlocks(left: LeftOut[]): PaperBlock[] {
+function leftOutBlocks(left: LeftOut[]): DocumentBlock[] {
   if (left.length === 0) return []
   return [
     heading('เรื่องที่มีความเสี่ยงสูงแต่ไม่อยู่ในแผน'),

@@ -8,7 +8,7 @@ import {type Ctx, type FormState, panelsOf} from '#web'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import {longTermPlanById, longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
-import {paperRefs} from '../paper-refs.ts'
+import {approvalRefs} from '../paper-refs.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import type {PlanRead} from './annual-audit-plan.page.ts'
@@ -88,7 +88,7 @@ async function innerOf(
       : null,
     longTermThere: longTerm.length > 0,
     leftOut: await leftOutOf(db, edition.id, {unitId, year, highFrom: basis.highFrom}),
-    papers: await paperRefs(db, 'AnnualAuditPlan', plan.id),
+    papers: await approvalRefs(db, 'AnnualAuditPlan', plan.id),
     panels: await panelsOf(deps, caller, {subject: 'AnnualAuditPlan', id: plan.id}, lang),
   }
 }

@@ -3,7 +3,7 @@ import {z} from 'zod'
 import type {Day} from '#thai'
 import {choice, optionalText, optionalThaiDate, requiredText} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
-import type {PaperInFile} from '../engagement/engagement-file.store.ts'
+import type {WorkingPaperInFile} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 
 export const programmePath = (engagementId: string): string => `${engagementPath(engagementId)}/programme`
@@ -62,7 +62,7 @@ export type Progress = 'done' | 'under-way' | 'not-done' | 'late' | 'to-do'
 
 export function progressOf(
   {id, notDoneReason, dueOn}: Pick<AuditProcedureTable, 'id' | 'notDoneReason' | 'dueOn'>,
-  papers: readonly Pick<PaperInFile, 'procedureId' | 'state'>[],
+  papers: readonly Pick<WorkingPaperInFile, 'procedureId' | 'state'>[],
   today: Day,
 ): Progress {
   const own = papers.filter(({procedureId}) => procedureId === id)

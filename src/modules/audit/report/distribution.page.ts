@@ -1,5 +1,5 @@
 import {can, type Translate, translator} from '#core'
-import {cell, type PaperDocument} from '#services/approvals'
+import {cell, type DocumentBody} from '#services/approvals'
 import {formatDay} from '#thai'
 import {type FormState, formPage} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
@@ -120,10 +120,7 @@ export function distributionForm(
 }
 
 /** The printed list, always in Thai. */
-export function distributionSheet({
-  engagement,
-  rows,
-}: Pick<DistributionPageData, 'engagement' | 'rows'>): PaperDocument {
+export function distributionSheet({engagement, rows}: Pick<DistributionPageData, 'engagement' | 'rows'>): DocumentBody {
   const t = translator('th')
   const head = [cell('ผู้รับ'), cell('หนังสือที่'), cell('วันที่ส่ง'), cell('วิธีส่ง')]
   return {

@@ -1,7 +1,7 @@
 // The letter that sends the agency the draft report.
 
-import {letterheadOf, memo, officeNames, type PaperBlock, type PaperDocument, postOf} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentBlock, type DocumentBody, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
@@ -12,7 +12,7 @@ import {matrixOf} from '../matrix/matrix.store.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {reportPath} from './report.ts'
 
-export const draftReportLetter: PaperForm = {
+export const draftReportLetter: DocumentTemplate = {
   name: 'draft-report',
   view: 'audit/letter',
   async draw(deps, db, id) {
@@ -37,9 +37,14 @@ export const draftReportLetter: PaperForm = {
 }
 
 /** The letter to the agency, with all findings and the date by which to answer. */
-function draftLetter(engagement: EngagementRow, findings: readonly FindingRow[], unitName: string, gaps: PaperBlock[]) {
+function draftLetter(
+  engagement: EngagementRow,
+  findings: readonly FindingRow[],
+  unitName: string,
+  gaps: DocumentBlock[],
+) {
   const due = engagement.responseDueOn
-  const document: PaperDocument = {
+  const document: DocumentBody = {
     opening: `ตามที่${unitName}ได้ตรวจสอบเรื่อง “${engagement.title}” นั้น บัดนี้การปฏิบัติงานเสร็จสิ้นแล้ว ขอส่งร่างรายงานผลการตรวจสอบจำนวน ${findings.length} ข้อตรวจพบ มาเพื่อโปรดพิจารณาชี้แจง ดังนี้`,
     blocks: [...findings.flatMap(findingBlocks), ...gaps],
     closing: `จึงเรียนมาเพื่อโปรดแจ้งผลการพิจารณาเป็นรายข้อ ว่าเห็นด้วย เห็นด้วยบางส่วน หรือไม่เห็นด้วยพร้อมเหตุผล ตลอดจนการดำเนินการ ผู้รับผิดชอบ และกำหนดเวลา${due ? ` ภายในวันที่ ${formatDay(due, 'th', 'long')}` : ''} จะขอบคุณยิ่ง`,

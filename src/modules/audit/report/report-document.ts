@@ -1,7 +1,7 @@
 // The text of the report, built from the records of the engagement. Always in Thai.
 
 import {type Reader, translator} from '#core'
-import {cell, figure, heading, lines, type PaperBlock, type PaperDocument} from '#services/approvals'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import {isConsulting} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
@@ -23,7 +23,7 @@ const longDay = (day: string | null): string => (day === null ? '-' : formatDay(
 type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
 
 /** The report with all its parts, as it is now. */
-export async function reportDocument(db: Reader, file: EngagementFile, report: Report): Promise<PaperDocument> {
+export async function reportDocument(db: Reader, file: EngagementFile, report: Report): Promise<DocumentBody> {
   const {engagement} = file
   if (isConsulting(engagement)) return adviceDocument(engagement, report)
   const findings = await findingsOf(db, engagement.id)
@@ -55,7 +55,7 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
   }
 }
 
-const adviceDocument = (engagement: EngagementTable, {summary}: Report): PaperDocument => ({
+const adviceDocument = (engagement: EngagementTable, {summary}: Report): DocumentBody => ({
   opening: `ตามที่${engagement.askedBy ?? 'หน่วยรับบริการ'}ขอรับคำปรึกษาเรื่อง “${engagement.title}”${engagement.askedOn ? ` เมื่อวันที่ ${longDay(engagement.askedOn)}` : ''} ขอรายงานผลดังนี้`,
   blocks: [
     ...(engagement.scope ? [heading('ขอบเขตที่ตกลง'), ...lines(engagement.scope)] : []),
@@ -75,7 +75,7 @@ const factsOf = (engagement: EngagementTable, report: Report, findings: readonly
   {label: 'ข้อตรวจพบ', value: `${findings.length} ข้อ`},
 ]
 
-function objectiveBlocks({small}: EngagementFile): PaperBlock[] {
+function objectiveBlocks({small}: EngagementFile): DocumentBlock[] {
   if (small.objective.length === 0) return []
   const rows = [...small.objective]
     .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
@@ -90,7 +90,7 @@ const moneyHeads = {
   returned: 'ส่งคืนแล้ว',
 } as const
 
-function totalBlocks(findings: readonly FindingRow[]): PaperBlock[] {
+function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
   const sums = moneyParts.map((part) => findings.reduce((sum, row) => sum + (row[part] ?? 0), 0))
   if (sums.every((sum) => sum === 0)) return []
   return [
@@ -103,7 +103,7 @@ function totalBlocks(findings: readonly FindingRow[]): PaperBlock[] {
   ]
 }
 
-function orderBlocks(orders: readonly OrderRow[]): PaperBlock[] {
+function orderBlocks(orders: readonly OrderRow[]): DocumentBlock[] {
   if (orders.length === 0) return []
   const rows = orders.map(({agencyName, what, byWhen}, at) => [
     figure(String(at + 1)),

@@ -9,7 +9,7 @@ import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {findingsOfPath} from '../finding/finding.ts'
 import {findingsOfEngagement} from '../finding/finding-list.page.ts'
 import {gapsShown} from '../matrix/matrix-panels.page.ts'
-import type {PaperRef} from '../paper-refs.ts'
+import type {ApprovalRef} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import type {OrderRow} from './report.store.ts'
@@ -23,7 +23,7 @@ export type ReportRead = {
   names: ReadonlyMap<string, {name: string}>
   severities: readonly string[]
   blocks: Block[]
-  papers: PaperRef[]
+  papers: ApprovalRef[]
   since: {text: string; href: string}[]
 }
 

@@ -1,7 +1,7 @@
 // The report as a paper for the governor.
 
 import type {Reader} from '#core'
-import type {Paper, PaperDocument, PaperKind} from '#services/approvals'
+import type {ApprovalKind, ApprovalRequest, DocumentBody} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
@@ -21,7 +21,7 @@ export const reportSheet = memorandum({
   draw: (db, id) => drawReport(db, id),
 })
 
-export const reportPaper: PaperKind = {
+export const reportPaper: ApprovalKind = {
   label: 'report.one',
   subject: 'Engagement',
   routes: [toGovernor, throughDeputy],
@@ -33,7 +33,7 @@ export const reportPaper: PaperKind = {
 }
 
 /** The latest edition: as it was proposed or, before that, as it is now. */
-async function drawReport(db: Reader, engagementId: string): Promise<Paper | null> {
+async function drawReport(db: Reader, engagementId: string): Promise<ApprovalRequest | null> {
   const engagement = await engagementById(db, engagementId)
   const [report] = await reportsOf(db, engagementId)
   if (!engagement || !report) return null
@@ -47,7 +47,7 @@ async function drawReport(db: Reader, engagementId: string): Promise<Paper | nul
     amount: null,
     asks: (await ordersOf(db, report.id)).length > 0 ? 'orders' : 'information',
     document: report.document
-      ? (JSON.parse(report.document) as PaperDocument)
+      ? (JSON.parse(report.document) as DocumentBody)
       : await liveDocument(db, engagement, report),
   }
 }

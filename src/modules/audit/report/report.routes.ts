@@ -25,7 +25,7 @@ import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
 import {editionNote} from '../finding/edition/edition.words.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {memoToGovernor} from '../memorandum.ts'
-import {paperRefs, proposalForm} from '../paper-refs.ts'
+import {approvalRefs, proposalForm} from '../paper-refs.ts'
 import {readerOf} from '../reader.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
 import {draftReportLetter} from './draft-letter.page.ts'
@@ -90,7 +90,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     names: await agenciesById(db, ctx.state.caller.ability),
     severities: await severitiesOn(db, today),
     blocks: blocksBefore('final-report', file, today),
-    papers: await paperRefs(db, 'Engagement', engagement.id),
+    papers: await approvalRefs(db, 'Engagement', engagement.id),
     since: await sinceReport(db, engagement, translatorFor(ctx)),
   }
   show(ctx, deps, 'audit/report/show', reportPage(read, readerOf(ctx, deps)))

@@ -1,7 +1,7 @@
 // The printed risk assessment of a year: the method and the ranking.
 
 import {type Reader, translator} from '#core'
-import {cell, figure, heading, type PaperBlock, type PaperDocument, text} from '#services/approvals'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, text} from '#services/approvals'
 import {formatDay} from '#thai'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
@@ -13,7 +13,7 @@ import {notWhole, sayRisk} from './risk-assessment.ts'
 /** Official papers are in Thai, whatever the reader's language. */
 const t = translator('th')
 
-export async function riskDocument(db: Reader, unit: {id: string}, year: number): Promise<PaperDocument> {
+export async function riskDocument(db: Reader, unit: {id: string}, year: number): Promise<DocumentBody> {
   const basis = await basisOfYear(db, unit.id, year)
   const assessment = await assessmentOf(db, unit.id, year)
   const rows = await rankedOfYear(db, unit.id, year)
@@ -45,7 +45,7 @@ export async function riskDocument(db: Reader, unit: {id: string}, year: number)
   }
 }
 
-function carriedBlocks(ranked: readonly AuditableRow[]): PaperBlock[] {
+function carriedBlocks(ranked: readonly AuditableRow[]): DocumentBlock[] {
   const rows = ranked.flatMap(({name, carriedFromYear, carriedReason}, at) =>
     carriedFromYear
       ? [[figure(String(at + 1)), cell(name), figure(String(carriedFromYear)), cell(carriedReason ?? '')]]
@@ -55,7 +55,7 @@ function carriedBlocks(ranked: readonly AuditableRow[]): PaperBlock[] {
   return rows.length > 0 ? [heading('เรื่องที่ใช้คะแนนครั้งก่อนต่อ'), {kind: 'table', head, rows}] : []
 }
 
-const basisFacts = ({scale, highFrom, factors}: PlanningBasis, completedOn: string | null): PaperBlock => ({
+const basisFacts = ({scale, highFrom, factors}: PlanningBasis, completedOn: string | null): DocumentBlock => ({
   kind: 'facts',
   rows: [
     {label: 'สรุปผลเมื่อ', value: completedOn ? formatDay(completedOn, 'th', 'long') : 'ยังไม่ได้สรุปผล'},

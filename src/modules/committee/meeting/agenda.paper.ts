@@ -1,7 +1,7 @@
 // ระเบียบวาระการประชุม: the agenda as an A4 paper, in the five parts used by every office (SB-02, SB-04).
 
 import {translator} from '#core'
-import {type Named, type PaperForm, unarchivedIn, withheld} from '#services/documents'
+import {type DocumentTemplate, type Named, unarchivedIn, withheld} from '#services/documents'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers, itemPath, parts, secrecies} from '../agenda/agenda-item.ts'
@@ -31,7 +31,7 @@ export function secrecyMark(items: readonly Pick<AgendaItemTable, 'secrecy' | 's
  * Everybody called to the meeting gets this paper, so secret items are only numbered: they go out as enclosures. An item
  * is withheld from whoever takes no part in it.
  */
-export const agenda: PaperForm = {
+export const agenda: DocumentTemplate = {
   name: 'agenda',
   view: 'committee/meeting/print',
   async draw(_parts, db, id) {

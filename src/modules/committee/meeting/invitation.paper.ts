@@ -1,6 +1,6 @@
 // หนังสือเชิญประชุม: the letter that calls the members to a meeting, or tells them that it is postponed.
 import {officeNames} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {afterWord} from '../committee/committee.ts'
@@ -9,7 +9,7 @@ import {committeeOf, paperHead, secrecyMark} from './agenda.paper.ts'
 import {type MeetingRow, meetingById} from './meeting.store.ts'
 import {meetingPath} from './meeting.ts'
 
-export const invitation: PaperForm = {
+export const invitation: DocumentTemplate = {
   name: 'invitation',
   view: 'committee/resolution/letter',
   async draw(deps, db, id) {

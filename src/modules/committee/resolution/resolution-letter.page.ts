@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {officeNames} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {type FieldDefinition, type FormState, formPage} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
@@ -86,7 +86,7 @@ function draftText(tasks: readonly ResolutionTaskTable[], concerned: string): st
   return [...asked, thai(own.length > 0 ? 'resolutionLetter.toDo' : 'resolutionLetter.toKnow')].join('\n')
 }
 
-export const resolutionLetter: PaperForm = {
+export const resolutionLetter: DocumentTemplate = {
   name: 'resolution-letter',
   view: 'committee/resolution/letter',
   async draw(deps, db, id) {

@@ -1,11 +1,11 @@
 // An agency's ปค.4 and ปค.5, kept each time its head sends them.
 import {officeNames, postOf} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {assessmentPath} from '../control.ts'
 import {formFive, formFour, sheetOf, sheetView} from '../sheet.ts'
 import {assessmentById, rowsOf} from './assessment.store.ts'
 
-export const assessmentSheet: PaperForm = {
+export const assessmentSheet: DocumentTemplate = {
   name: 'control-assessment',
   view: sheetView,
   async draw(deps, db, id) {

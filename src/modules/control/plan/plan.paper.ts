@@ -2,8 +2,8 @@
 
 import {translator} from '#core'
 import {levelOf, levelsFrom} from '#modules/audit'
-import {nameFreezer, type PaperKind, text} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type ApprovalKind, nameFreezer, text} from '#services/approvals'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import type {LivePage} from '#services/live-pages'
 import {matters, planPath, planSubject, routesTo} from '../control.ts'
 import {longDay, sheetOf, sheetView, shortDay, stacked, table, thai} from '../sheet.ts'
@@ -73,7 +73,7 @@ export const isAhead = (which: Which, plan: PlanTable, risks: readonly RiskTable
     ? plan.state === 'draft' || plan.state === 'proposed'
     : JSON.stringify(blocksOf(which, risks)) !== JSON.stringify(blocksOf(which, risksIn(plan.figures)))
 
-const sheet = (which: Which): PaperForm => ({
+const sheet = (which: Which): DocumentTemplate => ({
   name: matters[which],
   view: sheetView,
   async draw(_parts, db, id) {
@@ -95,7 +95,7 @@ const sheet = (which: Which): PaperForm => ({
 
 export const planSheets = {plan: sheet('plan'), results: sheet('results')}
 
-const paper = (which: Which): PaperKind => ({
+const paper = (which: Which): ApprovalKind => ({
   label: `control.${which}`,
   subject: planSubject,
   routes: routesTo('decision'),

@@ -1,6 +1,6 @@
 // The province's four forms, and the paper by which the governor signs ปค.1 with them.
-import {heading, lines, type PaperBlock, type PaperKind, text} from '#services/approvals'
-import {archiveIssued, type PaperForm, unarchivedIn} from '#services/documents'
+import {type ApprovalKind, type DocumentBlock, heading, lines, text} from '#services/approvals'
+import {archiveIssued, type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {reportPath, reportSubject, routesTo} from '../control.ts'
 import {formFive, formFour, type Leaf, type Line, longDay, sheetOf, sheetView, yearEnd} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
@@ -85,7 +85,7 @@ const signedByGovernor = {
 const titleOf = (form: number, {fiscalYear}: ReportTable, {province}: Merged) =>
   `ปค.${form} ปีงบประมาณ ${fiscalYear} ${province}`
 
-const sheet = (form: 1 | 4 | 5): PaperForm => ({
+const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
   name: `control-form-${form}`,
   view: sheetView,
   async draw(_parts, db, id) {
@@ -104,7 +104,7 @@ const sheet = (form: 1 | 4 | 5): PaperForm => ({
   unkept: unarchivedIn(`control-form-${form}`, 'controlReport', 'signedOn'),
 })
 
-const reviewSheet: PaperForm = {
+const reviewSheet: DocumentTemplate = {
   name: 'control-form-6',
   view: sheetView,
   async draw(_parts, db, id) {
@@ -120,13 +120,13 @@ const reviewSheet: PaperForm = {
 /** Each is kept under the id of the report. */
 export const reportSheets = {1: sheet(1), 4: sheet(4), 5: sheet(5), 6: reviewSheet}
 
-const within = ({form, head, to, blocks}: Leaf): PaperBlock[] => [
+const within = ({form, head, to, blocks}: Leaf): DocumentBlock[] => [
   heading(`${form} ${head[to === undefined ? 1 : 0]}`),
   ...(to ? [text(`เรียน ${to}`)] : []),
   ...blocks,
 ]
 
-export const certificatePaper: PaperKind = {
+export const certificatePaper: ApprovalKind = {
   label: 'control.report',
   subject: reportSubject,
   routes: routesTo('signature'),

@@ -1,7 +1,7 @@
 // Keeps bars in force while matters are joined, parted and put before committees, and finds them for stored matters.
 import {letOthersIn, type Recorded, type Tx, transact} from '#core'
 import {renewAbilities} from '#services/accounts'
-import {hashOf, withdrawPaper} from '#services/approvals'
+import {hashOf, withdrawRequest} from '#services/approvals'
 import type {JobRunner} from '#services/jobs'
 import {closeAtCommittees} from '../field/taking-back.ts'
 import {proposedLetter} from '../link/letter.paper.ts'
@@ -45,7 +45,7 @@ async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
     const drawn = await proposedLetter.draw(tx.db, link.id)
     if (office === paper.office && !concernsHeadOf(link.agencyId) && drawn && hashOf(drawn) === paper.contentHash)
       continue
-    await withdrawPaper(tx, linkSubject, link.id)
+    await withdrawRequest(tx, linkSubject, link.id)
     await links.change(tx, link, {state: 'returned'}, 'returned')
   }
 }

@@ -1,7 +1,7 @@
 // The papers of a dispute. They are kept with a blank for the buyer's name, which is filled in when one is shown.
 import {type Deps, type Reader, translator} from '#core'
 import {heading, lines, text} from '#services/approvals'
-import {type PaperForm, unarchivedIn, withheld} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn, withheld} from '#services/documents'
 import {type Day, formatBaht} from '#thai'
 import {blank, facts, type Leaf, longDay, numbered, paperOf, paperView} from '../counter/paper.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
@@ -66,7 +66,7 @@ function ofDispute(
   name: string,
   day: 'evidenceAskedOn' | 'settledOn' | 'referredOn',
   leaves: (row: NumberedDispute, on: Day, meetings: MediationTable[]) => Leaves,
-): PaperForm {
+): DocumentTemplate {
   return {
     name,
     view: paperView,
@@ -83,7 +83,7 @@ function ofMeeting(
   name: string,
   day: 'invitedOn' | 'heldOn',
   leaves: (row: NumberedDispute, on: Day, meeting: MediationTable) => Leaves,
-): PaperForm {
+): DocumentTemplate {
   return {
     name,
     view: paperView,

@@ -14,7 +14,7 @@ export const counter = {
   ruleSubjects: [disputeRuleSubject, requestRuleSubject],
   offers: {[disputeSubject]: offeredDisputes},
   tasks: later(async () => (await import('./my-work.ts')).counterTasks),
-  sends: async () => [
+  issuedDocuments: async () => [
     ...Object.values((await import('../consumer/consumer.papers.ts')).disputePapers),
     ...Object.values((await import('../permission/permission.papers.ts')).requestPapers),
   ],

@@ -1,6 +1,6 @@
 // The letters and records of disputes and requests share one template. Official papers are in Thai for every reader.
 import type {Deps, Reader} from '#core'
-import {officeNames, type PaperBlock, text} from '#services/approvals'
+import {type DocumentBlock, officeNames, text} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 
 export const paperView = 'damrongtham/counter/paper'
@@ -11,12 +11,13 @@ export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 export const blank = '.'.repeat(48)
 
 /** Those without a value are left out. */
-export const facts = (rows: Record<string, string | null>): PaperBlock => ({
+export const facts = (rows: Record<string, string | null>): DocumentBlock => ({
   kind: 'facts',
   rows: Object.entries(rows).flatMap(([label, value]) => (value ? [{label, value}] : [])),
 })
 
-export const numbered = (lines: readonly string[]): PaperBlock[] => lines.map((line, at) => text(`${at + 1}. ${line}`))
+export const numbered = (lines: readonly string[]): DocumentBlock[] =>
+  lines.map((line, at) => text(`${at + 1}. ${line}`))
 
 /** With `to` a letter, which the Chief of the Provincial Office signs; else a record, which its `signers` do. */
 export type Leaf = {
@@ -25,7 +26,7 @@ export type Leaf = {
   to?: string
   letter?: string | null
   enclosed?: string
-  blocks: PaperBlock[]
+  blocks: DocumentBlock[]
   signers?: [role: string, name?: string][]
 }
 

@@ -2,7 +2,7 @@
 
 import {differs, type NewRow, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
-import {withdrawPaper} from '#services/approvals'
+import {withdrawRequest} from '#services/approvals'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
 import {entries, linkById, links, linksOf} from './link.store.ts'
@@ -28,7 +28,7 @@ type Entered = Pick<EntryTable, 'kind'> & Partial<NewRow<'linkEntry'>>
 
 /** Adds an entry to a locked link, with what it changes there, as one event. @returns the entry's id */
 export async function enter(tx: Tx, link: LinkTable, entry: Entered, changes: Partial<LinkTable> = {}) {
-  if (isDraft(link) && changes.state === 'ended') await withdrawPaper(tx, linkSubject, link.id)
+  if (isDraft(link) && changes.state === 'ended') await withdrawRequest(tx, linkSubject, link.id)
   const changed = differs(link, changes) ? await links.update(tx, link, changes) : {}
   const row = {linkId: link.id, onDay: tx.today, onPaper: 0, ...entry}
   return entries.add(tx, row, entry.kind, {...changed, unitId: link.unitId})

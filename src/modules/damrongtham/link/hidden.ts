@@ -1,7 +1,7 @@
 // A third person's data is hidden in the letters of a matter and in their answers too.
 
 import {differs, type Tx} from '#core'
-import {withdrawPaper} from '#services/approvals'
+import {withdrawRequest} from '#services/approvals'
 import {stopDispatches} from '#services/dispatch'
 import {entries, entriesOf, links, linksOf} from './link.store.ts'
 import {linkSubject} from './link.ts'
@@ -15,7 +15,7 @@ export async function hideInLinks(tx: Tx, matterId: string, hide: (text: string)
     if (touched.length === 0 && !differs(link, text)) continue
     if (differs(link, text)) await stopDispatches(tx.db, link.id)
     const comesBack = link.state === 'proposed' && differs(link, text)
-    if (comesBack) await withdrawPaper(tx, linkSubject, link.id)
+    if (comesBack) await withdrawRequest(tx, linkSubject, link.id)
     await links.change(tx, link, {...text, ...(comesBack && {state: 'returned' as const})}, 'hidden')
   }
 }

@@ -2,7 +2,7 @@ import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalid, type Problem, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {renewAbilities} from '#services/accounts'
-import {type Ended, propose, withdrawPaper} from '#services/approvals'
+import {type Ended, propose, withdrawRequest} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {buddhistOffset, type Day, yearOf} from '#thai'
 import {matters} from '../matter/matter.store.ts'
@@ -106,7 +106,7 @@ async function heldFor(tx: Tx, id: string, version: number, when: (link: LinkTab
 export async function correctLetter(tx: Tx, deps: Deps, id: string, version: number, input: Letter) {
   const {link, ...place} = await heldFor(tx, id, version, isDraft)
   const letter = await written(tx, deps, place, input, link)
-  if (link.state === 'proposed') await withdrawPaper(tx, linkSubject, id)
+  if (link.state === 'proposed') await withdrawRequest(tx, linkSubject, id)
   await links.change(tx, link, letter, 'corrected')
   return submit(tx, deps, id, input.needed)
 }

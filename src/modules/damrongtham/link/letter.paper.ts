@@ -2,8 +2,8 @@
 
 import {hash} from 'node:crypto'
 import {type Deps, type Office, type Reader, translator} from '#core'
-import {officeNames, type PaperKind, postOf, type RouteTemplate} from '#services/approvals'
-import {type PaperForm, unarchivedIn, withheld} from '#services/documents'
+import {type ApprovalKind, officeNames, postOf, type RouteTemplate} from '#services/approvals'
+import {type DocumentTemplate, unarchivedIn, withheld} from '#services/documents'
 import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
 import {barsOf} from '../concern/concern.store.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -44,7 +44,7 @@ async function frameOf(deps: Deps, db: Reader, link: LinkTable, signed: string |
  * The kept paper has only places for the informant, who stays sealed, and for the officer's words, which stand in the link
  * alone. There nothing changes them once it is signed, but the hiding of a third person's data.
  */
-export const letterForm: PaperForm = {
+export const letterForm: DocumentTemplate = {
   name: linkPaper,
   view: 'damrongtham/link/letter',
   async draw(deps, db, id) {
@@ -75,7 +75,7 @@ export const letterForm: PaperForm = {
 }
 
 /** Kept under the id of its entry. As in the first letter, the link's title is filled in when it is shown. */
-export const reminderForm: PaperForm = {
+export const reminderForm: DocumentTemplate = {
   name: 'link-reminder',
   view: 'damrongtham/link/reminder',
   async draw(deps, db, id) {
@@ -115,7 +115,7 @@ const routeTo = (office: Office): RouteTemplate => ({
  * A decision is kept for good and read by whoever took part, while a matter may be handed over. So the memorandum names
  * the letter by its mark alone, and the letter stands beside it.
  */
-export const proposedLetter: PaperKind = {
+export const proposedLetter: ApprovalKind = {
   label: 'link.one',
   subject: linkSubject,
   routes: [routeTo('head-of-office'), routeTo('deputy-governor'), routeTo('governor')],

@@ -1,7 +1,7 @@
 // The note of the counter, the reasons for a delay, and the result.
 import type {Deps, Reader} from '#core'
 import {heading, text} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatBaht} from '#thai'
 import {facts, type Leaf, longDay, numbered, paperOf, paperView} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -139,4 +139,4 @@ export const requestPapers = {
     },
     unkept: unarchivedIn('permission-delay', 'permissionDelay', 'explainedOn'),
   },
-} satisfies Record<string, PaperForm>
+} satisfies Record<string, DocumentTemplate>

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {memo, postOf, text} from '#services/approvals'
-import type {PaperForm} from '#services/documents'
+import type {DocumentTemplate} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
 import {notesOf, periodName, type ReportPageData, tablesOf, titleOf} from './report.page.ts'
@@ -61,7 +61,7 @@ export function reportPaper(kind: PaperName, read: ReportPageData, office: strin
   }
 }
 
-const formOf = (kind: PaperName): PaperForm => ({
+const formOf = (kind: PaperName): DocumentTemplate => ({
   name: `centre-report-${kind}`,
   view: 'damrongtham/report/print',
   async draw(_parts, db, id) {

@@ -2,7 +2,7 @@
 
 import type {Deps, Reader} from '#core'
 import {lines, officeNames, shownDocument} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {tellingForLetter} from './telling.store.ts'
@@ -37,7 +37,7 @@ export async function letterModel(deps: Deps, db: Reader, id: string) {
   }
 }
 
-export const tellingLetter: PaperForm = {
+export const tellingLetter: DocumentTemplate = {
   name,
   view: 'damrongtham/telling/letter',
   async draw(deps, db, id) {

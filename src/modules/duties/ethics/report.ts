@@ -1,6 +1,6 @@
 // What the office tells of its work on ethics: two live pages, and the second as the yearly report.
 import {deletedOfYear} from '#services/disposal'
-import type {PaperForm} from '#services/documents'
+import type {DocumentTemplate} from '#services/documents'
 import type {Block, LivePage} from '#services/live-pages'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {dutyById, dutyOfYear} from '../duty.store.ts'
@@ -64,7 +64,7 @@ export const ethicsReport: LivePage = async (context) => {
   ]
 }
 
-export const reportPaper: PaperForm = {
+export const reportPaper: DocumentTemplate = {
   name: 'ethics-report',
   view: 'duties/sheet',
   async draw(deps, db, id) {

@@ -1,7 +1,7 @@
 // A live page as evidence: drawn anew while its year is open, and kept as a paper when that closes.
 import {type Deps, type Reader, translator} from '#core'
 import {officeNames} from '#services/approvals'
-import type {PaperForm} from '#services/documents'
+import type {DocumentTemplate} from '#services/documents'
 import {type Block, blocksModel, livePagesOf} from '#services/live-pages'
 import {dutyById, evidenceById} from '../duty.store.ts'
 import {type EvidenceTable, itemPath} from '../duty.ts'
@@ -26,7 +26,7 @@ export async function sheetOf(
   return {...head, crumbs: [], province: unit, on: deps.clock.today(), blocks: blocksModel(blocks)}
 }
 
-export const evidencePaper: PaperForm = {
+export const evidencePaper: DocumentTemplate = {
   name: 'duty-evidence',
   view: 'duties/sheet',
   async draw(deps, db, id) {

@@ -3,7 +3,7 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
-import {type Ended, propose, withdrawPaper} from '#services/approvals'
+import {type Ended, propose, withdrawRequest} from '#services/approvals'
 import type {Day} from '#thai'
 import {duties} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
@@ -88,7 +88,7 @@ export async function decided(tx: Tx, dutyId: string, {state, on, words: text}: 
 /** What was approved stays as an earlier edition. */
 export async function amend(tx: Tx, dutyId: string, version: number | null, reason: string): Promise<void> {
   const {row} = await begun(tx, dutyId, 'amendment', version)
-  await withdrawPaper(tx, dutySubject, dutyId)
+  await withdrawRequest(tx, dutySubject, dutyId)
   await assessments.change(tx, row, draftAgain, 'pmqa-amended', {reason})
 }
 

@@ -2,8 +2,8 @@
 
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {cell, figure, nameFreezer, officeNames, type PaperKind, text} from '#services/approvals'
-import type {PaperForm} from '#services/documents'
+import {type ApprovalKind, cell, figure, nameFreezer, officeNames, text} from '#services/approvals'
+import type {DocumentTemplate} from '#services/documents'
 import {type Block, blocksModel, type LivePage} from '#services/live-pages'
 import {dutyById} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemPath} from '../duty.ts'
@@ -109,14 +109,14 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
   return {model, named: [{kind: 'Unit', id: unitId, name: province}]}
 }
 
-export const pmqaDocument: PaperForm = {
+export const pmqaDocument: DocumentTemplate = {
   name: 'pmqa-assessment',
   view: 'duties/pmqa/print',
   draw: drawDocument,
   unkept: async () => [],
 }
 
-export const pmqaPaper: PaperKind = {
+export const pmqaPaper: ApprovalKind = {
   label: 'pmqa.one',
   subject: dutySubject,
   routes: [

@@ -1,14 +1,14 @@
 // The summary of a year: every item with who did it, when, and by what evidence.
 
 import {translator} from '#core'
-import type {PaperForm} from '#services/documents'
+import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
 import {dutyById, evidenceOf, itemsOf} from '../duty.store.ts'
 import {dutyPath} from '../duty.ts'
 import {sheetOf} from '../evidence/live.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 
-export const yearPaper: PaperForm = {
+export const yearPaper: DocumentTemplate = {
   name: 'duty-year',
   view: 'duties/sheet',
   async draw(deps, db, id) {

@@ -1,5 +1,5 @@
 import {type Ability, can, canSome, type Translate, translator} from '#core'
-import {cell, figure, memo, type PaperBlock, text} from '#services/approvals'
+import {cell, type DocumentBlock, figure, memo, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay, type Lang} from '#thai'
 import {listPage} from '#web'
 import {interestsPath} from '../interest/interest.ts'
@@ -152,7 +152,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
     settledOn,
   } = gift
   const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : governor
-  const table: PaperBlock = {
+  const table: DocumentBlock = {
     kind: 'table',
     head: [cell('ของขวัญที่ได้รับ'), cell('ประเภท'), figure('มูลค่าโดยประมาณ (บาท)')],
     rows: [

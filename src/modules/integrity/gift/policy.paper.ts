@@ -1,6 +1,6 @@
 // The No Gift Policy as a paper for the governor, and as the announcement that he signs.
-import {lines, officeNames, type PaperKind, postOf} from '#services/approvals'
-import type {PaperForm} from '#services/documents'
+import {type ApprovalKind, lines, officeNames, postOf} from '#services/approvals'
+import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
 import {policiesPath, policyMatter, policySubject} from './gift.ts'
 import {policyEnded} from './policy.actions.ts'
@@ -12,7 +12,7 @@ export const policyTitle = (fiscalYear: number): string =>
 
 export const paragraphsOf = ({words: text}: GiftPolicyTable): string[] => text.split(/\s*\n\s*/)
 
-export const policySheet: PaperForm = {
+export const policySheet: DocumentTemplate = {
   name: policyMatter,
   view: 'integrity/gift/announcement',
   async draw(deps, db, id) {
@@ -36,7 +36,7 @@ export const policySheet: PaperForm = {
 
 const governor = {office: 'governor', kind: 'decision'} as const
 
-export const policyPaper: PaperKind = {
+export const policyPaper: ApprovalKind = {
   label: 'giftPolicy.one',
   subject: policySubject,
   routes: [

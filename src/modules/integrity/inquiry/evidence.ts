@@ -1,7 +1,7 @@
 // Documents and things as evidence, each file with the hash of its content as it was received.
 import {hash} from 'node:crypto'
 import {tidyName} from '#lib/file-kinds'
-import {heading, type PaperBlock, text} from '#services/approvals'
+import {type DocumentBlock, heading, text} from '#services/approvals'
 import {isEnd} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import * as ask from '../step/ask.ts'
@@ -35,13 +35,13 @@ export const evidence = stepKind({
 })
 
 /** For a report: whose statements were taken, and each piece of evidence. */
-export function evidenceBlocks(dossier: Dossier): PaperBlock[] {
+export function evidenceBlocks(dossier: Dossier): DocumentBlock[] {
   const heard = within(dossier, 'statement').map(({onDay, accusedId, details}, at) => {
     const name = details.witness?.name ?? dossier.accused.find(({id}) => id === accusedId)?.name ?? ''
     return text(`${at + 1}. ${name} ${details.of === 'witness' ? 'พยาน' : 'ผู้ถูกกล่าวหา'} ให้ถ้อยคำเมื่อวันที่ ${longDay(onDay)}`)
   })
   const received = within(dossier, 'evidence').flatMap(
-    ({onDay, details: {item = '', from = '', files = []}}, at): PaperBlock[] => [
+    ({onDay, details: {item = '', from = '', files = []}}, at): DocumentBlock[] => [
       text(`${at + 1}. ${item} ได้มาจาก ${from} เมื่อวันที่ ${longDay(onDay)}`),
       ...files.map(({name, sha256}) => text(`ไฟล์ ${name} ค่า SHA-256\n${sha256}`)),
     ],

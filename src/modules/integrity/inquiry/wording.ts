@@ -1,5 +1,5 @@
 // Phrases that the papers of an inquiry share.
-import {heading, lines, officeNames, type PaperBlock, postOf, text} from '#services/approvals'
+import {type DocumentBlock, heading, lines, officeNames, postOf, text} from '#services/approvals'
 import type {Member} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
@@ -42,7 +42,7 @@ export async function underOrder(
 export const capacityIn = (members: readonly Member[], {capacity}: Member, t = thai): string =>
   t(`inquiry.capacity.${members.length === 1 && capacity === 'chair' ? 'alone' : capacity}`)
 
-export const memberLines = (members: readonly Member[], of = members): PaperBlock[] =>
+export const memberLines = (members: readonly Member[], of = members): DocumentBlock[] =>
   members.map((member, at) =>
     text(`${at + 1}. ${[member.name, member.post].filter(Boolean).join(' ')} เป็น${capacityIn(of, member)}`),
   )
@@ -51,5 +51,5 @@ export const signing = (members: readonly Member[], of = members): string[][] =>
   members.map((member) => [`(${member.name})`, capacityIn(of, member)])
 
 /** A heading with its text; nothing without a text. */
-export const part = (name: string, typed: string | null | undefined): PaperBlock[] =>
+export const part = (name: string, typed: string | null | undefined): DocumentBlock[] =>
   typed ? [heading(name), ...lines(typed)] : []

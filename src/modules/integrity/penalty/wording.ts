@@ -1,7 +1,7 @@
 // What the papers of a decision say again and again.
 
 import type {Penalty} from '#modules/committee'
-import {lines, type PaperBlock} from '#services/approvals'
+import {type DocumentBlock, lines} from '#services/approvals'
 import {addMonths, type Day, formatBaht, formatMonth} from '#thai'
 import {act} from '../acts.ts'
 import {basisOf, findingOf} from '../branch/basis.ts'
@@ -15,7 +15,7 @@ import {citedAs} from './filing.ts'
 export const named = ({who}: Now): string => (who ? withPost(who) : '')
 
 /** One block for each paragraph that there is. */
-export const paragraphs = (...texts: (string | null | undefined | false)[]): PaperBlock[] =>
+export const paragraphs = (...texts: (string | null | undefined | false)[]): DocumentBlock[] =>
   texts.flatMap((each) => lines(each || null))
 
 export const penaltyName = (penalty: Penalty): string => (isGrave(penalty) ? `${penalty}จากราชการ` : penalty)

@@ -2,7 +2,7 @@
 // Whoever carries the folder reads it, so it has none of the complainant's words, not even his title.
 
 import {type Deps, recordSeen} from '#core'
-import {cell, figure, heading, lines, type PaperBlock, shownDocument} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, lines, shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {filesOfRecord, filesOfRecords} from '#services/files'
 import {readSetting} from '#services/settings'
@@ -21,7 +21,7 @@ export function coverRoutes(router: Routes, deps: Deps): void {
   router.get(coverPath(':id'), (ctx) => showCover(ctx as Ctx, deps))
 }
 
-function entryOf({docket, accused}: Dossier, files: number): PaperBlock[] {
+function entryOf({docket, accused}: Dossier, files: number): DocumentBlock[] {
   const entry = facts({
     วันที่รับเรื่อง: longDay(docket.receivedOn),
     ช่องทาง: [thai(`docket.channel.${docket.channel}`), docket.sender, docket.letter].filter(Boolean).join(' '),
@@ -34,7 +34,7 @@ function entryOf({docket, accused}: Dossier, files: number): PaperBlock[] {
   return [entry, ...people]
 }
 
-function indexOf(dossier: Dossier, rows: readonly StepTable[], files: readonly {subjectId: string}[]): PaperBlock[] {
+function indexOf(dossier: Dossier, rows: readonly StepTable[], files: readonly {subjectId: string}[]): DocumentBlock[] {
   if (rows.length === 0) return []
   const line = ({id, kind, accusedId, state, onDay, letter, paper}: StepTable, at: number) => {
     const {length} = files.filter(({subjectId}) => subjectId === id)

@@ -1,7 +1,7 @@
 // The first look at a complaint, with its five ends.
 
 import type {Problem} from '#lib'
-import {heading, lines, type PaperBlock} from '#services/approvals'
+import {type DocumentBlock, heading, lines} from '#services/approvals'
 import {act} from '../acts.ts'
 import type {ScreeningEnd} from '../docket/details.ts'
 import {isUnscreened, last, statesIn} from '../docket/standing.ts'
@@ -66,7 +66,7 @@ function proposalOf({accused}: At, end: ScreeningEnd, isPastGovernor: boolean): 
   return {title, closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการให้${proposal}`}
 }
 
-function powerBlocks({accused}: At): PaperBlock[] {
+function powerBlocks({accused}: At): DocumentBlock[] {
   if (accused.length === 0) return []
   const told = accused.map((who) => {
     const {holder, clause} = powerOver(who)

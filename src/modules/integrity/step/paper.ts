@@ -1,8 +1,8 @@
 // The paper of a step. It is drawn once, when the step is taken, and kept as it went out.
 
 import {type Reader, type Translate, translator} from '#core'
-import {type PaperBlock, shownDocument} from '#services/approvals'
-import type {PaperForm} from '#services/documents'
+import {type DocumentBlock, shownDocument} from '#services/approvals'
+import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, stepById} from '../docket/docket.store.ts'
 import {docketPath} from '../docket/docket.ts'
@@ -21,7 +21,7 @@ export const withPost = ({name, post, agency}: Pick<AccusedTable, 'name' | 'post
   [name, post && `ตำแหน่ง${post}`, agency].filter(Boolean).join(' ')
 
 /** Labels and values, without those that have none. */
-export const facts = (rows: Record<string, string | null | undefined>): PaperBlock => ({
+export const facts = (rows: Record<string, string | null | undefined>): DocumentBlock => ({
   kind: 'facts',
   rows: Object.entries(rows).flatMap(([label, value]) => (value ? [{label, value}] : [])),
 })
@@ -96,7 +96,7 @@ async function draw(db: Reader, stepId: string) {
   return {model: sheetOf(await docketById(db, step.docketId), JSON.parse(step.paper), step), named: []}
 }
 
-export const stepPaper: PaperForm = {
+export const stepPaper: DocumentTemplate = {
   name: 'docket-paper',
   view: 'integrity/step/paper',
   draw: (_parts, db, stepId) => draw(db, stepId),

@@ -3,7 +3,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, Refusal} from '#lib'
 import {renewAbilities} from '#services/accounts'
-import {type Ended, heading, type PaperKind, text} from '#services/approvals'
+import {type ApprovalKind, type Ended, heading, text} from '#services/approvals'
 import {freeOutsideNumber} from '#services/registers'
 import {docketById, stepById, steps} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
@@ -14,7 +14,7 @@ import {type ArchivedPaper, stepPaper} from './paper.ts'
 import {follow} from './step.actions.ts'
 import {atWork, nextPlace} from './step-write.ts'
 
-export const proposedStep: PaperKind = {
+export const proposedStep: ApprovalKind = {
   label: 'docket.matter',
   subject: stepSubject,
   routes: [

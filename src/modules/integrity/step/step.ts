@@ -1,7 +1,7 @@
 // A kind of step says when it can be taken, what its form asks, which paper it makes and what follows from it.
 import type {Ability, Deps, Reader, Tx} from '#core'
 import type {Message, Problem} from '#lib'
-import type {PaperDocument} from '#services/approvals'
+import type {DocumentBody} from '#services/approvals'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import type {Action} from '../docket/access.store.ts'
@@ -18,7 +18,7 @@ export type At = Now & {deps: Deps; db: Reader; ability: Ability}
 export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>
 
 /** Always in Thai. A `record` is a paper of a committee, which names its own `signers`. */
-export type StepPaper = PaperDocument & {
+export type StepPaper = DocumentBody & {
   form: 'order' | 'letter' | 'memo' | 'record'
   title: string
   to?: string

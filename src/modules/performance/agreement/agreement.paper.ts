@@ -1,7 +1,14 @@
 // The agreement as the paper that both sides sign. For a change, the paper shows the old terms and the new ones.
 
 import {type Reader, translator} from '#core'
-import {cell, figure, nameFreezer, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  cell,
+  type DocumentBlock,
+  figure,
+  nameFreezer,
+} from '#services/approvals'
 import {formatDay} from '#thai'
 import {formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -17,7 +24,7 @@ import {agreementEnded} from './signing.actions.ts'
 
 const thai = translator('th')
 
-export const agreementPaper: PaperKind = {
+export const agreementPaper: ApprovalKind = {
   label: 'agreement.one',
   subject: agreementSubject,
   routes: signingRoutes,
@@ -26,7 +33,11 @@ export const agreementPaper: PaperKind = {
   ended: agreementEnded,
 }
 
-async function drawAgreement(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
+async function drawAgreement(
+  db: Reader,
+  id: string,
+  frozen?: ApprovalRequest['names'],
+): Promise<ApprovalRequest | null> {
   const found = await agreementById(db, id)
   if (!found) return null
   const {say, said} = nameFreezer(frozen)
@@ -56,7 +67,7 @@ async function drawAgreement(db: Reader, id: string, frozen?: Paper['names']): P
   }
 }
 
-function factsOf(row: NamedAgreement): PaperBlock {
+function factsOf(row: NamedAgreement): DocumentBlock {
   const signed = row.officialId !== null && row.makerSignedOn !== null
   return {
     kind: 'facts',
@@ -69,7 +80,7 @@ function factsOf(row: NamedAgreement): PaperBlock {
 }
 
 /** The table of indicators, for the paper and for printed pages. */
-export const indicatorTable = (rows: readonly IndicatorTable[]): PaperBlock => ({
+export const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
   kind: 'table',
   head: [figure('ที่'), cell('ตัวชี้วัด'), cell('หน่วยวัด'), figure('น้ำหนัก (ร้อยละ)'), cell('เป้าหมายตามระดับคะแนน')],
   rows: rows
@@ -83,7 +94,7 @@ export const indicatorTable = (rows: readonly IndicatorTable[]): PaperBlock => (
     ]),
 })
 
-function changesShown(before: Edition, after: Edition): PaperBlock[] {
+function changesShown(before: Edition, after: Edition): DocumentBlock[] {
   const rows = differences(before, after, thai).flatMap(({kind, name, fields}) =>
     fields.length > 0 && kind !== 'added'
       ? fields.map(({label, ...said}) => [

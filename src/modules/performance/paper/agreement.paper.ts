@@ -3,7 +3,7 @@
 
 import {translator} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatValue, formatWeight, onePoint} from '../decimal.ts'
@@ -22,7 +22,7 @@ const side = (name: string, post: string, as: string, signedOn: Day | null) => (
   signed: signedOn === null ? 'วันที่ ........................................' : `วันที่ ${long(signedOn)}`,
 })
 
-export const agreementSheet: PaperForm = {
+export const agreementSheet: DocumentTemplate = {
   name: 'performance-agreement',
   view: 'performance/paper/agreement',
   async draw(_parts, db, id, on) {

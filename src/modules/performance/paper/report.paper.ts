@@ -1,6 +1,6 @@
 // รายงานการประเมินผลตนเอง: the report on a period, with the result and score of each indicator.
 import {directoryOn} from '#modules/personnel'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {agreementPath} from '../agreement/agreement.ts'
 import {valueText} from '../dashboard/indicator-row.ts'
 import {periodEnd} from '../dashboard/standing.ts'
@@ -32,7 +32,7 @@ function asSent(report: AgreementReportTable, agreement: AgreementTable) {
   }
 }
 
-export const reportSheet: PaperForm = {
+export const reportSheet: DocumentTemplate = {
   name: 'agreement-report',
   view: 'performance/paper/report',
   async draw(_parts, db, id, on) {

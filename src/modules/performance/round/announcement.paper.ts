@@ -1,10 +1,18 @@
 // The announcement of a round as a sheet of paper. It is kept when it is published.
-import {contentOf, decisionsOf, letterheadOf, officeNames, paperKinds, postOf, shownDocument} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {
+  approvalKinds,
+  contentOf,
+  decisionsOf,
+  letterheadOf,
+  officeNames,
+  postOf,
+  shownDocument,
+} from '#services/approvals'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {roundById} from './round.store.ts'
 import {roundMatter, roundPath, roundSubject} from './round.ts'
 
-export const announcement: PaperForm = {
+export const announcement: DocumentTemplate = {
   name: 'appraisal-announcement',
   view: 'performance/round/print',
   async draw(deps, db, id) {
@@ -13,7 +21,7 @@ export const announcement: PaperForm = {
     const paper =
       latest?.state === 'approved'
         ? {...latest, document: contentOf(latest)}
-        : await (await paperKinds(deps.modules)).get(roundMatter)?.draw(db, id)
+        : await (await approvalKinds(deps.modules)).get(roundMatter)?.draw(db, id)
     if (!round || !paper) return null
     const names = await officeNames(deps, db, round.unitId)
     const [head = '', subject = ''] = paper.title.split(' เรื่อง ')

@@ -1,7 +1,14 @@
 // The announcement of a round as the paper that is sent up for decision.
 
 import type {Reader} from '#core'
-import {cell, figure, nameFreezer, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  cell,
+  type DocumentBlock,
+  figure,
+  nameFreezer,
+} from '#services/approvals'
 import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
@@ -9,7 +16,7 @@ import {roundEnded} from './round.actions.ts'
 import {type RoundRow, roundById} from './round.store.ts'
 import {bandsOf, competenciesIn, roundPath, roundSubject, schemeOf} from './round.ts'
 
-export const roundPaper: PaperKind = {
+export const roundPaper: ApprovalKind = {
   label: 'appraisalRound.announcement',
   subject: roundSubject,
   routes: [
@@ -37,7 +44,7 @@ export function periodName(round: Pick<AppraisalRoundTable, 'staffKind' | 'start
   return `${number}ประจำปีงบประมาณ พ.ศ. ${round.fiscalYear}`
 }
 
-async function drawRound(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
+async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const round = await roundById(db, id)
   if (!round) return null
   const {say, said} = nameFreezer(frozen)
@@ -57,7 +64,7 @@ async function drawRound(db: Reader, id: string, frozen?: Paper['names']): Promi
   }
 }
 
-function blocksOf(round: RoundRow): PaperBlock[] {
+function blocksOf(round: RoundRow): DocumentBlock[] {
   const bands = bandsOf(round)
   const {forAll, byType} = competenciesIn(round)
   const {citation} = schemeOf(round)
@@ -93,7 +100,7 @@ function blocksOf(round: RoundRow): PaperBlock[] {
     },
     {kind: 'heading', text: 'สมรรถนะที่ใช้ประเมินพฤติกรรม'},
     {kind: 'text', text: `ทุกตำแหน่ง: ${forAll.join(', ')}`},
-    ...types.map(([type, names]): PaperBlock => ({kind: 'text', text: `ประเภท${type}: ${names.join(', ')}`})),
+    ...types.map(([type, names]): DocumentBlock => ({kind: 'text', text: `ประเภท${type}: ${names.join(', ')}`})),
     {kind: 'heading', text: 'กำหนดเวลา'},
     {kind: 'facts', rows: days},
     ...(citation.instrument ? [{kind: 'text', text: `ที่มา: ${citation.instrument}`} as const] : []),

@@ -6,7 +6,7 @@ import {storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {type EntryKind, subjectOf} from './entry-kind.ts'
 
-export const paperKinds = ['pdf', 'jpg', 'png'] as const
+export const approvalKinds = ['pdf', 'jpg', 'png'] as const
 
 /** @throws Refusal invalid at `document` when a file is too large or of another kind */
 export async function attachAll(
@@ -24,7 +24,7 @@ export async function attachAll(
       subject: subjectOf(kind),
       subjectId: entryId,
       unitId,
-      kinds: paperKinds,
+      kinds: approvalKinds,
       sealWith: keys,
       field: 'document',
     })

@@ -7,7 +7,7 @@ import {type Asks, asFor} from '../asks.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {type Entry, entriesOn, entriesPath} from './entry.ts'
-import {paperKinds} from './entry-files.ts'
+import {approvalKinds} from './entry-files.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
 import type {EntryVerb} from './entry-ordered.ts'
 import {besideOf, daysOf, type Locale, stateOf, whatOf} from './entry-words.ts'
@@ -126,7 +126,7 @@ const paper: FieldDefinition = {
   kind: 'file',
   label: 'entry.document',
   help: 'official.document.help',
-  accept: acceptedFiles([...paperKinds]),
+  accept: acceptedFiles([...approvalKinds]),
   optional: true,
 }
 

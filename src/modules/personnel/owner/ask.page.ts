@@ -5,7 +5,7 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {type FieldDefinition, type FormState, formPage} from '#web'
 import {entryFields, storedValues as storedEntry} from '../entry/entry.page.ts'
 import {type Entry, entriesOn} from '../entry/entry.ts'
-import {paperKinds} from '../entry/entry-files.ts'
+import {approvalKinds} from '../entry/entry-files.ts'
 import {type EntryKind, entryKind, entryKinds} from '../entry/entry-kind.ts'
 import {daysOf, type Locale, whatOf} from '../entry/entry-words.ts'
 import {correctionSections, storedValues} from '../official/change/index.ts'
@@ -66,7 +66,7 @@ const evidence: FieldDefinition = {
   kind: 'file',
   label: 'entry.document',
   help: 'official.document.help',
-  accept: acceptedFiles([...paperKinds]),
+  accept: acceptedFiles([...approvalKinds]),
   optional: true,
 }
 

@@ -4,7 +4,7 @@ import {conflict, forbidden, idPattern, type Keys, notFound, type Problem, Refus
 import {storeFile} from '#services/files'
 import type {FormValues, Upload} from '#web'
 import {choice, readForm, requiredText} from '#web/fields'
-import {paperKinds} from '../entry/entry-files.ts'
+import {approvalKinds} from '../entry/entry-files.ts'
 import {type Body, readEntry} from '../entry/entry-form.ts'
 import {type EntryKind, entryKind} from '../entry/entry-kind.ts'
 import {readOfficialForm} from '../official/change/index.ts'
@@ -65,7 +65,7 @@ export async function askCorrection(
   )
   const subject = {subject: 'CorrectionRequest', subjectId: id, unitId}
   for (const {name, bytes} of uploads.filter(({field}) => field === 'document'))
-    await storeFile(tx, {...subject, name, bytes, kinds: paperKinds, sealWith: keys, field: 'document'})
+    await storeFile(tx, {...subject, name, bytes, kinds: approvalKinds, sealWith: keys, field: 'document'})
   return id
 }
 

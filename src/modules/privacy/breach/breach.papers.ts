@@ -1,5 +1,5 @@
 import {translator} from '#core'
-import {lastEdition, type PaperForm} from '#services/documents'
+import {type DocumentTemplate, lastEdition} from '#services/documents'
 import type {Block} from '#services/live-pages'
 import {formatInstant} from '#thai'
 import {paperOf, paperView} from '../paper.ts'
@@ -28,7 +28,7 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
   return `${nature ?? follows}\nประเภทของการละเมิด: ${named.join(' ')}\nเจ้าของข้อมูลที่เกี่ยวข้อง: ${many}`
 }
 
-export const noticePaper: PaperForm = {
+export const noticePaper: DocumentTemplate = {
   name: 'breach-notice',
   view: paperView,
   async draw(deps, db, id) {
@@ -52,7 +52,7 @@ export const noticePaper: PaperForm = {
   unkept: async () => [],
 }
 
-export const tellingPaper: PaperForm = {
+export const tellingPaper: DocumentTemplate = {
   name: 'breach-telling',
   view: paperView,
   async draw(deps, db, id) {

@@ -1,12 +1,12 @@
 import {translator} from '#core'
-import type {PaperForm} from '#services/documents'
+import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
 import {paperOf, paperView} from '../paper.ts'
 import {requestById} from './request.store.ts'
 import {copyUntil, requestPath} from './request.ts'
 
 /** The letter with the answer. */
-export const answerPaper: PaperForm = {
+export const answerPaper: DocumentTemplate = {
   name: 'data-request-answer',
   view: paperView,
   async draw(deps, db, id) {

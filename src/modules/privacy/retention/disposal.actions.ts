@@ -4,7 +4,7 @@ import {type Ability, type Deps, letOthersIn, type Reader, type Tx, transact} fr
 import {conflict, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
-import {propose, withdrawPaper} from '#services/approvals'
+import {propose, withdrawRequest} from '#services/approvals'
 import type {Disposable, Ended} from '#services/disposal'
 import {holdsOn, type JobRunner, planJob} from '#services/jobs'
 import {buddhistOffset, type Day, yearOf} from '#thai'
@@ -103,7 +103,7 @@ export async function giveUp(tx: Tx, deps: Deps, id: string, input: z.output<typ
   await lockRetention(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'keep', input.version)
   if (!isLive(list)) throw conflict('disposal.problem.over')
-  await withdrawPaper(tx, disposalSubject, id)
+  await withdrawRequest(tx, disposalSubject, id)
   await disposals.change(tx, list, {state: 'given-up'}, 'given-up', {reason: input.reason})
 }
 

@@ -1,7 +1,7 @@
 // บัญชีหนังสือขอทำลาย. It names records by their numbers alone, because it outlasts them.
 
 import {translator} from '#core'
-import {cell, figure, heading, type PaperBlock, type PaperKind} from '#services/approvals'
+import {type ApprovalKind, cell, type DocumentBlock, figure, heading} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, linesOf} from './retention.store.ts'
 import {
@@ -24,7 +24,7 @@ export const listTable = (
   list: DisposalTable,
   lines: LineTable[],
   fateOf?: (line: LineTable) => string,
-): PaperBlock => ({
+): DocumentBlock => ({
   kind: 'table',
   head: [figure('ลำดับที่'), ...['เลขทะเบียน', 'วันที่เรื่องยุติ', 'เก็บถึงวันที่', ...(fateOf ? ['การพิจารณา'] : [])].map(cell)],
   rows: lines.map((line, at) => [
@@ -36,7 +36,7 @@ export const listTable = (
 
 const states = {approved: 'approved', returned: 'returned', rejected: 'rejected'} as const
 
-export const proposedList: PaperKind = {
+export const proposedList: ApprovalKind = {
   label: 'disposal.one',
   subject: disposalSubject,
   routes: [

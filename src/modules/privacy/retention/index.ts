@@ -16,7 +16,7 @@ export const retention: Module = {
   name: 'retention',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...periods.record, ...disposals.record, ...holds.record},
-  papers: {[disposalPaper]: async () => (await import('./disposal.paper.ts')).proposedList},
+  approvalKinds: {[disposalPaper]: async () => (await import('./disposal.paper.ts')).proposedList},
   jobs: {[destroyJob]: later(async () => (await import('./disposal.actions.ts')).destroyListed)},
   tiles: async (_parts, {ability}) =>
     canSome(ability, 'keep', disposalSubject) && !canSome(ability, 'keep', periodSubject)

@@ -1,5 +1,5 @@
 // The report of an assessment, for the governor and the Department. It is in Thai, as all official papers are.
-import {cell, figure, heading, lines, type PaperBlock, type PaperDocument} from '#services/approvals'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
 import {formatDay} from '#thai'
 import type {AssessorTable} from '../assessor/tables.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
@@ -28,7 +28,7 @@ export const assessmentTitle = (row: QualityAssessmentTable): string =>
 
 const day = (input: string | null): string => (input ? formatDay(input, 'th', 'short') : '-')
 
-export function assessmentDocument(reported: Reported): PaperDocument {
+export function assessmentDocument(reported: Reported): DocumentBody {
   const {row, by, scores, actions} = reported
   return {
     opening: `ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} (${assessorText(row)}) ดังนี้`,
@@ -86,7 +86,7 @@ const standardRows = ({standards}: Edition, scores: readonly PracticeScoreTable[
 }
 
 /** The gaps with their recommendations and, if there are any, the audit unit's answers. */
-function gapsOf(by: Edition, scores: readonly PracticeScoreTable[]): PaperBlock[] {
+function gapsOf(by: Edition, scores: readonly PracticeScoreTable[]): DocumentBlock[] {
   const found = new Map(scores.filter(({gap}) => gap !== null).map((row) => [row.practice, row]))
   if (found.size === 0) return []
   const answered = [...found.values()].some(({answer}) => answer !== null)
@@ -103,7 +103,7 @@ function gapsOf(by: Edition, scores: readonly PracticeScoreTable[]): PaperBlock[
   ]
 }
 
-const planOf = (actions: readonly ImprovementActionTable[]): PaperBlock[] =>
+const planOf = (actions: readonly ImprovementActionTable[]): DocumentBlock[] =>
   actions.length === 0
     ? []
     : [

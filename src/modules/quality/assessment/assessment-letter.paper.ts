@@ -1,7 +1,7 @@
 // The content of an assessment's report, and the letter that sends it to the Department.
 import type {Reader} from '#core'
-import {letterheadOf, memo, officeNames, type PaperDocument, postOf} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentBody, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {assessmentById} from './assessment.store.ts'
 import {assessmentPath, isCompleted} from './assessment.ts'
 import {assessmentDocument, assessmentTitle} from './assessment-document.ts'
@@ -12,7 +12,7 @@ import type {QualityAssessmentTable} from './tables.ts'
 const department = 'อธิบดีกรมบัญชีกลาง'
 
 /** The letter that sends the results to the Department after the governor has seen them. */
-export const assessmentLetter: PaperForm = {
+export const assessmentLetter: DocumentTemplate = {
   name: 'quality-assessment-letter',
   view: 'audit/letter',
   async draw(deps, db, id) {
@@ -33,7 +33,7 @@ export const assessmentLetter: PaperForm = {
 /** The report as it was proposed, or else as it would be proposed today; null until it is completed. */
 export async function contentNow(db: Reader, row: QualityAssessmentTable | undefined) {
   if (!row || !isCompleted(row)) return null
-  const proposed = row.document ? (JSON.parse(row.document) as PaperDocument) : null
+  const proposed = row.document ? (JSON.parse(row.document) as DocumentBody) : null
   const document = proposed ?? assessmentDocument(await reportedOf(db, row))
   return {unitId: row.unitId, title: assessmentTitle(row), document}
 }

@@ -1,5 +1,5 @@
 import {type Action, can} from '#core'
-import type {PageReader, PaperRef} from '#modules/audit'
+import type {ApprovalRef, PageReader} from '#modules/audit'
 import {stateBadge as decisionBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
@@ -40,7 +40,7 @@ export type AssessmentRead = {
   actions: readonly ImprovementActionTable[] | null
   /** Improvements that earlier plans left open. */
   earlier: readonly ImprovementActionTable[]
-  papers: PaperRef[]
+  papers: ApprovalRef[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }

@@ -2,7 +2,7 @@
 
 import type {Reader} from '#core'
 import {auditUnitNames, memorandum, throughDeputy, toGovernor} from '#modules/audit'
-import type {Paper, PaperDocument, PaperKind} from '#services/approvals'
+import type {ApprovalKind, ApprovalRequest, DocumentBody} from '#services/approvals'
 import {assessmentById} from './assessment.store.ts'
 import {assessmentMatter, assessmentPath, assessmentSubject} from './assessment.ts'
 import {assessmentTitle} from './assessment-document.ts'
@@ -16,7 +16,7 @@ export const assessmentSheet = memorandum({
   draw: async (db, id) => contentNow(db, await assessmentById(db, id)),
 })
 
-export const assessmentPaper: PaperKind = {
+export const assessmentPaper: ApprovalKind = {
   label: 'assessment.report.one',
   subject: assessmentSubject,
   routes: [toGovernor, throughDeputy],
@@ -27,10 +27,10 @@ export const assessmentPaper: PaperKind = {
 }
 
 /** Draws the report as it was proposed; null before that. */
-async function drawAssessment(db: Reader, id: string): Promise<Paper | null> {
+async function drawAssessment(db: Reader, id: string): Promise<ApprovalRequest | null> {
   const row = await assessmentById(db, id)
   if (!row?.document) return null
   const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
-  const document = JSON.parse(row.document) as PaperDocument
+  const document = JSON.parse(row.document) as DocumentBody
   return {unitId: row.unitId, unitName, title: assessmentTitle(row), amount: null, asks: 'information', document}
 }

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, transact} from '#core'
 import {forbidden, idPattern, idsOf, notFound} from '#lib'
-import {ownAuditUnit, ownAuditUnits, paperRefs, readerOf} from '#modules/audit'
+import {approvalRefs, ownAuditUnit, ownAuditUnits, readerOf} from '#modules/audit'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
 import {
@@ -149,7 +149,7 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
     ofUnit: prepared ? await assessmentsOf(db, unitId) : [],
     actions: unitSide && row.completedOn !== null ? await actionsOfAssessment(db, id) : null,
     earlier: open.filter(({assessmentId}) => assessmentId !== id),
-    papers: unitSide ? await paperRefs(db, 'QualityAssessment', id) : [],
+    papers: unitSide ? await approvalRefs(db, 'QualityAssessment', id) : [],
     panels: await panelsOf(deps, caller, {subject: 'QualityAssessment', id}, lang),
     history: await timelineFor(deps, caller, 'QualityAssessment', id, lang),
   }

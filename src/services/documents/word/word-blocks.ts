@@ -1,7 +1,7 @@
 // Turns the parts of a paper into Word's paragraphs and tables.
 import {AlignmentType, BorderStyle, HeadingLevel, type IParagraphOptions, LineRuleType, TabStopType} from 'docx'
 import {lengthOf} from '../column-widths.ts'
-import {elementsIn, hasClass, type PaperElement, textOf} from '../elements.ts'
+import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
 import {cm, firstLine, garuda, size as sizes} from '../page-setup.ts'
 import {type Block, clinging, narrowGap} from './word-flow.ts'
 import {apart, linesOf, type Manner} from './word-runs.ts'
@@ -17,15 +17,15 @@ const together = {keepLines: true, keepNext: true}
 const line = (paragraph: IParagraphOptions): Block => ({paragraph})
 
 /** @throws Error at an element that cannot stand there */
-export const blocksOf = (nodes: readonly PaperElement[], place: Place): Block[] =>
+export const blocksOf = (nodes: readonly DocumentElement[], place: Place): Block[] =>
   nodes.flatMap((node, at) => (isClosing(node, nodes[at + 1]) ? clinging(blockOf(node, place)) : blockOf(node, place)))
 
 /** Signatures, and what stands under them. `sheet.css` names the same for the browser. */
-const isClosing = (node: PaperElement, next: PaperElement | undefined): boolean =>
+const isClosing = (node: DocumentElement, next: DocumentElement | undefined): boolean =>
   ['sign-line', 'sign-lines', 'sign-foot', 'slip-reference'].some((name) => hasClass(node, name)) ||
   (hasClass(node, 'sign-sample') && (!next || hasClass(next, 'page-break')))
 
-function blockOf(node: PaperElement, place: Place): Block[] {
+function blockOf(node: DocumentElement, place: Place): Block[] {
   const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
   switch (node.tag) {
     // for screen readers; a paper has a head of its own
@@ -57,7 +57,7 @@ function blockOf(node: PaperElement, place: Place): Block[] {
   }
 }
 
-function divisionOf(node: PaperElement, place: Place): Block[] {
+function divisionOf(node: DocumentElement, place: Place): Block[] {
   const [name] = node.classes
   const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
   if (name === 'page-break') return [line({pageBreakBefore: true, spacing: {after: 0}})]
@@ -69,15 +69,16 @@ function divisionOf(node: PaperElement, place: Place): Block[] {
   return inner()
 }
 
-const inCell = (node: PaperElement, width: number): Block[] =>
+const inCell = (node: DocumentElement, width: number): Block[] =>
   node.tag === 'img'
     ? paragraphs({...node, children: [node]}, {size: sizes.text}, {})
     : blocksOf([node], {width, manner: {size: sizes.table}})
 
-const signatureInCell = (node: PaperElement, width: number) => signature(node, {width, manner: {size: sizes.text}}, 0)
+const signatureInCell = (node: DocumentElement, width: number) =>
+  signature(node, {width, manner: {size: sizes.text}}, 0)
 
 /** A signature, centred in the right half of the page. A page break never splits it. */
-function signature(node: PaperElement, {width}: Place, left = Math.round(width * 0.44)): Block[] {
+function signature(node: DocumentElement, {width}: Place, left = Math.round(width * 0.44)): Block[] {
   const lines = elementsIn(node)
   return lines.flatMap((each, at) =>
     paragraphs(
@@ -97,7 +98,7 @@ function signature(node: PaperElement, {width}: Place, left = Math.round(width *
 /** A line across the page. */
 const rule = () => line({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
 
-function headingOf(node: PaperElement, isName: boolean): Block[] {
+function headingOf(node: DocumentElement, isName: boolean): Block[] {
   const format: IParagraphOptions = isName
     ? {
         heading: HeadingLevel.HEADING_1,
@@ -108,7 +109,7 @@ function headingOf(node: PaperElement, isName: boolean): Block[] {
   return paragraphs(node, {size: isName ? sizes.title : sizes.text, bold: true}, {...format, ...together})
 }
 
-function paragraphOf(node: PaperElement, {width, manner, format = {}}: Place): Block[] {
+function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place): Block[] {
   const [name] = node.classes
   switch (name) {
     case undefined:
@@ -153,14 +154,14 @@ const leftAt = (position: number) => ({type: TabStopType.LEFT, position})
 const memoStops = (middle: number) => ({tabStops: [leftAt(middle - cm(0.3)), leftAt(middle)]})
 
 /** The sender stands to the right of the garuda, on as many lines as its name takes. */
-function letterStops(node: PaperElement, middle: number) {
+function letterStops(node: DocumentElement, middle: number) {
   const hasBlank = elementsIn(node).some(({children}) => children.some((each) => hasClass(each, 'memo-blank')))
   const left = middle + cm(1.5)
   return {indent: {left, hanging: left}, tabStops: [...(hasBlank ? [leftAt(cm(4.5))] : []), leftAt(left)]}
 }
 
 /** Keeps the lines as they were typed, but for empty ones at the end. The first is indented like a paragraph of a letter. */
-function bodyText(node: PaperElement, manner: Manner): Block[] {
+function bodyText(node: DocumentElement, manner: Manner): Block[] {
   const lines = linesOf(node.children, {...manner, white: 'lines'})
   while (lines.at(-1)?.length === 0) lines.pop()
   return lines.map((children, at) =>
@@ -173,11 +174,11 @@ function bodyText(node: PaperElement, manner: Manner): Block[] {
   )
 }
 
-const paragraphs = (node: PaperElement, manner: Manner, format: IParagraphOptions): Block[] =>
+const paragraphs = (node: DocumentElement, manner: Manner, format: IParagraphOptions): Block[] =>
   linesOf(node.children, manner).map((children) => line({...format, children}))
 
 /** Labels with their values, which are aligned beside the longest label. */
-function factsOf(list: PaperElement, {width}: Place): Block[] {
+function factsOf(list: DocumentElement, {width}: Place): Block[] {
   const rows = elementsIn(list).map((row) => {
     const [label, value] = elementsIn(row)
     if (row.tag !== 'div' || label?.tag !== 'dt' || value?.tag !== 'dd')
@@ -197,7 +198,7 @@ function factsOf(list: PaperElement, {width}: Place): Block[] {
 }
 
 /** Numbering starts at one in every list. */
-function listOf(list: PaperElement): Block[] {
+function listOf(list: DocumentElement): Block[] {
   return elementsIn(list).flatMap((item, at) => {
     const numbering = {reference: list.tag, level: 0, restart: at === 0, custom: true}
     return paragraphs(item, {size: sizes.text}, {numbering})

@@ -1,6 +1,6 @@
 // Turns the text of a line into Word's runs.
 import {ImageRun, OnOffElement, type ParagraphChild, Tab, TextRun, UnderlineType} from 'docx'
-import {hasClass, type PaperElement, type PaperNode} from '../elements.ts'
+import {type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
 import {size as sizes, typeface} from '../page-setup.ts'
 
 export const font = {ascii: typeface, hAnsi: typeface, eastAsia: typeface, cs: typeface}
@@ -29,7 +29,7 @@ class ThaiRun extends TextRun {
 }
 
 /** The lines of an element's content. Empty lines at its edges come from the template and are dropped. */
-export function linesOf(nodes: readonly PaperNode[], manner: Manner): ParagraphChild[][] {
+export function linesOf(nodes: readonly DocumentNode[], manner: Manner): ParagraphChild[][] {
   const lines: Piece[][] = [[]]
   for (const piece of pieces(nodes, manner)) {
     if (!('text' in piece)) {
@@ -44,7 +44,7 @@ export function linesOf(nodes: readonly PaperNode[], manner: Manner): ParagraphC
   return lines.map((line) => trimmed(line, manner).flatMap(runsOf))
 }
 
-function pieces(nodes: readonly PaperNode[], manner: Manner): Piece[] {
+function pieces(nodes: readonly DocumentNode[], manner: Manner): Piece[] {
   return nodes.flatMap((node) =>
     typeof node === 'string'
       ? [{text: spaced(node, manner), bold: manner.bold === true, size: manner.size}]
@@ -64,7 +64,7 @@ function spaced(typed: string, {white = 'collapsed'}: Manner): string {
   return white === 'lines' ? text.replace(/[ \t]+/g, ' ') : text.replace(/[ \t\r\n]+/g, ' ')
 }
 
-function within(node: PaperElement, manner: Manner): Piece[] {
+function within(node: DocumentElement, manner: Manner): Piece[] {
   const inner = (more: Partial<Manner> = {}) => pieces(node.children, {...manner, ...more})
   const words = (text: string): Piece => ({text, bold: manner.bold === true, size: manner.size})
   switch (node.tag) {
@@ -84,7 +84,7 @@ function within(node: PaperElement, manner: Manner): Piece[] {
 }
 
 /** Spans placed beside each other: each but the first begins with a tab. */
-export const apart = (nodes: readonly PaperNode[], manner: Manner): ParagraphChild[] =>
+export const apart = (nodes: readonly DocumentNode[], manner: Manner): ParagraphChild[] =>
   nodes
     .filter((node) => typeof node !== 'string')
     .flatMap((node, at) => [

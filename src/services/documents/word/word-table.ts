@@ -1,12 +1,12 @@
 // Lays out tables for Word: with lines around the cells, or without lines to place things beside each other.
 import {AlignmentType} from 'docx'
 import {columnWidths, lengthOf, narrowestTable} from '../column-widths.ts'
-import {elementsIn, hasClass, type PaperElement, type PaperNode} from '../elements.ts'
+import {type DocumentElement, type DocumentNode, elementsIn, hasClass} from '../elements.ts'
 import {cm, size as sizes} from '../page-setup.ts'
 import {type Block, cellPadding} from './word-flow.ts'
 import {linesOf, type Manner} from './word-runs.ts'
 
-type BlocksOf = (nodes: readonly PaperElement[], place: {width: number; manner: Manner}) => Block[]
+type BlocksOf = (nodes: readonly DocumentElement[], place: {width: number; manner: Manner}) => Block[]
 
 /** The width of a bold Thai letter for a font size: half points in, twentieths of a point out. */
 export const letterOf = (size: number): number => size * 10 * 0.55
@@ -17,14 +17,14 @@ const highestWhole = cm(16)
 const lineOf = (size: number): number => size * 10 * 1.6
 
 /** The text of a cell with the line ends that its elements make. */
-function linesIn(node: PaperNode): string {
+function linesIn(node: DocumentNode): string {
   if (typeof node === 'string') return node
   const isLine = node.tag === 'p' || node.tag === 'br' || hasClass(node, 'under')
   return (isLine ? '\n' : '') + node.children.map(linesIn).join('')
 }
 
 /** A table whose head is repeated on every page. It is set smaller where its numbers would not fit otherwise. */
-export function tableOf(node: PaperElement, width: number, blocksOf: BlocksOf): Block[] {
+export function tableOf(node: DocumentElement, width: number, blocksOf: BlocksOf): Block[] {
   const rows = elementsIn(node).flatMap((part) =>
     elementsIn(part).map((row) => {
       const cells = elementsIn(row)
@@ -49,7 +49,7 @@ export function tableOf(node: PaperElement, width: number, blocksOf: BlocksOf): 
 
 type Cell = {head: boolean; size: number; width: number; blocksOf: BlocksOf}
 
-function cellOf(cell: PaperElement, {head, size, width, blocksOf}: Cell): Block[] {
+function cellOf(cell: DocumentElement, {head, size, width, blocksOf}: Cell): Block[] {
   const manner: Manner = {size, bold: cell.tag === 'th', white: 'lines'}
   const alignment = head ? AlignmentType.CENTER : hasClass(cell, 'number') ? AlignmentType.RIGHT : AlignmentType.LEFT
   const parts = elementsIn(cell)
@@ -62,10 +62,10 @@ function cellOf(cell: PaperElement, {head, size, width, blocksOf}: Cell): Block[
  * Places items in rows of a given number, without lines. `first` gives the widths of columns that are not to be equal.
  */
 export function besideEachOther(
-  things: readonly PaperElement[],
+  things: readonly DocumentElement[],
   across: number,
   width: number,
-  draw: (thing: PaperElement, width: number) => Block[],
+  draw: (thing: DocumentElement, width: number) => Block[],
   first: readonly number[] = [],
 ): Block[] {
   if (things.length === 0) return []

@@ -13,14 +13,14 @@ import {
   Paragraph,
   TextRun,
 } from 'docx'
-import {elementsIn, hasClass, type PaperElement, textOf} from '../elements.ts'
+import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
 import {a4, cm, lying, lyingWidth, size as sizes, typeface, upright, uprightWidth} from '../page-setup.ts'
 import {blocksOf} from './word-blocks.ts'
 import {flowOf} from './word-flow.ts'
 import {font, linesOf} from './word-runs.ts'
 
 /** @throws Error when the paper holds an element that is not allowed, or not allowed where it stands */
-export async function wordFile(main: PaperElement, title: string): Promise<Buffer> {
+export async function wordFile(main: DocumentElement, title: string): Promise<Buffer> {
   const thai = hasClass(main, 'thai-digits')
   const mark = elementsIn(main).find(isMark)
   const margins = {thai, secrecy: mark && textOf(mark)}
@@ -73,14 +73,14 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
 })
 
 /** The mark of secrecy leaves the text for the top and bottom of every page. */
-const isMark = (part: PaperElement) => hasClass(part, 'secrecy')
+const isMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
 type Margins = {thai: boolean; secrecy: string | undefined}
 
-type Section = {wide: boolean; parts: PaperElement[]}
+type Section = {wide: boolean; parts: DocumentElement[]}
 
 /** Splits the paper into sections: landscape parts get pages of their own. */
-function sectionsOf(main: PaperElement): Section[] {
+function sectionsOf(main: DocumentElement): Section[] {
   const sections: Section[] = []
   for (const part of elementsIn(main).filter((each) => each.tag !== 'h1' && !isMark(each))) {
     const wide = hasClass(part, 'sheet-wide')

@@ -1,6 +1,6 @@
 // What the agency said to a finding and what the auditors replied, as the governor reads it. Always in Thai.
 import {type Reader, translator} from '#core'
-import {heading, lines, type PaperBlock, text} from '#services/approvals'
+import {type DocumentBlock, heading, lines, text} from '#services/approvals'
 import {filesOfRecords} from '#services/files'
 import {longDay} from '../finding.paper.ts'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
@@ -31,7 +31,7 @@ const answersIt = (finding: FindingTable, {answer}: Answered): boolean => editio
 const silent = (final: boolean) => (final ? 'ไม่ได้ชี้แจง' : 'ยังไม่ได้ชี้แจง')
 
 /** What stands under an issued finding. Silence about an amended finding leaves the earlier answer standing. */
-export function answerBlocks(finding: FindingTable, payload: Answered | undefined, time: Time): PaperBlock[] {
+export function answerBlocks(finding: FindingTable, payload: Answered | undefined, time: Time): DocumentBlock[] {
   if (finding.issuedOn === null) return []
   const name = `คำชี้แจงของหน่วยรับตรวจ${finding.engagementId === null ? '' : `ต่อข้อตรวจพบที่ ${finding.number}`}`
   if (payload && answersIt(finding, payload))
@@ -53,7 +53,7 @@ const stanceOf = ({answer}: Answered) => t(`auditee.stance.${answer.stance}`)
 
 const labelled = (label: string, typed: string | null) => (typed === null ? [] : lines(`${label} ${typed}`))
 
-function responseBlocks({number, engagementId}: FindingTable, {answer, files}: Answered): PaperBlock[] {
+function responseBlocks({number, engagementId}: FindingTable, {answer, files}: Answered): DocumentBlock[] {
   const {owner, actionDueOn, reply} = answer
   const which = engagementId === null ? '' : `ข้อที่ ${number}`
   const plan = [

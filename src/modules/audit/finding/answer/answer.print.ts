@@ -1,6 +1,6 @@
 // What became of a finding after its issue, for its own sheet.
 import type {Reader} from '#core'
-import type {PaperBlock} from '#services/approvals'
+import type {DocumentBlock} from '#services/approvals'
 import type {Day} from '#thai'
 import {engagementById} from '../../engagement/engagement.store.ts'
 import {editionsIssuedIn} from '../edition/edition.store.ts'
@@ -12,7 +12,7 @@ import {answerBlocks, answeredBy} from './answer.paper.ts'
 import {isConfirmed} from './answer.ts'
 
 /** Its amendments, the answer with the reply, and its withdrawal, as a report tells them. */
-export async function heardBlocks(db: Reader, finding: FindingTable, today: Day): Promise<PaperBlock[]> {
+export async function heardBlocks(db: Reader, finding: FindingTable, today: Day): Promise<DocumentBlock[]> {
   const {id, engagementId, answerDueOn, state} = finding
   const issued = engagementId === null ? [] : await editionsIssuedIn(db, engagementId)
   const editions = issued.filter(({findingId}) => findingId === id)

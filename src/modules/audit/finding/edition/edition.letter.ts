@@ -1,7 +1,7 @@
 // The letter that tells the agency of an amendment or a withdrawal.
 import type {Reader} from '#core'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {addresseeOf, partiesOf} from '../../engagement/notice.page.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
@@ -19,7 +19,7 @@ export async function editionToWrite(db: Reader, id: string) {
   return {edition, finding, act, about}
 }
 
-export const editionLetter: PaperForm = {
+export const editionLetter: DocumentTemplate = {
   name: 'finding-edition',
   view: 'audit/letter',
   async draw(deps, db, id) {

@@ -4,7 +4,7 @@ import {stateBadge} from '#services/approvals'
 import {addDays} from '#thai'
 import {type Crumb, type FormState, formModel} from '#web'
 import {isOver} from '../../engagement/engagement.ts'
-import type {PaperRef} from '../../paper-refs.ts'
+import type {ApprovalRef} from '../../paper-refs.ts'
 import {type ReviewParams, reviewWays, wayOf} from '../../programme/review-way.ts'
 import type {PageReader} from '../../reader.ts'
 import type {EngagementTable} from '../../tables.ts'
@@ -74,7 +74,7 @@ export type EditionRead = {
   above: Crumb[]
   asked: ReviewParams & {byHead: boolean}
   accountId: string | null
-  papers: PaperRef[]
+  papers: ApprovalRef[]
 }
 
 /** One edition for the auditors, with the form by which the second person issues it. */

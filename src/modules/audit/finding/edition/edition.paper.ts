@@ -1,5 +1,5 @@
 // The paper that asks the governor to amend or withdraw a finding on which he has decided.
-import {heading, lines, nameFreezer, type PaperBlock, type PaperKind} from '#services/approvals'
+import {type ApprovalKind, type DocumentBlock, heading, lines, nameFreezer} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {ordersGiven} from '../../auditee/notice.store.ts'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
@@ -12,7 +12,7 @@ import {contentOf, editionPath, editionSubject} from './edition.ts'
 import {editionBlocks} from './edition.words.ts'
 
 /** No order names its finding, so the governor is shown all that he gave this agency. */
-function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): PaperBlock[] {
+function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
   if (orders.length === 0) return []
   const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'
   return [
@@ -22,7 +22,7 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
   ]
 }
 
-export const editionPaper: PaperKind = {
+export const editionPaper: ApprovalKind = {
   label: 'edition.one',
   subject: editionSubject,
   routes: [toGovernor, throughDeputy],

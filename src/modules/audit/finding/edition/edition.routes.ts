@@ -17,7 +17,7 @@ import {
 } from '#web'
 import {readForm} from '#web/fields'
 import {engagementById} from '../../engagement/engagement.store.ts'
-import {paperRefs, proposalForm} from '../../paper-refs.ts'
+import {approvalRefs, proposalForm} from '../../paper-refs.ts'
 import {readerOf} from '../../reader.ts'
 import {crumbsToFinding} from '../finding.page.ts'
 import {findingOf} from '../finding.routes.ts'
@@ -171,7 +171,7 @@ async function showEdition(ctx: Ctx, deps: Deps, formState: FormState): Promise<
     ...found,
     asked: await requestedEditionReview(deps.db, found.engagement, found.edition, deps.clock.today()),
     accountId: ctx.state.caller.actor.accountId,
-    papers: await paperRefs(deps.db, editionSubject, found.edition.id),
+    papers: await approvalRefs(deps.db, editionSubject, found.edition.id),
   }
   show(ctx, deps, 'audit/finding/edition', editionPage(read, formState, readerOf(ctx, deps)), formState.status)
 }

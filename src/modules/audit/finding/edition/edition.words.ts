@@ -1,7 +1,7 @@
 // An edition in words: on pages, and in Thai on papers.
 
 import {type Translate, translator} from '#core'
-import {heading, lines, type PaperBlock, text} from '#services/approvals'
+import {type DocumentBlock, heading, lines, text} from '#services/approvals'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
@@ -34,7 +34,7 @@ export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Trans
 })
 
 /** The reason and all that changes. */
-export const editionBlocks = (edition: FindingEditionTable): PaperBlock[] => [
+export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => [
   heading('เหตุผล'),
   ...lines(edition.reason),
   ...changesInWords(edition, 'th').flatMap(({label, before, after}) => [
@@ -45,7 +45,7 @@ export const editionBlocks = (edition: FindingEditionTable): PaperBlock[] => [
 ]
 
 /** What a report says of an edition besides: a review by its own proposer, and what the governor was told before. */
-const disclosed = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEdition): PaperBlock[] => [
+const disclosed = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEdition): DocumentBlock[] => [
   ...(way === 'second-look' ? [text('ผู้เสนอทบทวนซ้ำด้วยตนเองหลังเว้นระยะเวลา เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้')] : []),
   ...(seriousReportedOn !== null && seriousReportedOn <= (endedOn ?? '')
     ? [text(`ข้อตรวจพบนี้เคยรายงานด่วนตามหนังสือที่ ${seriousLetter} ลงวันที่ ${longDay(seriousReportedOn)}`)]
@@ -53,7 +53,7 @@ const disclosed = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEditi
 ]
 
 /** Under a finding in a report: when and why it was amended. */
-export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: string): PaperBlock[] =>
+export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: string): DocumentBlock[] =>
   issued
     .filter((each) => each.findingId === findingId && each.kind === 'amendment')
     .flatMap((each) => {
@@ -63,7 +63,7 @@ export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: strin
     })
 
 /** A withdrawn finding keeps its number, and the governor is told why it is missing. */
-export function withdrawnBlocks(issued: readonly IssuedEdition[]): PaperBlock[] {
+export function withdrawnBlocks(issued: readonly IssuedEdition[]): DocumentBlock[] {
   const blocks = issued
     .filter(({kind}) => kind === 'withdrawal')
     .flatMap((each) => [

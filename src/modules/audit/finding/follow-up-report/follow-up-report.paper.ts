@@ -1,7 +1,7 @@
 // รายงานผลการติดตาม: a memorandum to the governor on the follow-up of findings. Always in Thai, as official papers are.
 
 import {translator} from '#core'
-import {cell, figure, heading, type PaperBlock, type PaperDocument} from '#services/approvals'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading} from '#services/approvals'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {standingBadge} from '../board/board.page.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
@@ -21,7 +21,7 @@ const aboutOf = (of: Of): string =>
 export const followUpReportTitle = (of: Of): string => `รายงานผลการติดตามข้อตรวจพบ ${aboutOf(of)}`
 
 /** The counts, the findings by agency with their progress, and the amounts. */
-export function followUpReport(all: readonly ReportedFinding[], of: Of): PaperDocument {
+export function followUpReport(all: readonly ReportedFinding[], of: Of): DocumentBody {
   const rows = all.slice(0, mostReported)
   const open = rows.filter(isFollowedUp)
   const late = open.filter(({dueOn}) => dueOn !== null && dueOn < of.day)
@@ -60,9 +60,9 @@ export function followUpReport(all: readonly ReportedFinding[], of: Of): PaperDo
   }
 }
 
-function tablesOf(rows: readonly ReportedFinding[], today: Day): PaperBlock[] {
+function tablesOf(rows: readonly ReportedFinding[], today: Day): DocumentBlock[] {
   const byAgency = Map.groupBy(rows, ({agencyName}) => agencyName)
-  return [...byAgency].flatMap(([agency, own]): PaperBlock[] => [
+  return [...byAgency].flatMap(([agency, own]): DocumentBlock[] => [
     heading(agency),
     {
       kind: 'table',

@@ -1,7 +1,7 @@
 // A finding of another body on paper. Always in Thai, as official papers are.
 
 import {translator} from '#core'
-import {heading, type PaperBlock, type PaperDocument, text} from '#services/approvals'
+import {type DocumentBlock, type DocumentBody, heading, text} from '#services/approvals'
 import {longDay, moneyBlocks} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'
 import {longParts} from '../finding.ts'
@@ -16,8 +16,8 @@ export const whoseFinding = ({source, sourceLetter}: Pick<FindingTable, 'source'
 export function otherFindingSheet(
   row: FindingRow,
   replies: readonly SourceReplyTable[],
-  heard: PaperBlock[],
-): PaperDocument {
+  heard: DocumentBlock[],
+): DocumentBody {
   const facts: [string, string | null][] = [
     ['หน่วยรับตรวจ', row.agencyName],
     ['ระดับความสำคัญ', row.severity],

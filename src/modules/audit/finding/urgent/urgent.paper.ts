@@ -1,6 +1,6 @@
 // The letter that tells the governor of a serious finding at once.
-import type {PaperDocument} from '#services/approvals'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import type {DocumentBody} from '#services/approvals'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {memoToGovernor} from '../../memorandum.ts'
 import {longDay, moneyBlocks, partBlocks} from '../finding.paper.ts'
@@ -8,7 +8,7 @@ import {type FindingRow, findingById} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 
 /** รายงานด่วน: informs the governor of what is known so far, before the audit is finished. */
-const urgentMemo = (row: FindingRow, unitName: string): {title: string; document: PaperDocument} => ({
+const urgentMemo = (row: FindingRow, unitName: string): {title: string; document: DocumentBody} => ({
   title: `รายงานด่วนข้อตรวจพบที่อาจก่อให้เกิดความเสียหายต่อทางราชการ: ${row.title}`,
   document: {
     opening: `${unitName}ได้ตรวจสอบ${row.engagementTitle ? `เรื่อง “${row.engagementTitle}”` : ''} ${row.agencyName} และเมื่อวันที่ ${longDay(row.seriousNotedOn)} พบข้อตรวจพบระดับ${row.severity} จึงขอรายงานให้ทราบทันทีก่อนการตรวจสอบแล้วเสร็จ ดังนี้`,
@@ -17,7 +17,7 @@ const urgentMemo = (row: FindingRow, unitName: string): {title: string; document
   },
 })
 
-export const urgentLetter: PaperForm = {
+export const urgentLetter: DocumentTemplate = {
   name: 'serious-finding',
   view: 'audit/print',
   async draw(deps, db, id) {

@@ -1,13 +1,13 @@
 // The published names as a sheet of paper.
 import {directoryOn} from '#modules/personnel'
-import {type PaperForm, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {roundById} from '../../round/round.store.ts'
 import {honoursSheet} from './honours.page.ts'
 import {honouredNames, honoursOf} from './honours.store.ts'
 import {publishedGrades} from './honours.ts'
 
 /** Its record is the round. */
-export const honoursList: PaperForm = {
+export const honoursList: DocumentTemplate = {
   name: 'appraisal-honours',
   view: 'performance/calibration/honours-print',
   async draw(_parts, db, roundId, on) {

@@ -2,7 +2,7 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import {notFound, type Problem} from '#lib'
-import {paperKinds} from '#services/approvals'
+import {approvalKinds} from '#services/approvals'
 import {fullName} from '#thai'
 import {
   actionRoute,
@@ -75,7 +75,7 @@ export async function showLine(
     line: row && {row, name: official ? fullName(official) : ''},
   }
   const t = translatorFor(ctx)
-  const matters = [...(await paperKinds(deps.modules))].map(([value, {label}]) => ({value, label: t(label)}))
+  const matters = [...(await approvalKinds(deps.modules))].map(([value, {label}]) => ({value, label: t(label)}))
   const does = await actionOf(deps.db, order)
   const form = actsAs(does ?? '')
     ? actingForm(order, {...found, matters}, formState, t)
@@ -96,7 +96,7 @@ export async function readLine(
   const does = (await actionOf(tx.db, order)) ?? ''
   const body = line ? {...sent, officialId: line.officialId} : sent
   if (actsAs(does)) {
-    const matters = [...(await paperKinds(deps.modules)).keys()]
+    const matters = [...(await approvalKinds(deps.modules)).keys()]
     return withinOffice(tx, deps, readForm(actingLine(matters), body, more))
   }
   if (does === 'renew') return lineOfRenewal(readForm(renewalLine, body, more))

@@ -1,6 +1,6 @@
 // The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
 import {type Caller, can, type Reader, translator} from '#core'
-import {type Drawn, type Named, type PaperForm, unarchivedIn, withheld} from '#services/documents'
+import {type DocumentTemplate, type Drawn, type Named, unarchivedIn, withheld} from '#services/documents'
 import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
@@ -83,7 +83,7 @@ export function newPost(line: OrderLineTable, {positionType = null, positionLeve
     : postName({positionTitle: toPositionTitle, positionType: toPositionType, positionLevel: toPositionLevel})
 }
 
-export const orderForm: PaperForm = {
+export const orderForm: DocumentTemplate = {
   name: 'order',
   view: 'personnel/order/print',
   async draw(_, db, id, on) {

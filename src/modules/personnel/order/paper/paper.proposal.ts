@@ -1,7 +1,15 @@
 // The paper on which an order is decided, with the list of its people.
 
 import {type Reader, type Translate, translator} from '#core'
-import {cell, figure, heading, nameFreezer, type Paper, type PaperKind, lines as paragraphs} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  cell,
+  figure,
+  heading,
+  nameFreezer,
+  lines as paragraphs,
+} from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import {postName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
@@ -16,7 +24,7 @@ import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
 import {joined, newPost, onEveOf} from './paper.page.ts'
 
-export const orderPaper: PaperKind = {
+export const orderPaper: ApprovalKind = {
   label: 'order.one',
   subject: 'Order',
   isSecret: async (db, id) => (await orderById(db, id))?.secret === 1,
@@ -47,7 +55,7 @@ async function warningsBeside(db: Reader, id: string, t: Translate): Promise<str
   return warnings.length > 0 ? t('order.warnings', {count: warnings.length}) : undefined
 }
 
-async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
+async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const order = await orderById(db, id)
   if (!order) return null
   const lines = await linesOf(db, id)
