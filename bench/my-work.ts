@@ -51,9 +51,9 @@ async function office(officials: number): Promise<Deps> {
 
 const offices: Deps[] = []
 for (const officials of sizes) offices.push(await office(officials))
-const doors = await Promise.all(offices.map((deps) => serve(t, deps)))
+const portals = await Promise.all(offices.map((deps) => serve(t, deps)))
 for (const account of ['hr-officer', 'chief-auditor']) {
-  const clients = await Promise.all(doors.map((door, at) => signedIn(offices[at] as Deps, door, account)))
+  const clients = await Promise.all(portals.map((portal, at) => signedIn(offices[at] as Deps, portal, account)))
   const taken = clients.map((): number[] => [])
   for (let round = 0; round < toWarmUp + rounds; round++)
     for (const [at, client] of clients.entries()) {

@@ -5,7 +5,7 @@ import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
 import {accountIdOf, actorOfAccount, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
-import {doorsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
+import {portalsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
 import {addresses, type Who, who} from './support/addresses.ts'
 import {type Answer, type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
@@ -55,7 +55,7 @@ const forms = onServer ? [json] : [{}, json]
 
 test.serial('every address is known to this test, with who may open it', async (t) => {
   const {deps} = house
-  const forStrangers = await Promise.all(doorsOf(deps).map((door) => routesBehind(door, deps)))
+  const forStrangers = await Promise.all(portalsOf(deps).map((portal) => routesBehind(portal, deps)))
   const found = [...new Set([await routesOf(deps), publicRoutesOf(deps), ...forStrangers].flatMap(methodsOf))].sort()
   t.deepEqual(found, Object.keys(addresses).sort())
 })

@@ -9,12 +9,12 @@ import {
   begin,
   body,
   counted,
-  doors,
   failures,
   health,
   logged,
   onlyHere,
   pages,
+  portals,
   publicRoutesOf,
   type State,
   sameOrigin,
@@ -37,7 +37,7 @@ export function createApp(deps: Deps): Koa<State> {
   app.use(noteRequests(deps))
   app.use(bearer(deps))
   app.use(sameOrigin(deps.config))
-  app.use(doors(deps, sayFileLimit(deps)))
+  app.use(portals(deps, sayFileLimit(deps)))
   app.use(whoAsks(deps))
   app.use(body({fileMegabytes: uploadMegabytes}))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))

@@ -9,23 +9,23 @@ import {Router} from './http/router.ts'
 import type {DefinePages} from './module-routes.ts'
 
 /** Pages under one word for people without an account, of whom nothing is kept. `label` is a message key. */
-export type Door = {under: string; label: string; isOpen(deps: Deps): Promise<boolean>; read(): Promise<DefinePages>}
+export type Portal = {under: string; label: string; isOpen(deps: Deps): Promise<boolean>; read(): Promise<DefinePages>}
 
-export const doorsOf = ({modules}: Pick<Deps, 'modules'>): Door[] => modules.flatMap(({door}) => door ?? [])
+export const portalsOf = ({modules}: Pick<Deps, 'modules'>): Portal[] => modules.flatMap(({portal}) => portal ?? [])
 
-export async function routesBehind(door: Door, deps: Deps): Promise<Router> {
+export async function routesBehind(portal: Portal, deps: Deps): Promise<Router> {
   const router = new Router()
-  ;(await door.read())(router, deps)
+  ;(await portal.read())(router, deps)
   return router
 }
 
 /** Behind a door `state.address` only tells one network from another, by a secret that ends with the process. */
-export function doors(deps: Deps, withLimit: Middleware<State>): Middleware<State> {
+export function portals(deps: Deps, withLimit: Middleware<State>): Middleware<State> {
   const secret = randomBytes(32)
   const behind = new Map(
-    doorsOf(deps).map((door) => [
-      door.under,
-      once(async () => (await routesBehind(door, deps)).routes() as Middleware<State>),
+    portalsOf(deps).map((portal) => [
+      portal.under,
+      once(async () => (await routesBehind(portal, deps)).routes() as Middleware<State>),
     ]),
   )
   return function answerStrangers(ctx, next) {
@@ -46,6 +46,6 @@ export function doors(deps: Deps, withLimit: Middleware<State>): Middleware<Stat
 
 declare module '#core' {
   interface Module {
-    door?: Door
+    portal?: Portal
   }
 }

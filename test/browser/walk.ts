@@ -1,7 +1,7 @@
 // Every page one can come to by following links from the first.
 import type {APIRequestContext} from 'playwright-core'
 import type {Deps} from '#core'
-import {doorsOf, publicRoutesOf, routesBehind, routesOf} from '#web'
+import {portalsOf, publicRoutesOf, routesBehind, routesOf} from '#web'
 import {meant} from '../support/html.ts'
 
 /** `pattern` is the route that answers, with `?` where something is asked for in the address. */
@@ -11,7 +11,7 @@ export type Place = {address: string; pattern: string; status: number; html: str
 async function routeFinder(deps: Deps): Promise<(path: string) => string> {
   const router = publicRoutesOf(deps)
   router.stack.push(...(await routesOf(deps)).stack)
-  for (const door of doorsOf(deps)) router.stack.push(...(await routesBehind(door, deps)).stack)
+  for (const portal of portalsOf(deps)) router.stack.push(...(await routesBehind(portal, deps)).stack)
   return (path) => String(router.match(path, 'GET').pathAndMethod[0]?.path ?? `nowhere: ${path}`)
 }
 

@@ -15,8 +15,8 @@ export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, 
   const visitorOf = (answer: Answer) => nobody.as(answer.headers.getSetCookie()[0]?.split(';')[0] ?? null)
   const rowOf = (id: string) => deps.db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-  async function follow(code: string, door = '/tell') {
-    const answer = await nobody.postJson(`${door}/follow`, {code})
+  async function follow(code: string, portal = '/tell') {
+    const answer = await nobody.postJson(`${portal}/follow`, {code})
     t.is(answer.status, 200, answer.text)
     return {...answer.json(), visitor: visitorOf(answer)}
   }

@@ -16,7 +16,7 @@ import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
 import {centreRecords} from './records-begin.store.ts'
 import {sentReports} from './report/sent-report.store.ts'
-import {tellDoor} from './tell/tell.door.ts'
+import {tellPortal} from './tell/tell.door.ts'
 import {mattersRuleSubject} from './telling/judged.ts'
 import {resultListener} from './telling/listener.ts'
 
@@ -39,7 +39,7 @@ export const damrongtham: Module = {
     ...link.linkNav,
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
-  door: {...tellDoor, read: async () => (await import('./tell/tell.routes.ts')).tellRoutes},
+  portal: {...tellPortal, read: async () => (await import('./tell/tell.routes.ts')).tellRoutes},
   records: {
     ...matterRecords,
     ...visitRecords,

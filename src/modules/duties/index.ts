@@ -49,7 +49,7 @@ export const duties: Module = {
     ...ethicsRecords,
     ...openness.records,
   },
-  door: openness.door,
+  portal: openness.portal,
   calendar: {
     deadline: (task) =>
       task.label.key === 'dutyItem.task'

@@ -21,7 +21,7 @@ import {docketRuleSubjects, judgedRecords} from './judged/judged.ts'
 import {subjects} from './judged/subjects.ts'
 import {ownTiles} from './own/own.tiles.ts'
 import {complaintRecords, giftRecords} from './records-begin.store.ts'
-import {reportDoor} from './report/report.door.ts'
+import {reportPortal} from './report/report.door.ts'
 import {matterListener} from './resolution/listener.ts'
 import {matterTies} from './resolution/withheld.ts'
 import {mayCount, statisticsPath} from './statistics/statistics.ts'
@@ -54,7 +54,7 @@ export const integrity: Module = {
     ...interests.record,
     ...postChanges.record,
   },
-  door: {...reportDoor, read: async () => (await import('./report/report.routes.ts')).reportRoutes},
+  portal: {...reportPortal, read: async () => (await import('./report/report.routes.ts')).reportRoutes},
   ruleSubjects: [...docketRuleSubjects, giftsRuleSubject, postChangesRuleSubject],
   nav: [
     {

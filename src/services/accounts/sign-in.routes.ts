@@ -4,11 +4,11 @@ import {
   actionRoute,
   type Ctx,
   type Done,
-  doorsOf,
   type FieldDefinition,
   type FormState,
   formModel,
   formRoute,
+  portalsOf,
   type Routes,
   show,
   translatorFor,
@@ -80,11 +80,11 @@ async function signInPage(ctx: Ctx, deps: Deps, formState: FormState) {
   const form = formModel({fields: signInFields, submission: null}, {accountName}, formState.problems, t)
   const to = localPath(formState.values ? formState.values.to : ctx.query.to)
   const signOn = await signOnOffer(deps, to)
-  const doors = []
-  for (const {under, label, isOpen} of doorsOf(deps))
-    if (await isOpen(deps)) doors.push({label: t(label), href: `/${under}`})
+  const portals = []
+  for (const {under, label, isOpen} of portalsOf(deps))
+    if (await isOpen(deps)) portals.push({label: t(label), href: `/${under}`})
   return {
-    doors,
+    doors: portals,
     title: t('identity.signIn.title'),
     crumbs: [],
     form,

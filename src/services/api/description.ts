@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs'
 import {z} from 'zod'
 import {type Deps, langs} from '#core'
 import {type RefusalKind, statusOf} from '#lib'
-import {doorsOf, formShownAt, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
+import {formShownAt, portalsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
 import type {DescribedList} from './programs.ts'
 import {areaOf, descriptionPath} from './reach.ts'
 import * as shapes from './shapes.ts'
@@ -63,7 +63,10 @@ const routesIn = (router: Router, isPublic: boolean): Route[] =>
   )
 
 export async function allRoutes(deps: Deps): Promise<Route[]> {
-  const open = [publicRoutesOf(deps), ...(await Promise.all(doorsOf(deps).map((door) => routesBehind(door, deps))))]
+  const open = [
+    publicRoutesOf(deps),
+    ...(await Promise.all(portalsOf(deps).map((portal) => routesBehind(portal, deps)))),
+  ]
   return [...open.flatMap((router) => routesIn(router, true)), ...routesIn(await routesOf(deps), false)]
 }
 

@@ -9,10 +9,10 @@ import {
   type Ctx,
   callerOf,
   type Done,
-  type Door,
   type FormState,
   formRoute,
   fresh,
+  type Portal,
   type Routes,
   show,
   translatorFor,
@@ -30,7 +30,7 @@ import {type Visit, visitsAt} from './visit.ts'
 export type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
 export type Counter<S extends Sender> = {
-  door: Omit<Door, 'read'>
+  door: Omit<Portal, 'read'>
   /** Its file of messages, with `follow`, `another`, `lost.signed` and `lost.anonymous`. */
   area: string
   showForm(ctx: Ctx, formState: FormState, ticket: string): Promise<void>
@@ -43,7 +43,7 @@ export type Counter<S extends Sender> = {
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
 }
 
-export function doorRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Counter<S>): void {
+export function portalRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Counter<S>): void {
   const path = `/${counter.door.under}`
   const [gate, visiting] = [gateOf(deps), visitsOf(deps, counter)]
   router.use(async (context, next) => {

@@ -1,4 +1,4 @@
-export {doorRoutes} from './door.routes.ts'
+export {portalRoutes} from './door.routes.ts'
 export {
   addingForm,
   asSender,

@@ -4,15 +4,15 @@ import type {Deps} from '#core'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
-import {type Ctx, doorsOf, translatorFor} from '#web'
+import {type Ctx, portalsOf, translatorFor} from '#web'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {entryPath} from './entry.ts'
 
 /** Where the code is typed in; null while the office keeps its public page closed. */
 export async function followAt(ctx: Ctx, deps: Deps): Promise<string | null> {
-  const door = doorsOf(deps).find(({under}) => under === 'tell')
-  return (await door?.isOpen(deps)) ? `${deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`}/tell/follow` : null
+  const portal = portalsOf(deps).find(({under}) => under === 'tell')
+  return (await portal?.isOpen(deps)) ? `${deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`}/tell/follow` : null
 }
 
 /** It names neither him nor his matter: a slip is easily lost. */

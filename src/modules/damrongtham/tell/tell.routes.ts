@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {doorRoutes, secretFiles} from '#services/portal'
+import {portalRoutes, secretFiles} from '#services/portal'
 import {type Routes, show, translatorFor} from '#web'
 import {readForm} from '#web/fields'
 import {listsOn} from '../lists.ts'
@@ -7,7 +7,7 @@ import {isUnknown} from '../matter/petitioner.ts'
 import {publicManualRoutes} from '../permission/manual.routes.ts'
 import {thai} from '../telling/telling.ts'
 import {addToMatter, answer, sendMatter} from './tell.actions.ts'
-import {tellDoor} from './tell.door.ts'
+import {tellPortal} from './tell.door.ts'
 import {progressPage, tellPage} from './tell.page.ts'
 import {matterByReceipt} from './tell.store.ts'
 import {answerInput, petitionerProblems, tellInput, textInput} from './tell.ts'
@@ -15,8 +15,8 @@ import {answerInput, petitionerProblems, tellInput, textInput} from './tell.ts'
 export function tellRoutes(router: Routes, deps: Deps): void {
   // these are read also while the door is closed
   publicManualRoutes(router, deps)
-  doorRoutes(router, deps, {
-    door: tellDoor,
+  portalRoutes(router, deps, {
+    door: tellPortal,
     area: 'tell',
     async showForm(ctx, formState, ticket) {
       show(

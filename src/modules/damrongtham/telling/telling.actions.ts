@@ -10,7 +10,7 @@ import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {wordsForEach} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
-import {tellDoor} from '../tell/tell.door.ts'
+import {tellPortal} from '../tell/tell.door.ts'
 import {tellingLetter} from './letter.ts'
 import {joinedTo, notesOfKind, overtakenResults, resultOf, resultsWith, tellings} from './telling.store.ts'
 import {type Helped, type TellingTable, tellable, type tellingInput, thai, type Way, ways} from './telling.ts'
@@ -21,7 +21,7 @@ export async function waysTo({keys, clock}: Deps, db: Reader, matter: MatterTabl
   const reaches = {
     phone: Boolean(identity?.phone),
     letter: Boolean(identity?.address),
-    page: matter.replyWay === 'page' && (await tellDoor.isOpen({db, clock})),
+    page: matter.replyWay === 'page' && (await tellPortal.isOpen({db, clock})),
     'in-person': true,
   }
   return ways.filter((way) => reaches[way])

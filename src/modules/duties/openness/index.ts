@@ -9,7 +9,7 @@ export const opennessFacts = later(async () => (await import('./year-facts.ts'))
 export const openness = {
   records: {...measures.record, ...results.record},
   tasks: measureTasks,
-  door: {
+  portal: {
     under: 'open',
     label: 'openness.public.title',
     isOpen: later(async () => (await import('./open.routes.ts')).hasPublished),

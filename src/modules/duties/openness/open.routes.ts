@@ -5,7 +5,7 @@ import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
 import {readSetting} from '#services/settings'
-import {type Ctx, type DefinePages, doorsOf, show, translatorFor} from '#web'
+import {type Ctx, type DefinePages, portalsOf, show, translatorFor} from '#web'
 import {editionOf, publicItems, publicYears} from './disclosure.store.ts'
 import {openPath, openWord, type Part} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
@@ -26,11 +26,15 @@ async function yearIn(ctx: Ctx, deps: Deps) {
   const years = await publicYears(db, provinceId)
   const year = years.find((each) => asked === undefined || String(each) === asked) ?? null
   if (year === null && asked !== undefined) throw notFound()
-  const doors = []
-  for (const {under, label, isOpen} of doorsOf(deps))
-    if (under !== openWord && (await isOpen(deps))) doors.push({label: t(label), href: `/${under}`})
+  const portals = []
+  for (const {under, label, isOpen} of portalsOf(deps))
+    if (under !== openWord && (await isOpen(deps))) portals.push({label: t(label), href: `/${under}`})
   const rows = year === null ? [] : await publicItems(db, provinceId, year)
-  return {years, rows, page: {crumbs: [], year, doors, office: await readSetting(db, 'office.name', clock.today())}}
+  return {
+    years,
+    rows,
+    page: {crumbs: [], year, doors: portals, office: await readSetting(db, 'office.name', clock.today())},
+  }
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {

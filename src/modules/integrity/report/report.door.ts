@@ -1,7 +1,7 @@
 import {readSetting} from '#services/settings'
-import type {Door} from '#web'
+import type {Portal} from '#web'
 
-export const reportDoor: Omit<Door, 'read'> = {
+export const reportPortal: Omit<Portal, 'read'> = {
   under: 'report',
   label: 'publicReport.title',
   isOpen: async ({db, clock}) => (await readSetting(db, 'report.open', clock.today())) === 'on',

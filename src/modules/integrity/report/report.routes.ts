@@ -1,21 +1,21 @@
 // A complainant sends his letter; with his receipt code he reads how far the matter is, and adds to it.
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {doorRoutes, secretFiles} from '#services/portal'
+import {portalRoutes, secretFiles} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {type Routes, show, translatorFor} from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {complainantByReceipt} from '../complainant/complainant.store.ts'
 import {letterInput, longest, signatureProblems} from '../complaint/letter.ts'
 import {addToComplaint, sendLetter} from './report.actions.ts'
-import {reportDoor} from './report.door.ts'
+import {reportPortal} from './report.door.ts'
 import {progressPage, reportPage} from './report.page.ts'
 
 const textInput = z.object({words: requiredText(longest), named: letterInput.shape.named})
 
 export function reportRoutes(router: Routes, deps: Deps): void {
-  doorRoutes(router, deps, {
-    door: reportDoor,
+  portalRoutes(router, deps, {
+    door: reportPortal,
     area: 'publicReport',
     async showForm(ctx, formState, ticket) {
       const office = await readSetting(deps.db, 'office.name', deps.clock.today())

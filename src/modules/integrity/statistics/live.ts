@@ -2,7 +2,7 @@
 import type {LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {lawOf} from '../law.ts'
-import {reportDoor} from '../report/report.door.ts'
+import {reportPortal} from '../report/report.door.ts'
 import {notesOf, type StatisticsPageData, tablesOf, unrecordedIn} from './statistics.page.ts'
 import {publicFigures} from './statistics.store.ts'
 
@@ -39,7 +39,7 @@ export const complaintChannel: LivePage = async ({deps, db, on, t}) => {
   const values = {
     office: await readSetting(db, 'office.name', on),
     closesAt: await readSetting(db, 'office.closesAt', on),
-    address: `${deps.config.publicUrl ?? ''}/${reportDoor.under}`,
+    address: `${deps.config.publicUrl ?? ''}/${reportPortal.under}`,
   }
   const ways = [...(isOpen ? ['web'] : []), 'letter', 'inPerson', 'centre']
   return [

@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {Refusal, statusOf} from '#lib'
-import {type Ctx, doorsOf, type Middleware} from '#web'
+import {type Ctx, type Middleware, portalsOf} from '#web'
 import {insertLines} from './traffic.store.ts'
 import {isLogged, type Line, pageOf} from './traffic.ts'
 
@@ -20,10 +20,10 @@ const waitingIn = (deps: Deps): Waiting =>
 
 export function noteRequests(deps: Deps): Middleware {
   const {lines} = waitingIn(deps)
-  const doors = doorsOf(deps).map(({under}) => under)
+  const portals = portalsOf(deps).map(({under}) => under)
   return async function noteRequest(ctx, next) {
     const {method, path, state} = ctx
-    if (!isLogged(path, doors)) return next()
+    if (!isLogged(path, portals)) return next()
     const at = deps.clock.now()
     let status = 500
     try {

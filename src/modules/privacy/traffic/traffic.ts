@@ -41,7 +41,7 @@ const onlyByArea = ['damrongtham']
 const areaOf = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
 
 /** @param doors the first words of the public pages for complaints */
-export const isLogged = (path: string, doors: string[]): boolean => ![...unlogged, ...doors].includes(areaOf(path))
+export const isLogged = (path: string, portals: string[]): boolean => ![...unlogged, ...portals].includes(areaOf(path))
 
 /** @param route the pattern that answered, if any did */
 export function pageOf(path: string, route: unknown): string {
