@@ -15,7 +15,7 @@ import {factor, identity, signOn} from '#services/accounts'
 import {api} from '#services/api'
 import {decision} from '#services/approvals'
 import {backup} from '#services/backup'
-import {monday} from '#services/briefing'
+import {briefing} from '#services/briefing'
 import {calendar} from '#services/calendar'
 import {dispatch} from '#services/dispatch'
 import {documents} from '#services/documents'
@@ -43,7 +43,7 @@ export const modules: Module[] = [
   decision,
   documents,
   dispatch,
-  monday,
+  briefing,
   registers,
   jobs,
   mail,

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {sessionCookie} from '#services/accounts'
 import {asText} from '#services/briefing'
-import {mondayParts} from '#services/briefing/monday.ts'
+import {briefingSections} from '#services/briefing/monday.ts'
 import type {Client} from '../support/app.ts'
 import {heldMeeting} from '../support/meetings.ts'
 import {person} from '../support/people.ts'
@@ -38,8 +38,8 @@ test.serial(
     const {modules} = deps
     for (const text of ['สั้น', 'รายงานผลการตรวจสอบ '.repeat(40)]) {
       const lines = Array(99).fill({text: asText(text), note: asText('28 เม.ย. 2570'), href: '/'})
-      const news = mondayParts.map((part) => ({part, count: 99, list: 'monday.list.papers', href: '/', lines}))
-      deps.modules = [...modules, {name: 'much', monday: async () => news}]
+      const news = briefingSections.map((part) => ({part, count: 99, list: 'monday.list.papers', href: '/', lines}))
+      deps.modules = [...modules, {name: 'much', briefing: async () => news}]
       await governor.goto('/monday/print')
       t.regex((await governor.pdf({preferCSSPageSize: true})).toString('latin1'), /\/Count 1\b/)
     }

@@ -93,7 +93,7 @@ export const audit: Module = {
   calendar: {deadline: auditDeadline, entries: later(async () => (await import('./calendar.ts')).auditEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   tasks: later(async () => (await import('./tiles.ts')).tasks),
-  monday: later(async () => (await import('./monday.store.ts')).mondayNews),
+  briefing: later(async () => (await import('./monday.store.ts')).briefingNews),
   panels: later(async () => (await import('./panels.ts')).panels),
   livePages: {
     'audit-results': counting(

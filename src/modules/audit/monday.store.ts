@@ -10,7 +10,7 @@ import {findingPath} from './finding/finding.ts'
 import {openStates} from './finding/follow-up/follow-up.ts'
 import {severitiesOn} from './finding/severity.ts'
 
-export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
+export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   const units = await unitsInspected(db, ability)
   if (units.length === 0) return []
   const [severity = ''] = await severitiesOn(db, from)

@@ -69,7 +69,7 @@ export const committee: Module = {
   panels: later(async () => (await import('./panels.ts')).panels),
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   calendar: {entries: later(async () => (await import('./calendar.ts')).committeeEntries)},
-  monday: later(async () => (await import('./meeting/monday.ts')).mondayNews),
+  briefing: later(async () => (await import('./meeting/monday.ts')).briefingNews),
   listeners: (deps) => [
     {
       hears: [itemSubject, resolutionSubject, meetingSubject],

@@ -14,8 +14,8 @@ import {reports, reviews} from './report/report.store.ts'
 const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 
 const yearPanels = later(async () => (await import('./overview.page.ts')).yearPanels)
-const lateNews = later(async () => (await import('./assessment/monday.ts')).mondayNews)
-const riskNews = later(async () => (await import('./plan/monday.ts')).mondayNews)
+const lateNews = later(async () => (await import('./assessment/monday.ts')).briefingNews)
+const riskNews = later(async () => (await import('./plan/monday.ts')).briefingNews)
 
 export const control: Module = {
   name: 'control',
@@ -34,7 +34,7 @@ export const control: Module = {
   ruleSubjects: [reportRuleSubject, planRuleSubject],
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).tasks),
-  monday: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
+  briefing: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
   async panels(deps, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)
       return [{view: 'control/_recalled', model: {}}]

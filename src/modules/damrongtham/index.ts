@@ -91,7 +91,7 @@ export const damrongtham: Module = {
   calendar: {deadline: plainDeadline},
   discreet: true,
   tiles: link.linkTiles,
-  monday: link.linkMonday,
+  briefing: link.linkBriefing,
   tasks: async (...args) =>
     (await Promise.all([counter.tasks(...args), link.linkTasks(...args), tellingTasks(...args)])).flat(),
   disposables: {

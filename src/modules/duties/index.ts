@@ -57,7 +57,7 @@ export const duties: Module = {
         : plainDeadline(task),
   },
   tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
-  monday: later(async () => (await import('./my-work.ts')).mondayNews),
+  briefing: later(async () => (await import('./my-work.ts')).briefingNews),
   tasks: async (...args) =>
     (await Promise.all([itemTasks(...args), adviceTasks(...args), openness.tasks(...args)])).flat(),
   firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),

@@ -1,6 +1,6 @@
 // Items wait for their owners; those that are late or have none, for who keeps the year.
 import {type Caller, canSome, type Deps} from '#core'
-import {asText, type MondayNews} from '#services/briefing'
+import {asText, type BriefingNews} from '#services/briefing'
 import type {Task, Tile} from '#services/tasks'
 import {itemPath, itemSubject} from './duty.ts'
 import {lagging, openItemsOf} from './item/standing.store.ts'
@@ -23,7 +23,7 @@ export async function laggingTiles({db, clock}: Deps, {ability}: Caller): Promis
   return count > 0 ? [{label: {key: 'duty.tile'}, count, href: latePath, tone: 'due'}] : []
 }
 
-export async function mondayNews({db, clock}: Deps, {ability}: Caller): Promise<MondayNews[]> {
+export async function briefingNews({db, clock}: Deps, {ability}: Caller): Promise<BriefingNews[]> {
   if (!canSome(ability, 'read', itemSubject)) return []
   const today = clock.today()
   const lines = (await lagging(db, ability, 'read', today))

@@ -49,7 +49,7 @@ export const performance: Module = {
   offers: {Agreement: offeredAgreements},
   calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
   tiles: later(async () => (await import('./tiles.ts')).tiles),
-  monday: later(async () => (await import('./dashboard/monday.ts')).mondayNews),
+  briefing: later(async () => (await import('./dashboard/monday.ts')).briefingNews),
   jobs: {
     [makeFormsJob]: later(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
     [followJob]: later(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),

@@ -4,7 +4,7 @@ import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {countWaiting, waiting} from './inbox.store.ts'
 
 /** What has waited longest. The sheet lies on a desk, so a secret paper stands there without its title. */
-export const mondayNews: NonNullable<Module['monday']> = async ({db, modules}, {ability}) => {
+export const briefingNews: NonNullable<Module['briefing']> = async ({db, modules}, {ability}) => {
   const [{count}, rows, kinds] = await Promise.all([
     countWaiting(db, ability, 'decide'),
     waiting(db, ability, 'decide', null),

@@ -63,7 +63,7 @@ export const decision: Module = {
   abilities,
   records,
   tiles,
-  monday: later(async () => (await import('./inbox.monday.ts')).mondayNews),
+  briefing: later(async () => (await import('./inbox.monday.ts')).briefingNews),
   nav: [
     {
       label: 'decision.nav',

@@ -3,7 +3,7 @@ import {can, type Module} from '#core'
 import {later} from '#lib'
 import {hasMail} from '#services/mail'
 
-export {asText, lateByAgency, type MondayNews, mostLines} from './monday.ts'
+export {asText, type BriefingNews, lateByAgency, mostLines} from './monday.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -11,9 +11,9 @@ declare module '#core' {
   }
 }
 
-export const monday: Module = {
+export const briefing: Module = {
   name: 'monday',
-  pages: {under: ['monday'], read: async () => (await import('./monday.routes.ts')).mondayRoutes},
+  pages: {under: ['monday'], read: async () => (await import('./monday.routes.ts')).briefingRoutes},
   abilities({allow, has}) {
     if (has('governor', 'deputy-governor')) allow('read', 'Monday')
   },
@@ -25,5 +25,5 @@ export const monday: Module = {
     subject === 'Account' && id === caller.actor.accountId && hasMail(deps) && can(caller.ability, 'read', 'Monday', {})
       ? [await (await import('./monday.mail.ts')).wishPanel(deps, id)]
       : [],
-  jobs: {'monday.mail': later(async () => (await import('./monday.mail.ts')).mailMonday)},
+  jobs: {'monday.mail': later(async () => (await import('./monday.mail.ts')).mailBriefing)},
 }

@@ -5,7 +5,7 @@ import {type JobRunner, planJob} from '#services/jobs'
 import {addressesOf, hasMail, mailLink, queueMail} from '#services/mail'
 import {weekdayOf} from '#thai'
 import type {Panel} from '#web'
-import {mondayPage} from './monday.page.ts'
+import {briefingPage} from './monday.page.ts'
 import {wishers} from './monday.store.ts'
 
 export async function wishPanel({db}: Deps, accountId: string): Promise<Panel> {
@@ -14,7 +14,7 @@ export async function wishPanel({db}: Deps, accountId: string): Promise<Panel> {
 }
 
 /** Runs each night; on a Monday it waits for seven o'clock, which is midnight in UTC. */
-export const mailMonday: JobRunner = async (deps, run) => {
+export const mailBriefing: JobRunner = async (deps, run) => {
   const day = deps.clock.today()
   if (!hasMail(deps) || weekdayOf(day) !== 1) return {}
   const runAt = `${day}T00:00:00.000Z`
@@ -27,7 +27,7 @@ export const mailMonday: JobRunner = async (deps, run) => {
     const ability = actor && (await deps.abilityOf(actor))
     if (!actor || !ability || !can(ability, 'read', 'Monday', {})) continue
     const t = translator((await accountById(deps.db, accountId))?.lang === 'en' ? 'en' : 'th')
-    const page = await mondayPage(deps, {...run.caller, actor, ability}, t)
+    const page = await briefingPage(deps, {...run.caller, actor, ability}, t)
     const numbers = page.parts.map(({heading}) => heading).join('\n')
     const text = `${page.week}\n\n${numbers}\n\n${t('monday.mail.open')}\n${mailLink(deps, '/monday')}`
     const mail = {to: {accountId}, subject: t('monday.mail.subject', {day}), text, once: `monday ${day}`}

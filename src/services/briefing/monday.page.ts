@@ -1,20 +1,20 @@
 import type {Caller, Deps, Translate} from '#core'
 import {addDays} from '#thai'
-import {fitted, type MondayNews} from './monday.ts'
+import {type BriefingNews, fitted} from './monday.ts'
 
 /** Asks every slice, and knows none of them. */
-export async function mondayPage(deps: Deps, caller: Caller, t: Translate) {
+export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
   const from = deps.clock.today()
   const week = {from, to: addDays(from, 6)}
   const news = await Promise.all([
     ownLate(deps, caller),
-    ...deps.modules.map((module) => module.monday?.(deps, caller, week) ?? []),
+    ...deps.modules.map((module) => module.briefing?.(deps, caller, week) ?? []),
   ])
   return {title: t('monday.title'), week: t('monday.week', week), parts: fitted(news.flat(), t)}
 }
 
 /** As a number only, because some are of dockets. */
-async function ownLate(deps: Deps, caller: Caller): Promise<MondayNews[]> {
+async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
   const tasks = (await Promise.all(deps.modules.map((module) => module.tasks?.(deps, caller) ?? []))).flat()
   const {length: count} = tasks.filter(({dueOn}) => dueOn !== null && dueOn < deps.clock.today())
   const [list, href] = ['monday.list.own', '/#overdue']

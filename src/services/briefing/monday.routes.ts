@@ -6,7 +6,7 @@ import {hasMail} from '#services/mail'
 import {actionRoute, type Ctx, callerOf, type Routes, show, translatorFor} from '#web'
 import {choice, readForm} from '#web/fields'
 import {wishPanel} from './monday.mail.ts'
-import {mondayPage} from './monday.page.ts'
+import {briefingPage} from './monday.page.ts'
 import {keepWish} from './monday.store.ts'
 
 const [back, print] = ['/monday', '/monday/print']
@@ -18,8 +18,8 @@ function reader({state: {caller}}: Ctx): string {
   return caller.actor.accountId
 }
 
-export function mondayRoutes(router: Routes, deps: Deps): void {
-  router.get(back, (ctx) => showMonday(ctx as Ctx, deps))
+export function briefingRoutes(router: Routes, deps: Deps): void {
+  router.get(back, (ctx) => showBriefing(ctx as Ctx, deps))
   router.get(print, (ctx) => showPrint(ctx as Ctx, deps))
   actionRoute(router, '/monday/mail', async (ctx) => {
     const subjectId = reader(ctx)
@@ -33,9 +33,9 @@ export function mondayRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showMonday(ctx: Ctx, deps: Deps): Promise<void> {
+async function showBriefing(ctx: Ctx, deps: Deps): Promise<void> {
   const accountId = reader(ctx)
-  const page = await mondayPage(deps, ctx.state.caller, translatorFor(ctx))
+  const page = await briefingPage(deps, ctx.state.caller, translatorFor(ctx))
   const panels = hasMail(deps) ? [await wishPanel(deps, accountId)] : []
   const crumbs = [{label: page.title, href: null}]
   show(ctx, deps, 'briefing/show', {...page, crumbs, print, word: `${print}?as=word`, panels})
@@ -43,6 +43,6 @@ async function showMonday(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   reader(ctx)
-  const page = await mondayPage(deps, ctx.state.caller, translator('th'))
+  const page = await briefingPage(deps, ctx.state.caller, translator('th'))
   await showDocument(ctx, deps, 'briefing/print', {...page, crumbs: [], back})
 }

@@ -4,21 +4,21 @@ import type {Message} from '#lib'
 import {lengthOf} from '#services/documents'
 import type {Day} from '#thai'
 
-export const mondayParts = ['sign', 'late', 'risks', 'meetings'] as const
+export const briefingSections = ['sign', 'late', 'risks', 'meetings'] as const
 
 /** Today and the six days after it. */
 export type Week = {from: Day; to: Day}
 
 /** `count`: how many things it stands for, if not one. `note` is a few letters: a day, a number. */
-export type MondayLine = {text: Message; note: Message; href: string; count?: number}
+export type BriefingLine = {text: Message; note: Message; href: string; count?: number}
 
 /** `count` things in all, in the list at `href`, whose name is the message `list`. The gravest `lines` come first. */
-export type MondayNews = {
-  part: (typeof mondayParts)[number]
+export type BriefingNews = {
+  part: (typeof briefingSections)[number]
   count: number
   list: string
   href: string
-  lines: MondayLine[]
+  lines: BriefingLine[]
 }
 
 /** What an A4 holds below its headings, in lines of a table, and in letters of such a line. */
@@ -34,7 +34,7 @@ export const lateByAgency = (
   list: string,
   href: string,
   agencies: readonly {agency: string; count: number; href: string}[],
-): MondayNews => ({
+): BriefingNews => ({
   part: 'late',
   count: total(agencies),
   list,
@@ -67,9 +67,9 @@ function clipped(text: string): string {
 }
 
 /** The four parts, which take lines in turns until the sheet is full. Each keeps one for 'none' or 'and n more', until it is whole. */
-export function fitted(news: readonly MondayNews[], t: Translate) {
+export function fitted(news: readonly BriefingNews[], t: Translate) {
   const say = ({key, values}: Message) => t(key, values)
-  const parts = mondayParts.map((part) => {
+  const parts = briefingSections.map((part) => {
     const own = news.filter((each) => each.part === part && each.count > 0)
     const lines = inTurns(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
       const label = say(text)
@@ -110,6 +110,6 @@ export function fitted(news: readonly MondayNews[], t: Translate) {
 declare module '#core' {
   interface Module {
     /** What it has for the governor's weekly briefing. */
-    monday?(deps: Deps, caller: Caller, week: Week): Promise<MondayNews[]>
+    briefing?(deps: Deps, caller: Caller, week: Week): Promise<BriefingNews[]>
   }
 }

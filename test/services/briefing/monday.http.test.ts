@@ -2,8 +2,8 @@ import test from 'ava'
 import fc from 'fast-check'
 import {translator} from '#core'
 import {orderMatter} from '#modules/personnel/order/order.ts'
-import {asText, type MondayNews} from '#services/briefing'
-import {fitted, mondayParts} from '#services/briefing/monday.ts'
+import {asText, type BriefingNews} from '#services/briefing'
+import {briefingSections, fitted} from '#services/briefing/monday.ts'
 import {planJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {committeeIn} from '../../support/committees.ts'
@@ -16,7 +16,7 @@ import {giveAddress, withMail} from '../../support/smtp.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
 import {inLibreOffice, pagesOf} from '../../support/word.ts'
 
-const newsOf = (part: MondayNews['part'], texts: string[]): MondayNews => ({
+const newsOf = (part: BriefingNews['part'], texts: string[]): BriefingNews => ({
   part,
   count: texts.length,
   list: 'monday.list.papers',
@@ -32,7 +32,7 @@ onceOf(test)('each thing is shown or counted among the more, and no part is crow
   const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
   const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
     fitted(
-      mondayParts.map((part, at) => newsOf(part, all[at] ?? [])),
+      briefingSections.map((part, at) => newsOf(part, all[at] ?? [])),
       translator('en'),
     ).every(({items, rest}, at) => {
       const {length = 0} = all[at] ?? []
@@ -42,7 +42,7 @@ onceOf(test)('each thing is shown or counted among the more, and no part is crow
   t.notThrows(() => fc.assert(property, {seed: 1, numRuns: 30}))
 })
 
-const full = mondayParts.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
+const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
 
 onceOf(test)('a part that is shown whole needs no line for the more', (t) => {
   t.deepEqual(
@@ -63,11 +63,11 @@ inLibreOffice(test)('the Word file is one page, however much there is', async (t
     'รายงานผลการตรวจสอบ '.repeat(40),
     'W'.repeat(900),
   ]) {
-    const monday = async () => mondayParts.map((part) => newsOf(part, Array(500).fill(text)))
-    deps.modules = [...modules, {name: 'much', monday}]
+    const monday = async () => briefingSections.map((part) => newsOf(part, Array(500).fill(text)))
+    deps.modules = [...modules, {name: 'much', briefing: monday}]
     files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
   }
-  deps.modules = [...modules, {name: 'full', monday: async () => full}]
+  deps.modules = [...modules, {name: 'full', briefing: async () => full}]
   files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
   t.deepEqual(
     pagesOf(files).map(({length}) => length),

@@ -3,7 +3,7 @@ import {meetingEntries} from './meeting.calendar.ts'
 import {meetingsPath} from './meeting.ts'
 
 /** The meetings to which the reader was called, told as his calendar tells them. */
-export const mondayNews: NonNullable<Module['monday']> = async (deps, caller, week) => {
+export const briefingNews: NonNullable<Module['briefing']> = async (deps, caller, week) => {
   const lines = (await meetingEntries(deps, caller, week))
     .filter(({status}) => status === undefined)
     .sort((one, other) => `${one.day} ${one.startsAt}`.localeCompare(`${other.day} ${other.startsAt}`))

@@ -4,7 +4,7 @@ import {assessmentPath, assessmentSubject, controlPath} from '../control.ts'
 import {lateAssessments} from './assessment.store.ts'
 
 /** The agencies that are late with ปค.4 and ปค.5. */
-export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
+export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', assessmentSubject)) return []
   const late = await lateAssessments(db, ability, from)
   const agencies = late.map(({id, agency}) => ({agency, count: 1, href: assessmentPath(id)}))

@@ -6,7 +6,7 @@ import {plans} from './plan.store.ts'
 import {risksIn} from './plan.ts'
 
 /** The risks of the latest plan in force, as they were approved or, once it was reported on, as they remain. */
-export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
+export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', planSubject)) return []
   const plan = await plans
     .all(db, ability)

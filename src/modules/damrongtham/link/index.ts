@@ -22,7 +22,7 @@ export const linkPapers = {[linkPaper]: async () => (await import('./letter.pape
 
 export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
 
-export const linkMonday = later(async () => (await import('./monday.ts')).mondayNews)
+export const linkBriefing = later(async () => (await import('./monday.ts')).briefingNews)
 
 export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
 

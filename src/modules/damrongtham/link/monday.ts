@@ -4,7 +4,7 @@ import {overdueByAgency} from './link.store.ts'
 import {linkSubject, linksPath} from './link.ts'
 
 /** Which agencies are late with their answers; nothing of what the matters are about. */
-export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
+export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'open', linkSubject)) return []
   const href = `${linksPath}?show=overdue`
   const late = (await overdueByAgency(db, ability, from)).map(({agency, late}) => ({agency, count: Number(late), href}))

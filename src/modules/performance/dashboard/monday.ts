@@ -8,7 +8,7 @@ import {scoredAgreements} from './standing.ts'
 import {readAgreements} from './year.store.ts'
 
 /** Who is late with a report, and how many of the province's indicators were weak when last reported. */
-export const mondayNews: NonNullable<Module['monday']> = async ({db}, {ability}, {from}) => {
+export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', agreementSubject)) return []
   const [overdue, agreements] = await Promise.all([
     overdueByUnit(db, ability, from),
