@@ -2,8 +2,8 @@
 import type {Kysely} from 'kysely'
 import type {Database} from '#core'
 import {insertRows} from '#modules/personnel/official/official-write.store.ts'
-import {writeShelves} from '#modules/personnel/official/search/shelf.store.ts'
-import {shelfOf} from '#modules/personnel/official/search/shelf.ts'
+import {writeBuckets} from '#modules/personnel/official/search/shelf.store.ts'
+import {bucketOf} from '#modules/personnel/official/search/shelf.ts'
 import type {OfficialTable, UnitTable} from '#modules/personnel/tables.ts'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
@@ -110,7 +110,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
     surname,
     sortKey: key,
     searchText: searchText(firstName, surname, positionTitle, String(at + 1)),
-    shelf: shelfOf(key),
+    shelf: bucketOf(key),
     formerNames: null,
     birthDate: '1980-05-17',
     enteredOn: '2005-10-03',
@@ -159,7 +159,7 @@ export async function fill(db: Kysely<Database>, count: number, readers = reader
         )
         await insertRows(trx, batch)
       }
-      await writeShelves({db: trx})
+      await writeBuckets({db: trx})
     })
   return reader(db, now, readers)
 }

@@ -7,7 +7,7 @@ import {inBatches} from './batches.ts'
 import {insertMany} from './cached-insert.ts'
 import {cachedQuery} from './cached-query.ts'
 import type {Reader, Writer} from './database.ts'
-import {bothOf, inOrder, packShelves, type Shelves, soughtFor, trigramsOf, unpackShelves} from './shelves.ts'
+import {type Buckets, bothOf, inOrder, packBuckets, soughtFor, trigramsOf, unpackBuckets} from './shelves.ts'
 
 /**
  * Shelves on which a group of three characters occurs. A trigram can have several rows, which together hold all of its
@@ -28,10 +28,10 @@ const mostRows = 8
 const mostTrigrams = 12
 
 /** With so few shelves left, looking at them costs less than narrowing them further. */
-const fewShelves = 32
+const fewBuckets = 32
 
 /** The index kept in `table`, whose rows are of the type `TrigramTable`. Several share a table by their `number`. */
-export function shelvesIn(table: string, number = 0) {
+export function bucketsIn(table: string, number = 0) {
   const base = number << 24
   const noted = new WeakMap<object, Noted>()
   const rows = (db: Reader) => (db as unknown as Kysely<Record<string, TrigramTable>>).selectFrom(table)
@@ -42,13 +42,13 @@ export function shelvesIn(table: string, number = 0) {
   )
 
   /** Notes that a text is on a shelf. Call `write` before the transaction ends, or the text will not be found. */
-  async function note(db: Writer, shelf: number, text: string): Promise<void> {
+  async function note(db: Writer, bucket: number, text: string): Promise<void> {
     const notes = noted.get(db) ?? {shelves: new Map<number, number[]>(), count: 0}
     for (const each of trigramsOf(text)) {
       const trigram = base + each
       const known = notes.shelves.get(trigram)
-      if (known) known.push(shelf)
-      else notes.shelves.set(trigram, [shelf])
+      if (known) known.push(bucket)
+      else notes.shelves.set(trigram, [bucket])
       notes.count += 1
     }
     if (notes.count > 0) noted.set(db, notes)
@@ -71,11 +71,11 @@ export function shelvesIn(table: string, number = 0) {
         const there = known.get(trigram) ?? []
         const missing = missingFrom(there, inOrder(Uint32Array.from(notes.shelves.get(trigram) ?? [])))
         if (missing.length === 0) return []
-        const shelves = packShelves(missing)
-        const merged = there.length < mostRows ? [] : alike(there, shelves.length)
-        if (merged.length === 0) return [{trigram, id: newId(), shelves}]
+        const buckets = packBuckets(missing)
+        const merged = there.length < mostRows ? [] : alike(there, buckets.length)
+        if (merged.length === 0) return [{trigram, id: newId(), shelves: buckets}]
         superseded.push(...merged.map(({id}) => id))
-        return [{trigram, id: newId(), shelves: packShelves(unpackShelves([shelves, ...packed(merged)]))}]
+        return [{trigram, id: newId(), shelves: packBuckets(unpackBuckets([buckets, ...packed(merged)]))}]
       })
       await insertMany(db, table as never, added as never)
       await inBatches(superseded, (ids) =>
@@ -97,17 +97,17 @@ export function shelvesIn(table: string, number = 0) {
    * The shelves, in order, that may have a text containing `part`. Every such text is on one of them, but not every
    * shelf has one.
    */
-  async function find(db: Reader, part: string): Promise<Shelves> {
+  async function find(db: Reader, part: string): Promise<Buckets> {
     const [rarest = [], ...others] = await listsOf(db, part)
-    let left = unpackShelves(rarest)
-    for (const some of others) if (left.length > fewShelves) left = bothOf(left, unpackShelves(some))
+    let left = unpackBuckets(rarest)
+    for (const some of others) if (left.length > fewBuckets) left = bothOf(left, unpackBuckets(some))
     return left
   }
 
   /** The shelves that may have a text containing all of the parts. */
-  async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<Shelves> {
+  async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<Buckets> {
     let left = await find(db, first)
-    for (const part of others) if (left.length > fewShelves) left = bothOf(left, await find(db, part))
+    for (const part of others) if (left.length > fewBuckets) left = bothOf(left, await find(db, part))
     return left
   }
 
@@ -136,12 +136,12 @@ function alike<Row extends {shelves: Uint8Array}>(rows: readonly Row[], size: nu
   return found
 }
 
-const packed = (rows: readonly {shelves: Uint8Array}[]) => rows.map(({shelves}) => shelves)
+const packed = (rows: readonly {shelves: Uint8Array}[]) => rows.map(({shelves: buckets}) => buckets)
 
 export const bytesOf = (lists: readonly Uint8Array[]): number => lists.reduce((sum, {length}) => sum + length, 0)
 
-function missingFrom(rows: readonly {shelves: Uint8Array}[], shelves: Shelves): Shelves {
-  let missing = shelves
-  for (const row of rows) if (missing.length > 0) missing = bothOf(missing, unpackShelves([row.shelves]), true)
+function missingFrom(rows: readonly {shelves: Uint8Array}[], buckets: Buckets): Buckets {
+  let missing = buckets
+  for (const row of rows) if (missing.length > 0) missing = bothOf(missing, unpackBuckets([row.shelves]), true)
   return missing
 }

@@ -34,19 +34,19 @@ export function soughtFor(part: string): {all: number[]} | {from: number; to: nu
 }
 
 /** Numbers of shelves in ascending order. */
-export type Shelves = Uint32Array
+export type Buckets = Uint32Array
 
 /**
  * Packs shelves into bytes: the distance of each from the one before, seven bits per byte, with the top bit set on the
  * last byte.
  */
-export function packShelves(shelves: Shelves): Buffer {
-  const bytes = Buffer.allocUnsafe(shelves.length * 5)
+export function packBuckets(buckets: Buckets): Buffer {
+  const bytes = Buffer.allocUnsafe(buckets.length * 5)
   let length = 0
   let before = 0
-  for (const shelf of shelves) {
-    let step = shelf - before
-    before = shelf
+  for (const bucket of buckets) {
+    let step = bucket - before
+    before = bucket
     while (step > 0x7f) {
       bytes[length++] = step & 0x7f
       step >>>= 7
@@ -57,11 +57,11 @@ export function packShelves(shelves: Shelves): Buffer {
 }
 
 /** Unpacks several lists into one, without duplicates. */
-export function unpackShelves(packed: readonly Uint8Array[]): Shelves {
+export function unpackBuckets(packed: readonly Uint8Array[]): Buckets {
   const all = new Uint32Array(packed.reduce((sum, {length}) => sum + length, 0))
   let count = 0
   for (const bytes of packed) {
-    let shelf = 0
+    let bucket = 0
     let step = 0
     let shift = 0
     for (let at = 0; at < bytes.length; at++) {
@@ -69,33 +69,33 @@ export function unpackShelves(packed: readonly Uint8Array[]): Shelves {
       step |= (byte & 0x7f) << shift
       shift += 7
       if (byte < 0x80) continue
-      shelf += step
-      all[count++] = shelf
+      bucket += step
+      all[count++] = bucket
       step = 0
       shift = 0
     }
   }
-  const shelves = all.subarray(0, count)
-  return packed.length > 1 ? inOrder(shelves) : shelves
+  const buckets = all.subarray(0, count)
+  return packed.length > 1 ? inOrder(buckets) : buckets
 }
 
 /** Sorts shelves in place and drops duplicates. */
-export function inOrder(shelves: Shelves): Shelves {
-  shelves.sort()
+export function inOrder(buckets: Buckets): Buckets {
+  buckets.sort()
   let count = 0
-  for (let at = 0; at < shelves.length; at++)
-    if (at === 0 || shelves[at] !== shelves[at - 1]) shelves[count++] = shelves[at] ?? 0
-  return shelves.subarray(0, count)
+  for (let at = 0; at < buckets.length; at++)
+    if (at === 0 || buckets[at] !== buckets[at - 1]) buckets[count++] = buckets[at] ?? 0
+  return buckets.subarray(0, count)
 }
 
 /** The shelves of the first list that are also in the second or, with `without`, those that are not. */
-export function bothOf(some: Shelves, others: Shelves, without = false): Shelves {
+export function bothOf(some: Buckets, others: Buckets, without = false): Buckets {
   const found = new Uint32Array(some.length)
   let count = 0
   let at = 0
-  for (const shelf of some) {
-    while (at < others.length && (others[at] ?? 0) < shelf) at++
-    if ((others[at] === shelf) !== without) found[count++] = shelf
+  for (const bucket of some) {
+    while (at < others.length && (others[at] ?? 0) < bucket) at++
+    if ((others[at] === bucket) !== without) found[count++] = bucket
   }
   return found.subarray(0, count)
 }

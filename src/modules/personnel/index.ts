@@ -16,7 +16,7 @@ import {importJobs} from './import/import.ts'
 import {comparisons, letters, liaisonAbilities, liaisonPath, sectionsFor} from './liaison/liaison.ts'
 import {scopeOf} from './official/list/list.ts'
 import {ownPath} from './official/official.ts'
-import {forgetCounts, writeShelves} from './official/search/index.ts'
+import {forgetCounts, writeBuckets} from './official/search/index.ts'
 import {offeredOrders} from './order/draft/draft.offer.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/judged/judged.ts'
 import {orderAbilities} from './order/order.abilities.ts'
@@ -172,7 +172,7 @@ export const personnel: Module = {
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   tasks: later(async () => (await import('./liaison/my-work.ts')).letterTasks),
   listeners: [
-    {listen: writeShelves},
+    {listen: writeBuckets},
     {
       hears: ['Official'],
       listen: later(async () => (await import('./official/forthcoming/index.ts')).endDutiesOfChanged),

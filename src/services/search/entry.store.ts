@@ -5,20 +5,20 @@ import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysel
 import {
   type Ability,
   amongFew,
+  bucketsIn,
   cachedQuery,
   changeMany,
   inBatches,
   lockRow,
   overwriteMany,
   type Reader,
-  shelvesIn,
   type TrigramTable,
   type Writer,
 } from '#core'
 import {cacheFor} from '#lib'
 import {type Day, type Lang, searchText} from '#thai'
 import {leadingOf, startOf} from './search.ts'
-import {firstDay, loose, lotsOf, shelfOf} from './shelf.ts'
+import {bucketOf, firstDay, loose, lotsOf} from './shelf.ts'
 import type {Hit, Index, Kind, Source} from './source.ts'
 
 declare module '#core' {
@@ -58,19 +58,19 @@ type Values = Record<string, string | number>
 type Entry = {id: string; onDay: Day}
 
 const atOnce = 500
-const shelvedAtOnce = 2000
+const bucketedAtOnce = 2000
 
 /** A source whose records are kept in the platform's index. */
 export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
   const {kind, may, part, table, rows} = about
-  const shelves = shelvesIn('searchTrigram', part)
+  const buckets = bucketsIn('searchTrigram', part)
   const queryFor = (ability: Ability) => cachedQuery((db, values: Values) => entriesQuery(db, about, ability, values))
   const withIds = cachedQuery((db, ids: Values) => rows(db).where(`${table}.id`, 'in', Object.values(ids)))
   const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(1)
   return {
     kind,
     may,
-    index: indexOf(about, shelves),
+    index: indexOf(about, buckets),
     async find(db, ability, question) {
       const {words, limit, lang} = question
       const asked = {...startOf(question), from: question.from ?? '', limit, ...numbered('word', words)}
@@ -78,13 +78,13 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
       const on = (lot: Iterable<number>) => query(db, {...asked, ...numbered('shelf', lot)})
       // the loose ones first, so that one which is shelved meanwhile is seen twice rather than never
       const fresh = await on([loose])
-      const shelved: Entry[] = []
-      const lists = await Promise.all(leadingOf(words).map((word) => shelves.listsOf(db, word)))
+      const bucketed: Entry[] = []
+      const lists = await Promise.all(leadingOf(words).map((word) => buckets.listsOf(db, word)))
       for (const lot of lotsOf(lists, question.from, asked.day)) {
-        shelved.push(...(await on(lot)))
-        if (shelved.length >= limit) break
+        bucketed.push(...(await on(lot)))
+        if (bucketed.length >= limit) break
       }
-      const places = new Map([...fresh, ...shelved].map(({id, onDay}) => [onDay + id, id]))
+      const places = new Map([...fresh, ...bucketed].map(({id, onDay}) => [onDay + id, id]))
       const first = [...places].sort(([a], [b]) => (a < b ? 1 : -1)).slice(0, limit)
       if (first.length === 0) return []
       const found = await withIds(
@@ -140,7 +140,7 @@ function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed
     .limit(limit)
 }
 
-function indexOf<R extends {id: string}>(about: Indexed<R>, shelves: ReturnType<typeof shelvesIn>): Index {
+function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<typeof bucketsIn>): Index {
   const {part, table, rows, key, writtenAt} = about
   const id = `${table}.id`
   // keys have no spaces, so no word is found across two fields
@@ -188,7 +188,7 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, shelves: ReturnType<
       const there = rows(db).clearSelect().select(id)
       await db.deleteFrom('searchEntry').where('part', '=', part).where('id', 'not in', there).execute()
       await db.updateTable('searchEntry').set({shelf: loose}).where('part', '=', part).execute()
-      await shelves.clear(db)
+      await buckets.clear(db)
     },
     async enterMissing(db, after) {
       const missing = rows(db)
@@ -202,7 +202,7 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, shelves: ReturnType<
     },
     async shelve(db) {
       const waiting = db.selectFrom('searchEntry').selectAll().where('part', '=', part).where('shelf', '=', loose)
-      const entries = await lockRow(db, waiting.limit(shelvedAtOnce)).execute()
+      const entries = await lockRow(db, waiting.limit(bucketedAtOnce)).execute()
       const keys = new Map<string, string>()
       if (key)
         await inBatches(entries, async (some) => {
@@ -216,9 +216,9 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, shelves: ReturnType<
             )
           for (const row of (await own.execute()) as {id: string; text: string}[]) keys.set(row.id, row.text)
         })
-      const changes = entries.map((row) => ({row, next: {...row, shelf: shelfOf(row.onDay, row.id)}}))
-      for (const {next} of changes) await shelves.note(db, next.shelf, `${next.searchText} ${keys.get(next.id) ?? ''}`)
-      await shelves.write({db})
+      const changes = entries.map((row) => ({row, next: {...row, shelf: bucketOf(row.onDay, row.id)}}))
+      for (const {next} of changes) await buckets.note(db, next.shelf, `${next.searchText} ${keys.get(next.id) ?? ''}`)
+      await buckets.write({db})
       await changeMany(db, 'searchEntry', changes)
       return entries.length
     },

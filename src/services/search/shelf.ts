@@ -1,6 +1,6 @@
 // Entries lie on shelves by their day, sixteen for each. The latest day has the lowest numbers, so that a search unpacks
 // no more of a trigram's list than its page needs.
-import {bytesOf, type Shelves} from '#core'
+import {type Buckets, bytesOf} from '#core'
 import {type Day, dayNumber, endOfTime} from '#thai'
 
 /** The shelf of entries whose trigrams are not noted yet. */
@@ -10,13 +10,13 @@ export const loose = 0
 export const firstDay: Day = '1800-01-01'
 
 const ofOneDay = 16
-const firstShelfOf = (day: Day): number => (dayNumber(endOfTime) - dayNumber(day) + 1) * ofOneDay
-const dayBegins = (shelf = 0): number => shelf - (shelf % ofOneDay)
+const firstBucketOf = (day: Day): number => (dayNumber(endOfTime) - dayNumber(day) + 1) * ofOneDay
+const dayBegins = (bucket = 0): number => bucket - (bucket % ofOneDay)
 
-export function shelfOf(day: Day, id: string): number {
+export function bucketOf(day: Day, id: string): number {
   let spread = 0
   for (let at = 0; at < id.length; at++) spread = (Math.imul(spread, 31) + id.charCodeAt(at)) | 0
-  return firstShelfOf(day) + (spread & (ofOneDay - 1))
+  return firstBucketOf(day) + (spread & (ofOneDay - 1))
 }
 
 /** A place in a packed list: the shelf that stands there, and where the next begins. */
@@ -26,22 +26,22 @@ const ended = 2 ** 30 - 1
 
 /** Reads on to `until`, and gives a further mark to each shelf on the way that has `had` marks. */
 function mark(reading: Reading, marks: Uint8Array, begin: number, until: number, had: number): number {
-  let {bytes, at, shelf} = reading
+  let {bytes, at, shelf: bucket} = reading
   let count = 0
-  while (shelf < until) {
-    if (shelf >= begin && marks[shelf - begin] === had) {
-      marks[shelf - begin] = had + 1
+  while (bucket < until) {
+    if (bucket >= begin && marks[bucket - begin] === had) {
+      marks[bucket - begin] = had + 1
       count++
     }
-    if (at === bytes.length) shelf = ended
+    if (at === bytes.length) bucket = ended
     else
       for (let shift = 0, byte = 0; byte < 0x80; shift += 7) {
         byte = bytes[at++] ?? 0x80
-        shelf += (byte & 0x7f) << shift
+        bucket += (byte & 0x7f) << shift
       }
   }
   reading.at = at
-  reading.shelf = shelf
+  reading.shelf = bucket
   return count
 }
 
@@ -59,7 +59,7 @@ function* stretchesOf(words: Uint8Array[][][], first: number, last: number): Gen
   const [leading = []] = trigrams
   for (const reading of leading) mark(reading, new Uint8Array(), first, first, 0)
   for (let width = 4 * ofOneDay; ; width = Math.min(width * 8, widest)) {
-    const begin = dayBegins(leading.reduce((least, {shelf}) => Math.min(least, shelf), ended))
+    const begin = dayBegins(leading.reduce((least, {shelf: bucket}) => Math.min(least, bucket), ended))
     if (begin >= last) return
     const until = Math.min(begin + width, last)
     const marks = new Uint8Array(until - begin)
@@ -79,15 +79,15 @@ const sizes = [16, 64, 256, 1024]
  * The shelves between two days that may have all words, given as the lists of their trigrams: in growing batches of whole
  * days, the latest first. A batch is filled up by repeating a shelf, so that there are few different statements.
  */
-export function* lotsOf(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Shelves> {
+export function* lotsOf(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
   let lot = 0
-  for (const shelves of stretchesOf(words, firstShelfOf(to), firstShelfOf(from ?? '0001-01-01') + ofOneDay))
-    for (let at = 0; at < shelves.length; lot++) {
+  for (const buckets of stretchesOf(words, firstBucketOf(to), firstBucketOf(from ?? '0001-01-01') + ofOneDay))
+    for (let at = 0; at < buckets.length; lot++) {
       const most = sizes[lot] ?? 1024
-      let end = Math.min(shelves.length, at + most)
-      while (end < shelves.length && dayBegins(shelves[end]) === dayBegins(shelves[end - 1])) end--
-      const filled = new Uint32Array(sizes.find((size) => size >= end - at) ?? most).fill(shelves[at] ?? 0)
-      filled.set(shelves.slice(at, end))
+      let end = Math.min(buckets.length, at + most)
+      while (end < buckets.length && dayBegins(buckets[end]) === dayBegins(buckets[end - 1])) end--
+      const filled = new Uint32Array(sizes.find((size) => size >= end - at) ?? most).fill(buckets[at] ?? 0)
+      filled.set(buckets.slice(at, end))
       yield filled
       at = end
     }

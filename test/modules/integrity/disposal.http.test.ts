@@ -28,7 +28,7 @@ import {subcommitteeOffice} from '../../support/subcommittee.ts'
 const word = 'ควายเผือก'
 const runOut = '2037-01-16'
 const file = (field: string) => ({field, name: `${word}.pdf`, bytes: Buffer.concat([samples.pdf, Buffer.from(field)])})
-const shelved = {kind: 'screened', details: {end: 'closed', proposedOn: '2027-01-15'}} as const
+const bucketed = {kind: 'screened', details: {end: 'closed', proposedOn: '2027-01-15'}} as const
 
 type Office = Awaited<ReturnType<typeof docketOffice>>
 
@@ -46,7 +46,7 @@ function within(t: ExecutionContext, office: Office) {
     bySystem(async (tx) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step))
   async function closed(...args: Parameters<Office['docket']>) {
     const docket = await office.docket(...args)
-    await write(docket.id, shelved)
+    await write(docket.id, bucketed)
     return docket
   }
   const lists = disposalsIn(t, deps, office)
@@ -202,7 +202,7 @@ test('a docket is not offered while something in it waits, or in one that was jo
     await closed(),
     await closed(),
   ]
-  await write(waiting.id, {...shelved, typed: {}})
+  await write(waiting.id, {...bucketed, typed: {}})
   await suspended.put('suspended', {orderId: null}, undefined, suspended.accusedIds[0])
   const later = await office.docket()
   onDay(office.deps, '2027-03-01')
@@ -321,7 +321,7 @@ test('what the centre has left of a matter goes with the docket, unless it came 
     if (title === 'มีคดี') holds.push(await hold(clerk, 'record', {kind: 'matter', reference: matter.reference}))
     await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
     const {id} = await deps.db.selectFrom('docket').select('id').where('title', '=', title).executeTakeFirstOrThrow()
-    await write(id, matters.length === 1 ? {kind: 'sent-on', details: {to: 'ศูนย์', route: 'service'}} : shelved)
+    await write(id, matters.length === 1 ? {kind: 'sent-on', details: {to: 'ศูนย์', route: 'service'}} : bucketed)
     matters.push(matter)
   }
   t.deepEqual(await destroyAll(), ['destroyed', 'destroyed'])

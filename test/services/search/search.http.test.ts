@@ -1,7 +1,7 @@
 import test from 'ava'
-import {shelvesIn, transact} from '#core'
+import {bucketsIn, transact} from '#core'
 import {findings} from '#modules/audit/finding/finding.store.ts'
-import {noteShelved} from '#modules/personnel/official/search/index.ts'
+import {noteBucketed} from '#modules/personnel/official/search/index.ts'
 import {sourcesOf} from '#services/search/sources.ts'
 import {addDays} from '#thai'
 import {auditOffice} from '../../support/audit-office.ts'
@@ -75,7 +75,7 @@ test('people are found surname first, with a title, page by page; by a former na
     const row = await db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
     const searchText = `${row.searchText} แก้วเก่า`
     await db.updateTable('official').set({searchText}).where('id', '=', officialId).execute()
-    await noteShelved(db, [{...row, searchText}])
+    await noteBucketed(db, [{...row, searchText}])
   })
   t.deepEqual([await found(hr.client, 'แก้วเก่า'), await found(auditor.client, 'แก้วเก่า')], [his, []])
   t.deepEqual(await found(auditor.client, 'ทองสุก'), his)
@@ -113,7 +113,7 @@ test('a matter is found by its number, never by its petitioner; what is hidden l
   t.deepEqual([await found(head, 'บัวลา'), await found(contact, 'ฮฐฆฌ')], [[], []])
   t.is((await head.post(`${path}/hiding`, {phrases: 'ฮฐฆฌ', reason: 'เจ้าตัวขอ'})).status, 303)
   t.deepEqual(await found(officer, 'ฮฐฆฌ'), [])
-  const traces = async () => (await shelvesIn('searchTrigram', 10).find(deps.db, 'ฮฐฆ')).length
+  const traces = async () => (await bucketsIn('searchTrigram', 10).find(deps.db, 'ฮฐฆ')).length
   t.is(await traces(), 1)
   await shelve(deps)
   t.deepEqual([await traces(), await found(officer, 'ปิดทางน้ำ')], [0, [path]])

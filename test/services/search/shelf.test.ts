@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {inOrder, packShelves} from '#core/db/shelves.ts'
-import {lotsOf, shelfOf} from '#services/search/shelf.ts'
+import {inOrder, packBuckets} from '#core/db/shelves.ts'
+import {bucketOf, lotsOf} from '#services/search/shelf.ts'
 import {addDays} from '#thai'
 
 const day = fc
@@ -17,17 +17,17 @@ test('the batches hold just the shelves of these days that all trigrams name, wh
   fc.assert(
     fc.property(fc.array(entry, {maxLength: 600, size: 'max'}), fc.option(day), day, (entries, from, to) => {
       // each trigram has three rows; the fourth number stands for an entry without it
-      const shelvesOf = (some: typeof entries) => inOrder(Uint32Array.from(some, (it) => shelfOf(it.day, it.id)))
+      const bucketsOf = (some: typeof entries) => inOrder(Uint32Array.from(some, (it) => bucketOf(it.day, it.id)))
       const rowsOf = (trigram: number) =>
-        [0, 1, 2].map((row) => packShelves(shelvesOf(entries.filter(({lists}) => lists[trigram] === row))))
+        [0, 1, 2].map((row) => packBuckets(bucketsOf(entries.filter(({lists}) => lists[trigram] === row))))
       const lots = [...lotsOf([[rowsOf(0), rowsOf(1)], [rowsOf(2)]], from, to)].map((lot) => [...new Set(lot)])
-      const named = [0, 1, 2].map((trigram) => new Set(shelvesOf(entries.filter(({lists}) => lists[trigram] !== 3))))
-      const within = [...shelvesOf(entries.filter((it) => it.day >= (from ?? '') && it.day <= to))]
+      const named = [0, 1, 2].map((trigram) => new Set(bucketsOf(entries.filter(({lists}) => lists[trigram] !== 3))))
+      const within = [...bucketsOf(entries.filter((it) => it.day >= (from ?? '') && it.day <= to))]
       t.deepEqual(
         lots.flat(),
-        within.filter((shelf) => named.every((some) => some.has(shelf))),
+        within.filter((bucket) => named.every((some) => some.has(bucket))),
       )
-      const days = lots.flatMap((lot) => [...new Set(lot.map((shelf) => shelf >> 4))])
+      const days = lots.flatMap((lot) => [...new Set(lot.map((bucket) => bucket >> 4))])
       t.is(new Set(days).size, days.length)
     }),
     {seed: 83, numRuns: 40},

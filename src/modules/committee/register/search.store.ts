@@ -1,23 +1,23 @@
 // An index of the text of resolutions, by day. A search first finds the days that may have a match, the latest first,
 // and then reads only their resolutions.
-import {type Reader, shelvesIn, type Writer} from '#core'
+import {bucketsIn, type Reader, type Writer} from '#core'
 import {type Day, dayNumber, numberedDay, writingsOf} from '#thai'
 
-const shelves = shelvesIn('resolutionTrigram')
+const buckets = bucketsIn('resolutionTrigram')
 
 /** One of the two databases tells capitals from small letters in a search, so the index holds small letters only. */
 const searched = (text: string) => text.toLowerCase()
 
 /** Adds these texts to the index for a day. */
 export async function shelveResolution(db: Writer, resolvedOn: Day, texts: readonly string[]): Promise<void> {
-  for (const text of texts) await shelves.note(db, dayNumber(resolvedOn), searched(text))
-  await shelves.write({db})
+  for (const text of texts) await buckets.note(db, dayNumber(resolvedOn), searched(text))
+  await buckets.write({db})
 }
 
 /** Days up to `from` whose resolutions may contain this text, the latest first. */
 export async function daysWith(db: Reader, text: string, from: Day | null): Promise<Day[]> {
   const found = new Set<number>()
-  for (const each of writingsOf(text)) for (const day of await shelves.find(db, searched(each))) found.add(day)
+  for (const each of writingsOf(text)) for (const day of await buckets.find(db, searched(each))) found.add(day)
   const last = from === null ? Number.POSITIVE_INFINITY : dayNumber(from)
   return [...found]
     .filter((day) => day <= last)

@@ -152,16 +152,16 @@ export const withClosedAgencies = (db: Reader, today: Day) =>
 export const awaitedLinks = (db: Reader) =>
   db.selectFrom('link').select(['id', 'lastNewsOn', 'reminders']).where('state', '=', 'sent').orderBy('id').execute()
 
-export const shelves = ['sent', 'overdue', 'reminded', 'centre', 'proposed', 'all'] as const
-export type Shelf = (typeof shelves)[number]
+export const buckets = ['sent', 'overdue', 'reminded', 'centre', 'proposed', 'all'] as const
+export type Bucket = (typeof buckets)[number]
 
-function onShelf(query: ReturnType<typeof seen>, shelf: Shelf, today: Day) {
-  if (shelf === 'all') return query
-  if (shelf === 'centre') return query.where('state', 'in', centreStates)
-  if (shelf === 'proposed') return query.where('state', '=', 'proposed')
+function onBucket(query: ReturnType<typeof seen>, bucket: Bucket, today: Day) {
+  if (bucket === 'all') return query
+  if (bucket === 'centre') return query.where('state', 'in', centreStates)
+  if (bucket === 'proposed') return query.where('state', '=', 'proposed')
   const sent = query.where('state', '=', 'sent')
-  if (shelf === 'overdue') return sent.where('dueOn', '<', today)
-  return shelf === 'reminded' ? sent.where('reminders', '>', 0) : sent
+  if (bucket === 'overdue') return sent.where('dueOn', '<', today)
+  return bucket === 'reminded' ? sent.where('reminders', '>', 0) : sent
 }
 
 const listed = [
@@ -177,13 +177,13 @@ const listed = [
   'reminders',
 ] as const
 
-type LinkQuery = {shelf: Shelf; agencyId: string | null; skip: number; most: number}
+type LinkQuery = {shelf: Bucket; agencyId: string | null; skip: number; most: number}
 
-export function linksOn(db: Reader, ability: Ability, {shelf, agencyId, skip, most}: LinkQuery, today: Day) {
-  const all = onShelf(seen(db, ability), shelf, today).select(listed)
+export function linksOn(db: Reader, ability: Ability, {shelf: bucket, agencyId, skip, most}: LinkQuery, today: Day) {
+  const all = onBucket(seen(db, ability), bucket, today).select(listed)
   const query = agencyId === null ? all : all.where('agencyId', '=', agencyId)
   const ordered =
-    shelf === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
+    bucket === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
   return ordered.limit(most).offset(skip).execute()
 }
 
@@ -209,7 +209,7 @@ export const liveCounts = (db: Reader, ability: Ability, today: Day) =>
     .execute()
 
 export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
-  onShelf(seen(db, ability), 'overdue', today)
+  onBucket(seen(db, ability), 'overdue', today)
     .select(({fn}) => ['agencyName as agency', fn.countAll<number>().as('late')])
     .groupBy('agencyName')
     .orderBy('late', 'desc')

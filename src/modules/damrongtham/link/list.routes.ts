@@ -5,26 +5,26 @@ import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Ctx, formModel, queryOf, show, translatorFor} from '#web'
 import {agencyKinds} from './letter.ts'
-import {linksOn, type Shelf, shelves} from './link.store.ts'
+import {type Bucket, buckets, linksOn} from './link.store.ts'
 import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
 
 const perPage = 50
-const forAgencies: readonly Shelf[] = ['sent', 'overdue', 'all']
+const forAgencies: readonly Bucket[] = ['sent', 'overdue', 'all']
 
 export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const [{ability}, t, today, query] = [ctx.state.caller, translatorFor(ctx), deps.clock.today(), queryOf(ctx)]
   if (!canSome(ability, 'open', linkSubject)) throw notFound()
   const isInside = canSome(ability, 'read', linkSubject)
-  const offered = isInside ? shelves : forAgencies
-  const shelf = offered.find((each) => each === query.show) ?? 'sent'
+  const offered = isInside ? buckets : forAgencies
+  const bucket = offered.find((each) => each === query.show) ?? 'sent'
   const units = isInside ? [...(await directoryFor(deps.db, ability)).values()] : []
   const agencies = units.filter(({kind}) => agencyKinds.includes(kind))
   const agency = agencies.find(({id}) => id === query.agency)
   const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1
-  const params = {shelf, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
+  const params = {shelf: bucket, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
   const rows = await linksOn(deps.db, ability, params, today)
   const address = (more: Record<string, string> = {}) =>
-    `${linksPath}?${new URLSearchParams({show: shelf, ...(agency && {agency: agency.id}), ...more})}`
+    `${linksPath}?${new URLSearchParams({show: bucket, ...(agency && {agency: agency.id}), ...more})}`
   const options = agencies.map(({id, name}) => ({value: id, label: name}))
   const field = {
     name: 'agency',
@@ -34,7 +34,7 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     options,
   } as const
   const {list: fields} = formModel({fields: [field], submission: null}, {agency: agency?.id}, [], t)
-  const [title, clear] = [t(isInside ? 'link.many' : 'link.navAgency'), `${linksPath}?show=${shelf}`]
+  const [title, clear] = [t(isInside ? 'link.many' : 'link.navAgency'), `${linksPath}?show=${bucket}`]
   const pager = {
     first: page > 1 ? address() : null,
     next: rows.length > perPage ? address({page: `${page + 1}`}) : null,
@@ -42,9 +42,11 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'damrongtham/link/index', {
     title,
     crumbs: [{label: title, href: null}],
-    lead: t(shelf === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${shelf}`)}),
-    tabs: offered.map((show) => ({label: t(`link.shelf.${show}`), href: address({show}), current: show === shelf})),
-    filters: isInside ? {action: linksPath, count: agency ? 1 : 0, keep: [{name: 'show', value: shelf}], fields} : null,
+    lead: t(bucket === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${bucket}`)}),
+    tabs: offered.map((show) => ({label: t(`link.shelf.${show}`), href: address({show}), current: show === bucket})),
+    filters: isInside
+      ? {action: linksPath, count: agency ? 1 : 0, keep: [{name: 'show', value: bucket}], fields}
+      : null,
     chips: agency ? [{label: agency.name, href: clear}] : [],
     clear,
     rows: rows.slice(0, perPage).map((row) => ({...row, href: linkPath(row.id), badge: linkBadge(row, today, t)})),

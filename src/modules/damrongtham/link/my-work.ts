@@ -1,7 +1,7 @@
 import {canSome, type Module} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import type {NavEntry} from '#web'
-import {liveCounts, type Shelf, waitingFor} from './link.store.ts'
+import {type Bucket, liveCounts, waitingFor} from './link.store.ts'
 import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
 
 /** The list has the others. */
@@ -31,9 +31,9 @@ export const linkTiles: NonNullable<Module['tiles']> = async ({db, clock}, {abil
   if (!canSome(ability, 'open', linkSubject)) return []
   const counts = await liveCounts(db, ability, clock.today())
   const [sent, proposed] = ['sent', 'proposed'].map((is) => counts.find(({state}) => state === is))
-  const tile = (shelf: Shelf, count: number | undefined, tone: Tile['tone']): Tile[] =>
+  const tile = (bucket: Bucket, count: number | undefined, tone: Tile['tone']): Tile[] =>
     Number(count) > 0
-      ? [{label: {key: `link.tile.${shelf}`}, count: Number(count), href: `${linksPath}?show=${shelf}`, tone}]
+      ? [{label: {key: `link.tile.${bucket}`}, count: Number(count), href: `${linksPath}?show=${bucket}`, tone}]
       : []
   const keeps = canSome(ability, 'keep', linkSubject)
   return [

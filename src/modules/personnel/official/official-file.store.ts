@@ -3,7 +3,7 @@ import {type Ability, askPlainly, can, lockRow, type Reader, type Writer} from '
 import {type Day, endOfTime} from '#thai'
 import type {Dated, PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
-import {noteShelved} from './search/index.ts'
+import {noteBucketed} from './search/index.ts'
 
 const oneOfficial = (db: Reader, id: string) => db.selectFrom('official').selectAll().where('id', '=', id)
 
@@ -104,7 +104,7 @@ export async function updateOfficial(db: Writer, row: OfficialRow, changed: Offi
     .where('id', '=', id)
     .where('version', '=', version)
     .executeTakeFirst()
-  await noteShelved(db, [changed], [row])
+  await noteBucketed(db, [changed], [row])
   return numUpdatedRows > 0n
 }
 

@@ -5,7 +5,7 @@ import {nationalIdPurpose as purpose, searchText, sortKey, ungrouped} from '#tha
 import {retirementAge, retirementDay} from '../retirement/retirement.ts'
 import type {OfficialTable, PostingColumns} from '../tables.ts'
 import type {OfficialRead} from '../workbook/reading.ts'
-import {shelfOf} from './search/index.ts'
+import {bucketOf} from './search/index.ts'
 
 /** What the register holds of an official besides the national id. Salary in satang a month. */
 export type OfficialValues = Omit<OfficialRead, 'nationalId'>
@@ -49,7 +49,7 @@ export function derivedOf(official: OfficialValues, formerNames: string | null =
   return {
     sortKey: key,
     searchText: (sought + former).slice(0, longestSearched),
-    shelf: shelfOf(key),
+    shelf: bucketOf(key),
     retiresOn: retirementDay(birthDate, retirementAge),
   }
 }
@@ -59,8 +59,8 @@ const derivedFrom = ['firstName', 'surname', 'positionTitle', 'positionNumber', 
 /** The same for an official who exists. A corrected retirement day stays until the birth date changes. */
 export function derivedAnew(row: OfficialRow, values: OfficialValues): Derived {
   if (derivedFrom.every((field) => row[field] === values[field])) {
-    const {sortKey, searchText, shelf, retiresOn} = row
-    return {sortKey, searchText, shelf, retiresOn}
+    const {sortKey, searchText, shelf: bucket, retiresOn} = row
+    return {sortKey, searchText, shelf: bucket, retiresOn}
   }
   const derived = derivedOf(values, row.formerNames)
   return row.birthDate === values.birthDate ? {...derived, retiresOn: row.retiresOn} : derived

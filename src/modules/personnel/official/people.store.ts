@@ -5,7 +5,7 @@ import {leadingOf, type Question, type Source} from '#services/search'
 import {readTitle, splitTitle} from '#thai'
 import {scopeOf} from './list/list.ts'
 import {officialPath} from './official.ts'
-import {columns, isFoundNow, lotsOf, shelvesForAll} from './search/index.ts'
+import {bucketsForAll, columns, isFoundNow, lotsOf} from './search/index.ts'
 
 /** The people of so few units are looked at directly. */
 const fewUnits = 3
@@ -40,7 +40,7 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
   const {units} = scopeOf(ability, 'read')
   if (units && units.length <= fewUnits) return query.where(readable).execute()
   const found = []
-  for (const lot of lotsOf(await shelvesForAll(db, leadingOf(words)), {from, back: false})) {
+  for (const lot of lotsOf(await bucketsForAll(db, leadingOf(words)), {from, back: false})) {
     const on = sql<SqlBool>`official.shelf in (${sql.raw(lot.join())})`
     found.push(...(await query.where(on).where(amongFew(readable)).execute()))
     if (found.length >= limit) break

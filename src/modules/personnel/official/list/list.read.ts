@@ -6,6 +6,7 @@ import {nameOn} from '../../entry/name-borne.ts'
 import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
 import {nationalIdIndex} from '../official-row.ts'
 import {
+  bucketsFor,
   cellOf,
   countsOf,
   isOf,
@@ -16,7 +17,6 @@ import {
   type OfficialThenRow,
   officialByIndex,
   type Place,
-  shelvesFor,
   sumOf,
   type ThenQuestion,
 } from '../search/index.ts'
@@ -114,7 +114,7 @@ export async function officialsToCorrect(db: Reader, ability: Ability, text: str
 /** The number of officials that match a question, and the best way to read them. */
 export async function wayTo(db: Reader, scope: Scope, filter: Filter, narrowed: Narrowed) {
   const {shown, wide} = await size(db, scope, filter, narrowed)
-  return {shown, wide, shelves: wide && narrowed.text !== '' ? await shelvesFor(db, narrowed.text) : null}
+  return {shown, wide, shelves: wide && narrowed.text !== '' ? await bucketsFor(db, narrowed.text) : null}
 }
 
 async function size(db: Reader, scope: Scope, filter: Filter, {units, own, only, text}: Narrowed) {
@@ -168,7 +168,7 @@ export async function questionOn(
 ): Promise<Omit<ThenQuestion, keyof PlaceQuery>> {
   const everywhere = {...filter, unit: '', only: {}, key: ''}
   const reach = narrow(scope, everywhere, directory)
-  const {wide, shelves} = await wayTo(db, scope, everywhere, reach)
+  const {wide, shelves: buckets} = await wayTo(db, scope, everywhere, reach)
   const within = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
-  return {...reach, only: filter.only, within, wide: wide || within !== null, shelves}
+  return {...reach, only: filter.only, within, wide: wide || within !== null, shelves: buckets}
 }

@@ -1,7 +1,7 @@
 // The list of officials is the most visited page. Its statements are written by hand, one for each form of the
 // question, so that every page costs one walk along an index in name order, however far down the list it is.
 import {type SqlBool, sql} from 'kysely'
-import {askTexts, byIndex, cachedTextsQuery, isServer, type Reader, type Shelves, textsQuery} from '#core'
+import {askTexts, type Buckets, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
 import {lotsOf} from './shelf.ts'
 
 export type Place = {sortKey: string; id: string}
@@ -37,7 +37,7 @@ export type OfficialListQuestion = {
   /** Whether the search leaves out former names. */
   nowOnly?: boolean
   /** The only shelves where this text can be found (see `shelf.ts`); null to look through everybody. */
-  shelves?: Shelves | null
+  shelves?: Buckets | null
   /** The place to go on from, in either direction; null for the beginning. */
   from: Place | null
   back: boolean
@@ -98,10 +98,10 @@ export const listOfficials = (db: Reader, question: OfficialListQuestion): Promi
 /** The same with the columns of a view. */
 export async function listAs<R extends Place>(db: Reader, question: OfficialListQuestion, view: View<R>): Promise<R[]> {
   if (question.units?.length === 0 && question.own === null) return []
-  const {shelves} = question
-  if (!shelves) return ask(db, question, view)
+  const {shelves: buckets} = question
+  if (!buckets) return ask(db, question, view)
   const found: R[] = []
-  for (const some of lotsOf(shelves, question)) {
+  for (const some of lotsOf(buckets, question)) {
     found.push(...(await ask(db, {...question, shelves: some}, view)))
     if (found.length >= question.limit) return found.slice(0, question.limit)
   }
@@ -109,14 +109,14 @@ export async function listAs<R extends Place>(db: Reader, question: OfficialList
 }
 
 function ask<R extends Place>(db: Reader, question: OfficialListQuestion, view: View<R>): Promise<R[]> {
-  const {wide, units, own, text, shelves, from, back, limit} = question
+  const {wide, units, own, text, shelves: buckets, from, back, limit} = question
   const only = kinds.filter((kind) => question.only[kind] !== undefined)
   const walks = walksOf(question)
   // MariaDB builds a union completely, and shelves are in no order. So only keys are collected first, and whole rows
   // are read for those shown.
-  const isGathered = Boolean(shelves) || (walks.length > 1 && isServer(db))
+  const isGathered = Boolean(buckets) || (walks.length > 1 && isServer(db))
   const joinsEarly = !isGathered || view.where.leads || only.length > 0
-  const shape = `${view.name}|${view.where.text}|${isServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${shelves?.length}|${from !== null}|${back}|${limit}`
+  const shape = `${view.name}|${view.where.text}|${isServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${buckets?.length}|${from !== null}|${back}|${limit}`
   const query = cachedTextsQuery(shape, () => {
     const direction = back ? ' desc' : ''
     const order = `order by sortKey${direction}, id${direction} limit ${limit}`
@@ -144,16 +144,16 @@ type Walk = {index: string | null; where: () => string[]; values: Iterable<unkno
 
 const byName = 'official_by_name'
 
-function walksOf({units, own, shelves, wide}: OfficialListQuestion): Walk[] {
+function walksOf({units, own, shelves: buckets, wide}: OfficialListQuestion): Walk[] {
   const one = own ? ownWalk(own, units ?? []) : null
-  if (shelves) {
-    const on = `official.shelf in (${marks(shelves)})`
+  if (buckets) {
+    const on = `official.shelf in (${marks(buckets)})`
     const reach = `official.unit_id in (${marks(units ?? [])})`
     const index = 'official_by_shelf'
-    if (units === null) return [{index, where: () => [on], values: shelves}]
-    if (!one) return [{index, where: () => [on, reach], values: [...shelves, ...units]}]
+    if (units === null) return [{index, where: () => [on], values: buckets}]
+    if (!one) return [{index, where: () => [on, reach], values: [...buckets, ...units]}]
     const either = () => [on, `(${units.length > 0 ? `${reach} or ` : ''}${one.where().join(' and ')})`]
-    return [{index, where: either, values: [...shelves, ...units, ...one.values]}]
+    return [{index, where: either, values: [...buckets, ...units, ...one.values]}]
   }
   if (units === null) return [{index: byName, where: () => [], values: []}]
   const all = {index: byName, where: () => [`official.unit_id in (${marks(units)})`], values: units}

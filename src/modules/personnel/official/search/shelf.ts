@@ -1,6 +1,6 @@
 // For the search, officials are grouped into shelves by the beginning of their names, so that results come in name
 // order.
-import type {Shelves} from '#core'
+import type {Buckets} from '#core'
 
 /**
  * Seven bits for each of the first three letters of a sort key. The last eight bits spread names with the same
@@ -10,9 +10,9 @@ const letterBits = 7
 const spreadBits = 8
 
 /** The range of names that a shelf belongs to. Everybody in a lower range comes before. */
-export const rangeOf = (shelf: number): number => shelf >> spreadBits
+export const rangeOf = (bucket: number): number => bucket >> spreadBits
 
-export function shelfOf(sortKey: string): number {
+export function bucketOf(sortKey: string): number {
   let range = 0
   for (let at = 0; at < 3; at++)
     range = (range << letterBits) | (at < sortKey.length ? sortKey.charCodeAt(at) - 0x20 : 0)
@@ -30,12 +30,12 @@ const lots = [64, 128, 256, 512, 1024]
  * by repeating its last shelf.
  */
 export function* lotsOf(
-  shelves: Shelves,
+  buckets: Buckets,
   {from, back}: {from: {sortKey: string} | null; back: boolean},
-): Generator<Shelves> {
-  const begin = from ? rangeOf(shelfOf(from.sortKey)) : null
-  const isAhead = (shelf: number) => begin === null || (back ? rangeOf(shelf) <= begin : rangeOf(shelf) >= begin)
-  const ahead = shelves.filter(isAhead)
+): Generator<Buckets> {
+  const begin = from ? rangeOf(bucketOf(from.sortKey)) : null
+  const isAhead = (bucket: number) => begin === null || (back ? rangeOf(bucket) <= begin : rangeOf(bucket) >= begin)
+  const ahead = buckets.filter(isAhead)
   if (back) ahead.reverse()
   for (let at = 0, size = 64; at < ahead.length; size *= 4) {
     let end = Math.min(at + size, ahead.length)
@@ -45,9 +45,9 @@ export function* lotsOf(
   }
 }
 
-function filledUp(shelves: Shelves): Shelves {
-  const size = lots.find((each) => each >= shelves.length) ?? Math.ceil(shelves.length / 1024) * 1024
-  const lot = new Uint32Array(size).fill(shelves.at(-1) ?? 0)
-  lot.set(shelves)
+function filledUp(buckets: Buckets): Buckets {
+  const size = lots.find((each) => each >= buckets.length) ?? Math.ceil(buckets.length / 1024) * 1024
+  const lot = new Uint32Array(size).fill(buckets.at(-1) ?? 0)
+  lot.set(buckets)
   return lot
 }

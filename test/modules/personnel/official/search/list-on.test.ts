@@ -7,7 +7,7 @@ import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {officialStatuses} from '#modules/personnel/official/official-status.ts'
 import {listOfficialsOn} from '#modules/personnel/official/search/list-on.store.ts'
-import {shelvesFor} from '#modules/personnel/official/search/shelf.store.ts'
+import {bucketsFor} from '#modules/personnel/official/search/shelf.store.ts'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/officials.ts'
 import {person} from '../../../../support/people.ts'
@@ -114,7 +114,7 @@ test('the list as of a day shows whom their files show of that day, in name orde
             within,
             only: {...(status ? {status} : {}), ...(level ? {positionLevel: level} : {})},
             text,
-            shelves: wide && text !== '' ? await shelvesFor(deps.db, text) : null,
+            shelves: wide && text !== '' ? await bucketsFor(deps.db, text) : null,
             from: from && {id: from.id, sortKey: from.sortKey},
             back,
             limit: 9,

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {type Deps, transact} from '#core'
-import {packShelves, unpackShelves} from '#core/db/shelves.ts'
+import {packBuckets, unpackBuckets} from '#core/db/shelves.ts'
 import {newId} from '#lib'
 import {changeOfficials, insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {newRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {listOfficials, type OfficialListQuestion} from '#modules/personnel/official/search/list.store.ts'
-import {shelvesFor} from '#modules/personnel/official/search/shelf.store.ts'
-import {rangeOf, shelfOf} from '#modules/personnel/official/search/shelf.ts'
+import {bucketsFor} from '#modules/personnel/official/search/shelf.store.ts'
+import {bucketOf, rangeOf} from '#modules/personnel/official/search/shelf.ts'
 import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
 import {searchText, sortKey} from '#thai'
 import {testDeps} from '../../../../support/app.ts'
@@ -120,8 +120,8 @@ test('whoever a search finds on the shelves is found by looking at everybody, pa
           wide: true,
         }
         const everybody = await listOfficials(deps.db, params)
-        const shelves = await shelvesFor(deps.db, rest.text)
-        t.deepEqual(await listOfficials(deps.db, {...params, shelves}), everybody)
+        const buckets = await bucketsFor(deps.db, rest.text)
+        t.deepEqual(await listOfficials(deps.db, {...params, shelves: buckets}), everybody)
         found += everybody.length
       },
     ),
@@ -137,8 +137,8 @@ test('who is written one by one is found as well, and what tells of it stays sma
     await write(deps, (tx) => changeOfficials(tx.db, [{row, values}], tx), row.id)
   }
   const params = {units: null, own: null, only: {}, from: null, back: false, limit: 100, wide: true, text: 'ทอง'}
-  const shelves = await shelvesFor(deps.db, 'ทอง')
-  t.is((await listOfficials(deps.db, {...params, shelves})).length, 60)
+  const buckets = await bucketsFor(deps.db, 'ทอง')
+  t.is((await listOfficials(deps.db, {...params, shelves: buckets})).length, 60)
   const {rows: many} = await deps.db
     .selectFrom('officialTrigram')
     .select(({fn}) => fn.countAll<number>().as('rows'))
@@ -153,8 +153,8 @@ test('a search for part of a name reads no whole table', async (t) => {
   const {deps, units} = await register(t, 200)
   for (const text of ['สมชาย', 'สม', 'ส']) {
     const {db, plans} = watch(deps.db)
-    const shelves = await shelvesFor(db, text)
-    const params = {own: null, only: {}, from: null, back: false, limit: 51, wide: true, text, shelves}
+    const buckets = await bucketsFor(db, text)
+    const params = {own: null, only: {}, from: null, back: false, limit: 51, wide: true, text, shelves: buckets}
     for (const reach of [null, units]) await listOfficials(db, {...params, units: reach})
     const told = (await plans()).flat()
     t.true(told.length >= 3)
@@ -165,16 +165,16 @@ test('a search for part of a name reads no whole table', async (t) => {
 
 test('shelves follow the order of names, and are told in few bytes', (t) => {
   const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
-  const ranges = names.sort().map((key) => rangeOf(shelfOf(key)))
+  const ranges = names.sort().map((key) => rangeOf(bucketOf(key)))
   t.deepEqual(
     ranges,
     ranges.toSorted((a, b) => a - b),
   )
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat(2 ** 29 - 1)), (some) => {
-      const shelves = Uint32Array.from(some).sort()
-      t.deepEqual(unpackShelves([packShelves(shelves)]), shelves)
-      t.deepEqual(unpackShelves([packShelves(shelves), packShelves(shelves.slice(0, 5))]), shelves)
+      const buckets = Uint32Array.from(some).sort()
+      t.deepEqual(unpackBuckets([packBuckets(buckets)]), buckets)
+      t.deepEqual(unpackBuckets([packBuckets(buckets), packBuckets(buckets.slice(0, 5))]), buckets)
     }),
   )
 })
