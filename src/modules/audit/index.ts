@@ -1,5 +1,5 @@
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {exportJob} from '#services/exports'
 import {counting} from '#services/live-pages'
 import {abilities} from './abilities.ts'
@@ -86,19 +86,19 @@ export const audit: Module = {
   },
   records,
   tables: {
-    universe: later(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
-    ledger: later(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
-    population: later(async () => (await import('./paper/sample.actions.ts')).populationIntake),
+    universe: lazy(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
+    ledger: lazy(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
+    population: lazy(async () => (await import('./paper/sample.actions.ts')).populationIntake),
   },
-  calendar: {deadline: auditDeadline, entries: later(async () => (await import('./calendar.ts')).auditEntries)},
-  tiles: later(async () => (await import('./tiles.ts')).tiles),
-  tasks: later(async () => (await import('./tiles.ts')).tasks),
-  briefing: later(async () => (await import('./monday.store.ts')).briefingNews),
-  panels: later(async () => (await import('./panels.ts')).panels),
+  calendar: {deadline: auditDeadline, entries: lazy(async () => (await import('./calendar.ts')).auditEntries)},
+  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  tasks: lazy(async () => (await import('./tiles.ts')).tasks),
+  briefing: lazy(async () => (await import('./monday.store.ts')).briefingNews),
+  panels: lazy(async () => (await import('./panels.ts')).panels),
   livePages: {
     'audit-results': counting(
       auditRecords,
-      later(async () => (await import('./annual-report/live.ts')).auditResults),
+      lazy(async () => (await import('./annual-report/live.ts')).auditResults),
     ),
   },
   search: {
@@ -109,12 +109,12 @@ export const audit: Module = {
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits, renewTortTies],
   jobs: {
-    'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
-    [readLedgerJob]: later(async () => (await import('./ledger/ledger.job.ts')).readLedger),
-    [testLedgerJob]: later(async () => (await import('./analysis/analysis.actions.ts')).testLedger),
-    'audit.count-coverage': later(async () => (await import('./analysis/coverage.job.ts')).countCoverage),
-    [exportHitsJob]: exportJob(later(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
-    [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
+    'audit.renew-keys': lazy(async () => (await import('./renew-keys.ts')).renewAuditKeys),
+    [readLedgerJob]: lazy(async () => (await import('./ledger/ledger.job.ts')).readLedger),
+    [testLedgerJob]: lazy(async () => (await import('./analysis/analysis.actions.ts')).testLedger),
+    'audit.count-coverage': lazy(async () => (await import('./analysis/coverage.job.ts')).countCoverage),
+    [exportHitsJob]: exportJob(lazy(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
+    [exportFindingsJob]: exportJob(lazy(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
   },
   ruleSubjects: [
     auditorRuleSubject,

@@ -1,5 +1,5 @@
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {abilities} from './abilities.ts'
 import {items} from './agenda/agenda-item.store.ts'
 import {itemSubject} from './agenda/agenda-item.ts'
@@ -26,17 +26,17 @@ export {committeeOfProvince, itemBefore, type Matter, mattersOf, meetingsAhead} 
 export {noPenalty, type Penalty, penalties, penaltiesIn} from './resolution/penalty.ts'
 export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
 
-export const conflictsAmong = later(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)
+export const conflictsAmong = lazy(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)
 
-export const meetingEntry = later(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntry)
+export const meetingEntry = lazy(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntry)
 
 const source = () => import('./offer/source.actions.ts')
-export const offerSecret = later(async () => (await source()).offerSecret)
-export const peopleReached = later(async () => (await source()).peopleReached)
-export const addParties = later(async () => (await source()).addParties)
-export const makeSecret = later(async () => (await source()).makeSecret)
-export const takeBack = later(async () => (await source()).takeBack)
-export const placePastSecretary = later(async () => (await source()).placePastSecretary)
+export const offerSecret = lazy(async () => (await source()).offerSecret)
+export const peopleReached = lazy(async () => (await source()).peopleReached)
+export const addParties = lazy(async () => (await source()).addParties)
+export const makeSecret = lazy(async () => (await source()).makeSecret)
+export const takeBack = lazy(async () => (await source()).takeBack)
+export const placePastSecretary = lazy(async () => (await source()).placePastSecretary)
 
 export const committee: Module = {
   name: 'committee',
@@ -66,24 +66,24 @@ export const committee: Module = {
     sources: async () => (await import('./search.store.ts')).sources,
   },
   ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject],
-  panels: later(async () => (await import('./panels.ts')).panels),
-  tiles: later(async () => (await import('./tiles.ts')).tiles),
-  calendar: {entries: later(async () => (await import('./calendar.ts')).committeeEntries)},
-  briefing: later(async () => (await import('./meeting/monday.ts')).briefingNews),
+  panels: lazy(async () => (await import('./panels.ts')).panels),
+  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  calendar: {entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
+  briefing: lazy(async () => (await import('./meeting/monday.ts')).briefingNews),
   listeners: (deps) => [
     {
       hears: [itemSubject, resolutionSubject, meetingSubject],
-      listen: later(async () => (await import('./minutes/redraw.ts')).redrawChanged(deps)),
+      listen: lazy(async () => (await import('./minutes/redraw.ts')).redrawChanged(deps)),
     },
     {
       hears: [itemSubject],
-      listen: later(async () => (await import('./meeting/agenda-kept.ts')).keepChangedAgenda(deps)),
+      listen: lazy(async () => (await import('./meeting/agenda-kept.ts')).keepChangedAgenda(deps)),
     },
     {
       hears: [itemSubject],
-      listen: later(async () => (await import('./agenda/follow-papers.ts')).followPapers(deps)),
+      listen: lazy(async () => (await import('./agenda/follow-papers.ts')).followPapers(deps)),
     },
-    {hears: ['Order'], listen: later(async () => (await import('./offer/secret-order.ts')).hearOrders)},
+    {hears: ['Order'], listen: lazy(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],
   issuedDocuments: async () => [
     (await import('./meeting/agenda.paper.ts')).agenda,
@@ -95,9 +95,9 @@ export const committee: Module = {
     [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
   },
   jobs: {
-    [followSeatsJob]: later(async () => (await import('./committee/member-access.actions.ts')).followSeats),
-    'committee.upgrade-papers': later(async () => (await import('./agenda/upgrade-papers.ts')).upgradePapers),
-    'committee.keep-sent-minutes': later(async () => (await import('./minutes/keep-sent.ts')).keepSentMinutes),
+    [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
+    'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradePapers),
+    'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/keep-sent.ts')).keepSentMinutes),
   },
   nav: [
     {

@@ -1,6 +1,6 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {dutySubject} from '#modules/duties'
 import {plainDeadline} from '#services/calendar'
 import {abilities} from './abilities.ts'
@@ -13,9 +13,9 @@ import {reports, reviews} from './report/report.store.ts'
 
 const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 
-const yearPanels = later(async () => (await import('./overview.page.ts')).yearPanels)
-const lateNews = later(async () => (await import('./assessment/monday.ts')).briefingNews)
-const riskNews = later(async () => (await import('./plan/monday.ts')).briefingNews)
+const yearPanels = lazy(async () => (await import('./overview.page.ts')).yearPanels)
+const lateNews = lazy(async () => (await import('./assessment/monday.ts')).briefingNews)
+const riskNews = lazy(async () => (await import('./plan/monday.ts')).briefingNews)
 
 export const control: Module = {
   name: 'control',
@@ -33,7 +33,7 @@ export const control: Module = {
   records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
   ruleSubjects: [reportRuleSubject, planRuleSubject],
   calendar: {deadline: plainDeadline},
-  tasks: later(async () => (await import('./my-work.ts')).tasks),
+  tasks: lazy(async () => (await import('./my-work.ts')).tasks),
   briefing: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
   async panels(deps, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)
@@ -41,7 +41,7 @@ export const control: Module = {
     return of.subject === dutySubject ? yearPanels(deps, caller, of, lang) : []
   },
   livePages: Object.fromEntries(
-    live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])]),
+    live.map((name) => [name, lazy(async () => (await import('./live.ts')).livePages[name])]),
   ),
   completions,
   approvalKinds: {

@@ -1,7 +1,7 @@
 // The Damrongtham centre: the public's matters, sent on and answered in time.
 
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
 import {barAbilities, barTies} from './concern/abilities.ts'
@@ -20,7 +20,7 @@ import {tellPortal} from './tell/tell.door.ts'
 import {mattersRuleSubject} from './telling/judged.ts'
 import {resultListener} from './telling/listener.ts'
 
-const tellingTasks = later(async () => (await import('./telling/my-work.ts')).tellingTasks)
+const tellingTasks = lazy(async () => (await import('./telling/my-work.ts')).tellingTasks)
 
 export const damrongtham: Module = {
   name: 'damrongtham',
@@ -54,10 +54,10 @@ export const damrongtham: Module = {
     resultListener,
     takeBackHandedOver,
     ...link.linkListeners,
-    {hears: [matterSubject, 'AgendaItem'], listen: later(async () => (await import('./concern/follow.ts')).followBars)},
-    {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
+    {hears: [matterSubject, 'AgendaItem'], listen: lazy(async () => (await import('./concern/follow.ts')).followBars)},
+    {hears: [matterSubject], listen: lazy(async () => (await import('./report/standing.store.ts')).keepStandings)},
   ],
-  tables: {outside: later(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
+  tables: {outside: lazy(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
   panels: async (deps, caller, of, lang) =>
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? (await import('./report/agencies.page.ts')).riskPanels(deps, caller, of, lang)
@@ -68,7 +68,7 @@ export const damrongtham: Module = {
   livePages: {
     'complaint-times': counting(
       centreRecords,
-      later(async () => (await import('./report/live.ts')).complaintTimes),
+      lazy(async () => (await import('./report/live.ts')).complaintTimes),
     ),
   },
   ties: async (...whose) => Object.assign({}, ...(await Promise.all([handedOverTies(...whose), barTies(...whose)]))),
@@ -100,10 +100,10 @@ export const damrongtham: Module = {
   },
   jobs: {
     ...link.linkJobs,
-    'damrongtham.protect-petitioners': later(
+    'damrongtham.protect-petitioners': lazy(
       async () => (await import('./petitioner/protect.job.ts')).protectPetitioners,
     ),
-    'damrongtham.bar-stored': later(async () => (await import('./concern/follow.ts')).barStored),
+    'damrongtham.bar-stored': lazy(async () => (await import('./concern/follow.ts')).barStored),
   },
   approvalKinds: link.linkPapers,
   dispatches: link.linkDispatches,

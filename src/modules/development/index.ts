@@ -1,7 +1,7 @@
 // Personnel development: needs, plans, courses, and the lists for royal decorations.
 
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
 import {courses, participants} from './course/course.ts'
@@ -10,7 +10,7 @@ import {followJob, plans} from './plan/plan.ts'
 import {courseRecords} from './records-begin.store.ts'
 import {developmentPath, yearSubject, years} from './year/year.ts'
 
-const panels = later(async () => (await import('./panels.ts')).panels)
+const panels = lazy(async () => (await import('./panels.ts')).panels)
 
 export const development: Module = {
   name: 'development',
@@ -27,22 +27,22 @@ export const development: Module = {
     decorationsNav,
   ],
   calendar: {deadline: plainDeadline},
-  tasks: later(async () => (await import('./tasks.ts')).developmentTasks),
+  tasks: lazy(async () => (await import('./tasks.ts')).developmentTasks),
   panels: async (deps, caller, of, lang) =>
     ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(deps, caller, of, lang) : [],
   livePages: {
-    'development-plan': later(async () => (await import('./year/year.live.ts')).planPage),
+    'development-plan': lazy(async () => (await import('./year/year.live.ts')).planPage),
     'development-report': counting(
       courseRecords,
-      later(async () => (await import('./year/year.live.ts')).reportPage),
+      lazy(async () => (await import('./year/year.live.ts')).reportPage),
     ),
   },
   completions: {
     'development-plan': {
       hears: [yearSubject, 'Course'],
-      dayOf: later(async () => (await import('./year/year.store.ts')).plannedOn),
+      dayOf: lazy(async () => (await import('./year/year.store.ts')).plannedOn),
     },
   },
   disposables: {'development-plan': async () => (await import('./plan/disposable.store.ts')).disposablePlans},
-  jobs: {[followJob]: later(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},
+  jobs: {[followJob]: lazy(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},
 }

@@ -1,7 +1,7 @@
 // The office's standing duties: one pattern for the items of a year, with ethics, openness and PMQA built on it.
 
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
@@ -18,11 +18,11 @@ export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store
 export {type DutyKind, dutiesPath, dutyPath, dutySubject} from './duty.ts'
 export type {Completion} from './item/completion.ts'
 
-export const openDuty = later(async () => (await import('./year/year.actions.ts')).openDuty)
+export const openDuty = lazy(async () => (await import('./year/year.actions.ts')).openDuty)
 
-const itemTasks = later(async () => (await import('./my-work.ts')).itemTasks)
-const adviceTasks = later(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
-const breachPanel = later(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
+const itemTasks = lazy(async () => (await import('./my-work.ts')).itemTasks)
+const adviceTasks = lazy(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
+const breachPanel = lazy(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
 
 export const duties: Module = {
   name: 'duties',
@@ -56,26 +56,26 @@ export const duties: Module = {
         ? {label: {key: 'calendar.duty', values: {...task.about.values, code: task.label.values?.code ?? ''}}}
         : plainDeadline(task),
   },
-  tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
-  briefing: later(async () => (await import('./my-work.ts')).briefingNews),
+  tiles: lazy(async () => (await import('./my-work.ts')).laggingTiles),
+  briefing: lazy(async () => (await import('./my-work.ts')).briefingNews),
   tasks: async (...args) =>
     (await Promise.all([itemTasks(...args), adviceTasks(...args), openness.tasks(...args)])).flat(),
-  firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),
+  firstPage: lazy(async () => (await import('./calendar/calendar.ts')).calendarPanel),
   panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? breachPanel(deps, caller, of, lang) : []),
   livePages: {
     ...openness.livePages,
-    'ethics-code': later(async () => (await import('./ethics/report.ts')).ethicsCode),
-    'ethics-report': later(async () => (await import('./ethics/report.ts')).ethicsReport),
-    'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
+    'ethics-code': lazy(async () => (await import('./ethics/report.ts')).ethicsCode),
+    'ethics-report': lazy(async () => (await import('./ethics/report.ts')).ethicsReport),
+    'pmqa-score': lazy(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
   },
   completions: ethicsCompletions,
   listeners: (deps) => [
     {
       hears: [dutySubject, ...completionsOf(deps.modules).flatMap(([, {hears}]) => hears)],
-      listen: later(async () => (await import('./item/completion.actions.ts')).followEvents(deps)),
+      listen: lazy(async () => (await import('./item/completion.actions.ts')).followEvents(deps)),
     },
   ],
-  jobs: {'duties.follow-records': later(async () => (await import('./item/completion.actions.ts')).followRecords)},
+  jobs: {'duties.follow-records': lazy(async () => (await import('./item/completion.actions.ts')).followRecords)},
   ruleSubjects: [yearRuleSubject, pmqaRuleSubject],
   disposables: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,

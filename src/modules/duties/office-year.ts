@@ -1,7 +1,7 @@
 // The office in a fiscal year as the rules see it: the year of ethics and that of openness each tell their part.
 
 import type {RuleSubject, Subject} from '#core/rules'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {dutyPath, dutySubject, itemSubject} from './duty.ts'
 
 const subject: Subject = {
@@ -37,9 +37,9 @@ export const yearRuleSubject: RuleSubject = {
   record: dutySubject,
   keeper: 'hr-head',
   mend: dutyPath,
-  facts: later(async () => (await import('./office-year.store.ts')).yearFacts),
+  facts: lazy(async () => (await import('./office-year.store.ts')).yearFacts),
   touchedBy: {
     hears: [dutySubject, itemSubject, 'GiftPolicy'],
-    ids: later(async () => (await import('./office-year.store.ts')).judgedYears),
+    ids: lazy(async () => (await import('./office-year.store.ts')).judgedYears),
   },
 }

@@ -1,7 +1,7 @@
 // Complaints against officials, discipline, gifts and private interests.
 
 import type {Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {counting} from '#services/live-pages'
 import {tilesOf} from '#services/tasks'
 import {abilities} from './abilities.ts'
@@ -33,13 +33,13 @@ export {categories, desks, docketSubject} from './docket/docket.ts'
 export {giftPolicyDeclaredOn} from './gift/policy.store.ts'
 
 export const complaintSubject = subjects.complaint
-export const officialMeant = later(async () => (await import('./step/ask.ts')).officialMeant)
-export const takeFromCentre = later(async () => (await import('./centre/centre.ts')).takeFromCentre)
-export const newsForCentre = later(async () => (await import('./centre/centre.ts')).newsForCentre)
-export const partForCentre = later(async () => (await import('./centre/centre.ts')).partForCentre)
+export const officialMeant = lazy(async () => (await import('./step/ask.ts')).officialMeant)
+export const takeFromCentre = lazy(async () => (await import('./centre/centre.ts')).takeFromCentre)
+export const newsForCentre = lazy(async () => (await import('./centre/centre.ts')).newsForCentre)
+export const partForCentre = lazy(async () => (await import('./centre/centre.ts')).partForCentre)
 
-const clockTasks = later(async () => (await import('./clock/my-work.ts')).clockTasks)
-const giftTasks = later(async () => (await import('./gift/my-work.ts')).giftTasks)
+const clockTasks = lazy(async () => (await import('./clock/my-work.ts')).clockTasks)
+const giftTasks = lazy(async () => (await import('./gift/my-work.ts')).giftTasks)
 
 export const integrity: Module = {
   name: 'integrity',
@@ -84,32 +84,32 @@ export const integrity: Module = {
     ownTiles,
     unsealingTiles,
     giftTiles,
-    later(async () => (await import('./clock/my-work.ts')).clockTiles),
+    lazy(async () => (await import('./clock/my-work.ts')).clockTiles),
   ),
   tasks: async (...args) => (await Promise.all([clockTasks(...args), giftTasks(...args)])).flat(),
   listeners: (deps) => [
     {
       hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],
-      listen: later(async () => (await import('./docket/watch/watch.ts')).followChanges),
+      listen: lazy(async () => (await import('./docket/watch/watch.ts')).followChanges),
     },
     matterListener(deps),
-    {hears: ['Order'], listen: later(async () => (await import('./interest/listener.ts')).followOrders)},
+    {hears: ['Order'], listen: lazy(async () => (await import('./interest/listener.ts')).followOrders)},
   ],
   jobs: {
-    'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll),
-    'integrity.follow-members': later(async () => (await import('./inquiry/follow.job.ts')).followNightly),
+    'integrity.guard': lazy(async () => (await import('./docket/watch/watch.ts')).guardAll),
+    'integrity.follow-members': lazy(async () => (await import('./inquiry/follow.job.ts')).followNightly),
   },
   livePages: {
-    'gift-policy': later(async () => (await import('./gift/live.ts')).policyPage),
+    'gift-policy': lazy(async () => (await import('./gift/live.ts')).policyPage),
     'gift-report': counting(
       giftRecords,
-      later(async () => (await import('./gift/live.ts')).reportPage),
+      lazy(async () => (await import('./gift/live.ts')).reportPage),
     ),
-    'complaint-procedure': later(async () => (await import('./statistics/live.ts')).complaintProcedure),
-    'complaint-channel': later(async () => (await import('./statistics/live.ts')).complaintChannel),
+    'complaint-procedure': lazy(async () => (await import('./statistics/live.ts')).complaintProcedure),
+    'complaint-channel': lazy(async () => (await import('./statistics/live.ts')).complaintChannel),
     'complaint-statistics': counting(
       complaintRecords,
-      later(async () => (await import('./statistics/live.ts')).complaintStatistics),
+      lazy(async () => (await import('./statistics/live.ts')).complaintStatistics),
     ),
   },
   approvalKinds: {
@@ -121,7 +121,7 @@ export const integrity: Module = {
     gift: async () => (await import('./gift/disposable.store.ts')).disposableGifts,
     interest: async () => (await import('./interest/disposable.store.ts')).disposableInterests,
   },
-  tiedTo: later(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
+  tiedTo: lazy(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
   async panels(deps, caller, of, lang) {
     if (of.subject === 'Official') return interestsPanel(deps, caller, of, lang)
     return of.subject === 'AgendaItem'

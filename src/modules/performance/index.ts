@@ -1,5 +1,5 @@
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {exportJob} from '#services/exports'
 import {abilities} from './abilities.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
@@ -19,8 +19,8 @@ export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from '
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
 
-export const yearlyIndicators = later(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
-export const reportYearlyResult = later(async () => (await import('./indicator/yearly.actions.ts')).reportYearlyResult)
+export const yearlyIndicators = lazy(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
+export const reportYearlyResult = lazy(async () => (await import('./indicator/yearly.actions.ts')).reportYearlyResult)
 
 export const performance: Module = {
   name: 'performance',
@@ -43,19 +43,19 @@ export const performance: Module = {
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundPaper,
   },
   records: {...agreementRecords, ...appraisalRecords},
-  tables: {agreement: later(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
+  tables: {agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
   ruleSubjects: [agreementRuleSubject, appraisalRuleSubject],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},
-  calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
-  tiles: later(async () => (await import('./tiles.ts')).tiles),
-  briefing: later(async () => (await import('./dashboard/monday.ts')).briefingNews),
+  calendar: {entries: lazy(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
+  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  briefing: lazy(async () => (await import('./dashboard/monday.ts')).briefingNews),
   jobs: {
-    [makeFormsJob]: later(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
-    [followJob]: later(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),
-    [exportWaitingJob]: exportJob(later(async () => (await import('./calibration/waiting/index.ts')).waitingSheet)),
-    [exportScoresJob]: exportJob(later(async () => (await import('./calibration/scores/index.ts')).scoresSheet)),
-    [exportSpreadJob]: exportJob(later(async () => (await import('./calibration/spread/index.ts')).spreadSheet)),
+    [makeFormsJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
+    [followJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),
+    [exportWaitingJob]: exportJob(lazy(async () => (await import('./calibration/waiting/index.ts')).waitingSheet)),
+    [exportScoresJob]: exportJob(lazy(async () => (await import('./calibration/scores/index.ts')).scoresSheet)),
+    [exportSpreadJob]: exportJob(lazy(async () => (await import('./calibration/spread/index.ts')).spreadSheet)),
   },
   issuedDocuments: async () => [
     (await import('./paper/agreement.paper.ts')).agreementSheet,
@@ -67,7 +67,7 @@ export const performance: Module = {
     {hears: Object.keys(appraisalRecords), listen: forgetCounts},
     {
       hears: [agreementSubject],
-      listen: later(async () => (await import('./paper/agreement-kept.ts')).keepSigned(deps)),
+      listen: lazy(async () => (await import('./paper/agreement-kept.ts')).keepSigned(deps)),
     },
   ],
   nav: [

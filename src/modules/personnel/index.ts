@@ -1,5 +1,5 @@
 import {type Ability, canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
 import {unlessCopiesHeld} from '#services/jobs'
@@ -77,32 +77,32 @@ export {unitsFor, unitWords} from './workbook/unit-words.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
 
-export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
-export const entryInWords = later(async () => (await import('./entry/entry-said.ts')).entryInWords)
-export const differenceInWords = later(async () => (await import('./liaison/difference.page.ts')).differenceInWords)
-export const careersFor = later(async () => (await import('./entry/career.store.ts')).careersFor)
-export const recordDecorations = later(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
-export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
-export const citeResolution = later(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
-export const payerOf = later(async () => (await import('./order/discipline/index.ts')).payerOf)
-export const planDiscipline = later(async () => (await import('./order/discipline/index.ts')).planDiscipline)
-export const unansweredAbsences = later(async () => (await import('./order/discipline/index.ts')).unansweredAbsences)
-export const orderDiscipline = later(async () => (await import('./order/discipline/index.ts')).orderDiscipline)
+export const exportOfficials = lazy(async () => (await import('./official/list/list.export.ts')).exportOfficials)
+export const entryInWords = lazy(async () => (await import('./entry/entry-said.ts')).entryInWords)
+export const differenceInWords = lazy(async () => (await import('./liaison/difference.page.ts')).differenceInWords)
+export const careersFor = lazy(async () => (await import('./entry/career.store.ts')).careersFor)
+export const recordDecorations = lazy(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
+export const adoptNewKeys = lazy(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
+export const citeResolution = lazy(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
+export const payerOf = lazy(async () => (await import('./order/discipline/index.ts')).payerOf)
+export const planDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).planDiscipline)
+export const unansweredAbsences = lazy(async () => (await import('./order/discipline/index.ts')).unansweredAbsences)
+export const orderDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).orderDiscipline)
 
-export const importOfficials = later(async () => (await import('./import/import-officials.ts')).importOfficials)
-export const recordAppraisalResults = later(
+export const importOfficials = lazy(async () => (await import('./import/import-officials.ts')).importOfficials)
+export const recordAppraisalResults = lazy(
   async () => (await import('./entry/appraisal-result.actions.ts')).recordAppraisalResults,
 )
-export const recordTraining = later(async () => (await import('./entry/training-result.actions.ts')).recordTraining)
+export const recordTraining = lazy(async () => (await import('./entry/training-result.actions.ts')).recordTraining)
 export const readUnits = async (bytes: Uint8Array) => (await import('./unit/unit-table.ts')).readUnits(bytes)
-export const importUnits = later(async () => (await import('./unit/unit-seed.actions.ts')).importUnits)
-export const seedUnits = later(async () => (await import('./unit/unit-seed.actions.ts')).seedUnits)
+export const importUnits = lazy(async () => (await import('./unit/unit-seed.actions.ts')).importUnits)
+export const seedUnits = lazy(async () => (await import('./unit/unit-seed.actions.ts')).seedUnits)
 
 /** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
 const reachesUnits = (ability: Ability): boolean => scopeOf(ability, 'read').units?.length !== 0
 
 const importJob = (verb: keyof typeof importJobs) =>
-  later(async () => (await import('./import/import.jobs.ts')).jobs[verb])
+  lazy(async () => (await import('./import/import.jobs.ts')).jobs[verb])
 
 export const personnel: Module = {
   name: 'personnel',
@@ -139,28 +139,28 @@ export const personnel: Module = {
     [importJobs.apply]: importJob('apply'),
     [importJobs.reverse]: importJob('reverse'),
     [importJobs.forget]: unlessCopiesHeld(importJob('forget')),
-    [exportOfficialsJob]: exportJob(later(async () => (await import('./official/list/list.export.ts')).officialsSheet)),
-    'personnel.renew-keys': later(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
-    'personnel.take-effect': later(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),
-    [applyPositionsJob]: later(async () => (await import('./position/position-import.actions.ts')).applyPositions),
-    [applyOrdersJob]: later(async () => (await import('./order/effect/effect.actions.ts')).applyOrders),
+    [exportOfficialsJob]: exportJob(lazy(async () => (await import('./official/list/list.export.ts')).officialsSheet)),
+    'personnel.renew-keys': lazy(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
+    'personnel.take-effect': lazy(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),
+    [applyPositionsJob]: lazy(async () => (await import('./position/position-import.actions.ts')).applyPositions),
+    [applyOrdersJob]: lazy(async () => (await import('./order/effect/effect.actions.ts')).applyOrders),
   },
   tables: {
-    officials: later(async () => (await import('./import/import.actions.ts')).officialsIntake),
-    positions: later(async () => (await import('./position/position-import.actions.ts')).positionsIntake),
-    annex: later(async () => (await import('./order/annex/annex.actions.ts')).annexIntake),
-    comparison: later(async () => (await import('./liaison/comparison.actions.ts')).exportIntake),
-    units: later(async () => (await import('./unit/unit-seed.actions.ts')).unitsIntake),
+    officials: lazy(async () => (await import('./import/import.actions.ts')).officialsIntake),
+    positions: lazy(async () => (await import('./position/position-import.actions.ts')).positionsIntake),
+    annex: lazy(async () => (await import('./order/annex/annex.actions.ts')).annexIntake),
+    comparison: lazy(async () => (await import('./liaison/comparison.actions.ts')).exportIntake),
+    units: lazy(async () => (await import('./unit/unit-seed.actions.ts')).unitsIntake),
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject],
   issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
   livePages: {
-    structure: later(async () => (await import('./live/live.ts')).structure),
-    'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),
+    structure: lazy(async () => (await import('./live/live.ts')).structure),
+    'hr-plan': lazy(async () => (await import('./live/live.ts')).hrPlan),
     'hr-report': counting(
       personnelRecords,
-      later(async () => (await import('./live/live.ts')).hrReport),
+      lazy(async () => (await import('./live/live.ts')).hrReport),
     ),
   },
   search: {
@@ -169,13 +169,13 @@ export const personnel: Module = {
   },
   offers: {Order: offeredOrders},
   calendar: {deadline: plainDeadline},
-  tiles: later(async () => (await import('./tiles.ts')).tiles),
-  tasks: later(async () => (await import('./liaison/my-work.ts')).letterTasks),
+  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  tasks: lazy(async () => (await import('./liaison/my-work.ts')).letterTasks),
   listeners: [
     {listen: writeBuckets},
     {
       hears: ['Official'],
-      listen: later(async () => (await import('./official/forthcoming/index.ts')).endDutiesOfChanged),
+      listen: lazy(async () => (await import('./official/forthcoming/index.ts')).endDutiesOfChanged),
     },
     {hears: ['Official'], listen: forgetCounts},
     {

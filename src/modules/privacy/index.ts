@@ -1,7 +1,7 @@
 // Personal data: what is kept and why, for how long, requests of those concerned, and breaches.
 
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
 import {activities} from './activity/activity.store.ts'
@@ -33,7 +33,7 @@ export const privacy: Module = {
   records: {...activities.record, ...requests.record, ...breaches.record},
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: plainDeadline},
-  tasks: later(async () => (await import('./my-work.ts')).privacyTasks),
+  tasks: lazy(async () => (await import('./my-work.ts')).privacyTasks),
   panels: async (_parts, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownWays(id)}] : [],
   disposables: {
@@ -41,10 +41,10 @@ export const privacy: Module = {
     'data-breach': async () => (await import('./breach/disposable.store.ts')).disposableBreaches,
   },
   livePages: {
-    'processing-record': later(async () => (await import('./live.store.ts')).processingRecord),
+    'processing-record': lazy(async () => (await import('./live.store.ts')).processingRecord),
     'privacy-report': counting(
       privacyRecords,
-      later(async () => (await import('./live.store.ts')).privacyReport),
+      lazy(async () => (await import('./live.store.ts')).privacyReport),
     ),
   },
   async issuedDocuments() {

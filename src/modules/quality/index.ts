@@ -1,5 +1,5 @@
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {assessmentMatter} from './assessment/assessment.ts'
@@ -46,6 +46,6 @@ export const quality: Module = {
   ],
   approvalKinds: {[assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentPaper},
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject],
-  panels: later(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
-  tiles: later(async () => (await import('./tiles.ts')).tiles),
+  panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
+  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
 }

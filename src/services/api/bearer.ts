@@ -1,10 +1,10 @@
 import type {Deps} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {type Ctx, cookieOf, type Middleware} from '#web'
 import {tokenPrefix} from './token.ts'
 
-const admit = later(async () => (await import('./admit.ts')).admit)
+const admit = lazy(async () => (await import('./admit.ts')).admit)
 
 /**
  * A request with a token is a program's: it is answered in JSON, and no cookie is read or given. A proxy may add a token

@@ -1,7 +1,7 @@
 // For programs: tokens, and the description of the addresses.
 
 import type {Module} from '#core'
-import {later, once} from '#lib'
+import {lazy, once} from '#lib'
 import {descriptionPath} from './reach.ts'
 import {unknownTokensOf} from './token.store.ts'
 import {tokens, tokensPath} from './token.ts'
@@ -24,7 +24,7 @@ export const api: Module = {
   },
   pages: {under: ['account', 'api'], read: async () => (await import('./token.routes.ts')).tokenRoutes},
   records: tokens.record,
-  listeners: [{hears: ['Account'], listen: later(async () => (await import('./token.actions.ts')).endWithAccount)}],
+  listeners: [{hears: ['Account'], listen: lazy(async () => (await import('./token.actions.ts')).endWithAccount)}],
   async tiles({db}, {actor}) {
     const {length: count} = actor.accountId === null ? [] : await unknownTokensOf(db, actor.accountId)
     return count === 0 ? [] : [{label: {key: 'token.unknown.tile'}, count, href: tokensPath, tone: 'due'}]

@@ -1,6 +1,6 @@
 // Papers submitted for decision: the same way for plans, orders, reports and minutes.
 import {canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import type {Tile} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
@@ -63,7 +63,7 @@ export const decision: Module = {
   abilities,
   records,
   tiles,
-  briefing: later(async () => (await import('./inbox.monday.ts')).briefingNews),
+  briefing: lazy(async () => (await import('./inbox.monday.ts')).briefingNews),
   nav: [
     {
       label: 'decision.nav',

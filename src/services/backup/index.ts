@@ -1,5 +1,5 @@
 import {canSome, hasRole, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {backupSubject, backupsMade, makeBackupJob} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
 
@@ -26,5 +26,5 @@ export const backup: Module = {
       readable: (db, ability) => (canSome(ability, 'read', backupSubject) ? backupsMade(db) : null),
     },
   },
-  jobs: {[makeBackupJob]: later(async () => (await import('./backup.job.ts')).makeNightly)},
+  jobs: {[makeBackupJob]: lazy(async () => (await import('./backup.job.ts')).makeNightly)},
 }

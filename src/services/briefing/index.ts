@@ -1,6 +1,6 @@
 // The governor's Monday page: one A4 of what to sign, what is late, the worst risks and the week's meetings.
 import {can, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {hasMail} from '#services/mail'
 
 export {asText, type BriefingNews, lateByAgency, mostLines} from './monday.ts'
@@ -25,5 +25,5 @@ export const briefing: Module = {
     subject === 'Account' && id === caller.actor.accountId && hasMail(deps) && can(caller.ability, 'read', 'Monday', {})
       ? [await (await import('./monday.mail.ts')).wishPanel(deps, id)]
       : [],
-  jobs: {'monday.mail': later(async () => (await import('./monday.mail.ts')).mailBriefing)},
+  jobs: {'monday.mail': lazy(async () => (await import('./monday.mail.ts')).mailBriefing)},
 }

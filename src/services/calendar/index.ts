@@ -1,17 +1,17 @@
 // Each person's meetings, audits and deadlines, for the calendar that he uses anyway.
 
 import type {Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {changedHands} from '#services/accounts'
 import type {Ctx} from '#web'
 
 export {type CalendarEntry, type Days, plainDeadline} from './entry.ts'
 
-export const entriesBetween = later(async () => (await import('./entries.ts')).entriesBetween)
-export const entryForMail = later(async () => (await import('./ics.ts')).entryForMail)
+export const entriesBetween = lazy(async () => (await import('./entries.ts')).entriesBetween)
+export const entryForMail = lazy(async () => (await import('./ics.ts')).entryForMail)
 
-const sendFeed = later(async () => (await import('./feed.routes.ts')).sendFeed)
-const revokeFeed = later(async () => (await import('./feed.actions.ts')).revokeFeed)
+const sendFeed = lazy(async () => (await import('./feed.routes.ts')).sendFeed)
+const revokeFeed = lazy(async () => (await import('./feed.actions.ts')).revokeFeed)
 
 export const calendar: Module = {
   name: 'calendar',

@@ -1,7 +1,7 @@
 // Papers by mail: one form, one outbox and one record of the way, for the papers of every department.
 
 import type {Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {hasMail} from '#services/mail'
 import {followJob} from './dispatch.ts'
 
@@ -19,5 +19,5 @@ export const dispatch: Module = {
       ? (await page()).dispatchPanels(deps, caller, of, lang)
       : [],
   tasks: async (deps, caller) => (hasMail(deps) ? (await page()).dispatchTasks(deps, caller) : []),
-  jobs: {[followJob]: later(async () => (await import('./follow.ts')).followDispatches)},
+  jobs: {[followJob]: lazy(async () => (await import('./follow.ts')).followDispatches)},
 }

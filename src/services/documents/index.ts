@@ -2,7 +2,7 @@
 // out.
 
 import type {Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 
 export {lengthOf} from './column-widths.ts'
 export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition} from './enclosure.ts'
@@ -13,7 +13,7 @@ export {readSheet, write} from './sheet-html.ts'
 export {type DocumentPage, fileName, type Note, noFrame, showDocument, wordType} from './show-document.ts'
 export {filledIn, withheld} from './withheld.ts'
 
-export const wordFile = later(async () => (await import('./word/word.ts')).wordFile)
+export const wordFile = lazy(async () => (await import('./word/word.ts')).wordFile)
 
 export const documents: Module = {
   name: 'documents',

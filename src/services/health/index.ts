@@ -1,5 +1,5 @@
 import {canSome, hasRole, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 
 declare module '#core' {
   interface Permissions {
@@ -7,7 +7,7 @@ declare module '#core' {
   }
 }
 
-const firstSteps = later(async () => (await import('./first-steps.ts')).firstSteps)
+const firstSteps = lazy(async () => (await import('./first-steps.ts')).firstSteps)
 
 export {type Check, doctor} from './checks.ts'
 

@@ -1,6 +1,6 @@
 // Mail: the outbox, and the addresses of accounts. Nobody else talks to the mail server.
 import {type Caller, canSome, type Deps, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import type {Tile} from '#services/tasks'
 import {addressesOf} from './address.store.ts'
 import {mailCheck} from './check.ts'
@@ -15,7 +15,7 @@ export {sendDue} from './keep-sending.ts'
 export {forgetMailAbout, mailAbout, queueMail} from './mail.store.ts'
 export {asRestored, hasMail, type Mail, type MailState, mailLink, mostMailBytes, type Why} from './mail.ts'
 
-const addressCard = later(async () => (await import('./address.page.ts')).addressCard)
+const addressCard = lazy(async () => (await import('./address.page.ts')).addressCard)
 
 async function tiles(deps: Deps, {actor: {accountId}, ability}: Caller): Promise<Tile[]> {
   if (!hasMail(deps) || !accountId) return []

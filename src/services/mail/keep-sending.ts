@@ -1,10 +1,10 @@
 // Looks into the outbox every second while the program serves.
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, isNoTable} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {dueMail} from './outbox.store.ts'
 
-export const sendDue = later(async () => (await import('./send.ts')).sendDue)
+export const sendDue = lazy(async () => (await import('./send.ts')).sendDue)
 
 /** Pages come first: 5,000 mails take four minutes. */
 export const apartMs = 48

@@ -1,7 +1,7 @@
 // Notices: what stands on 'my work' reaches its person by mail, or as two lines for LINE.
 
 import type {Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {hasMail} from '#services/mail'
 import {choices} from './notice.store.ts'
 import {linesPath} from './notice.ts'
@@ -18,8 +18,8 @@ export const notice: Module = {
     subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notifications/_card', model: {}}] : [],
   listeners: (deps) => [noteChanges(deps)],
   jobs: {
-    [lookJob]: later(async () => (await import('./tell.ts')).tellOfChanges),
-    [digestJob]: later(async () => (await import('./tell.ts')).sendDigests),
+    [lookJob]: lazy(async () => (await import('./tell.ts')).tellOfChanges),
+    [digestJob]: lazy(async () => (await import('./tell.ts')).sendDigests),
   },
   start: planDigests,
 }

@@ -1,7 +1,7 @@
 // One search over the records of all slices, each of which says what of its own can be found, and by whom.
 
 import type {Listener, Module} from '#core'
-import {later, once} from '#lib'
+import {lazy, once} from '#lib'
 
 export {indexed} from './entry.store.ts'
 export {leadingOf, startOf} from './search.ts'
@@ -23,5 +23,5 @@ export const search: Module = {
   name: 'search',
   pages: {under: ['search'], read: async () => (await import('./search.routes.ts')).searchRoutes},
   listeners: ({modules}) => listenersOf(modules),
-  jobs: {'search.index': later(async () => (await import('./sources.ts')).indexAll)},
+  jobs: {'search.index': lazy(async () => (await import('./sources.ts')).indexAll)},
 }

@@ -1,7 +1,7 @@
 // What consumers' disputes and requests for permissions add to the slice.
 
 import type {Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {disputeRuleSubject} from '../consumer/consumer.judged.ts'
 import {offeredDisputes} from '../consumer/consumer.offer.ts'
 import {disputeRecords} from '../consumer/consumer.store.ts'
@@ -13,7 +13,7 @@ export const counter = {
   records: {...disputeRecords, ...manuals.record, ...requests.record},
   ruleSubjects: [disputeRuleSubject, requestRuleSubject],
   offers: {[disputeSubject]: offeredDisputes},
-  tasks: later(async () => (await import('./my-work.ts')).counterTasks),
+  tasks: lazy(async () => (await import('./my-work.ts')).counterTasks),
   issuedDocuments: async () => [
     ...Object.values((await import('../consumer/consumer.papers.ts')).disputePapers),
     ...Object.values((await import('../permission/permission.papers.ts')).requestPapers),

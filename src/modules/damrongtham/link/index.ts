@@ -1,7 +1,7 @@
 // What Service Link adds to the slice.
 
 import type {Listener} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import type {PanelsFor} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {linkPaper, linkSubject} from './link.ts'
@@ -11,18 +11,18 @@ export {linkRecords} from './link.store.ts'
 export {linkPath, linkSubject} from './link.ts'
 export {linkNav, linkTasks, linkTiles} from './my-work.ts'
 
-export const linkJobs = {'damrongtham.remind': later(async () => (await import('./remind.ts')).remindNightly)}
+export const linkJobs = {'damrongtham.remind': lazy(async () => (await import('./remind.ts')).remindNightly)}
 
 export const linkListeners: Listener[] = [
-  {hears: [matterSubject], listen: later(async () => (await import('./follow.ts')).followMatters)},
-  {hears: ['Unit'], listen: later(async () => (await import('./follow.ts')).followAgencies)},
+  {hears: [matterSubject], listen: lazy(async () => (await import('./follow.ts')).followMatters)},
+  {hears: ['Unit'], listen: lazy(async () => (await import('./follow.ts')).followAgencies)},
 ]
 
 export const linkPapers = {[linkPaper]: async () => (await import('./letter.paper.ts')).proposedLetter}
 
 export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
 
-export const linkBriefing = later(async () => (await import('./monday.ts')).briefingNews)
+export const linkBriefing = lazy(async () => (await import('./monday.ts')).briefingNews)
 
 export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
 

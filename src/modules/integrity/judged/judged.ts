@@ -2,7 +2,7 @@
 
 import type {RecordKind} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {docketsFor, maySome} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
 import {accusedIn} from './judged.store.ts'
@@ -34,7 +34,7 @@ const byDocket = (name: keyof typeof subjects): RuleSubject => ({
   record: docketSubject,
   keeper: 'hr-head',
   secret: true,
-  facts: later(async () => (await import('./records.ts')).records[name]),
+  facts: lazy(async () => (await import('./records.ts')).records[name]),
   mend: docketPath,
 })
 

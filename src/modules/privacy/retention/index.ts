@@ -1,6 +1,6 @@
 // How long records are kept, and their destruction by approved lists.
 import {can, canSome, type Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {approvedLists, disposals, holds, periods} from './retention.store.ts'
 import {
   destroyJob,
@@ -17,7 +17,7 @@ export const retention: Module = {
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...periods.record, ...disposals.record, ...holds.record},
   approvalKinds: {[disposalPaper]: async () => (await import('./disposal.paper.ts')).proposedList},
-  jobs: {[destroyJob]: later(async () => (await import('./disposal.actions.ts')).destroyListed)},
+  jobs: {[destroyJob]: lazy(async () => (await import('./disposal.actions.ts')).destroyListed)},
   tiles: async (_parts, {ability}) =>
     canSome(ability, 'keep', disposalSubject) && !canSome(ability, 'keep', periodSubject)
       ? [{label: {key: 'retention.many'}, count: null, href: retentionPath, tone: 'neutral', icon: 'trash'}]

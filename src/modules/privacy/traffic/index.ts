@@ -1,6 +1,6 @@
 import {canSome, type Module} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {daysBetween} from '#thai'
 import {keepWriting, writeTraffic} from './recorder.ts'
 import {logs, theLog, wholeSince} from './traffic.store.ts'
@@ -42,7 +42,7 @@ export const traffic: Module = {
   pages: {under: ['traffic'], read: async () => (await import('./traffic.routes.ts')).trafficRoutes},
   records: logs.record,
   ruleSubjects: [logRuleSubject],
-  jobs: {[forgetJob]: later(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
+  jobs: {[forgetJob]: lazy(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
   tiles: async (_parts, {ability}) =>
     canSome(ability, 'take', logSubject)
       ? [{label: {key: 'traffic.one'}, count: null, href: trafficPath, tone: 'neutral', icon: 'download'}]

@@ -1,11 +1,11 @@
 // The second factor: one gate on every session, whichever way it was opened.
 
 import type {Module} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {formRoute} from '#web'
 import {paths} from './factor.ts'
 
-export const resetFactor = later(async () => (await import('./reset.actions.ts')).resetFactor)
+export const resetFactor = lazy(async () => (await import('./reset.actions.ts')).resetFactor)
 
 const steps = async () => (await import('./step.routes.ts')).steps
 

@@ -1,6 +1,6 @@
 // Signing in through a provider of OpenID Connect. Its library is loaded when somebody first goes there.
 import {canSome, type Module, offered} from '#core'
-import {later} from '#lib'
+import {lazy} from '#lib'
 import {type Ctx, formRoute} from '#web'
 
 const routes = () => import('./sign-on.routes.ts')
@@ -38,8 +38,8 @@ export const signOn: Module = {
     return [await (await ownLink()).ownLinkCard(deps, provider, id, lang)]
   },
   listeners: [
-    {hears: ['Account'], listen: later(async () => (await actions()).endLinksOfHandedOver)},
+    {hears: ['Account'], listen: lazy(async () => (await actions()).endLinksOfHandedOver)},
     // also without a provider: a command may run without the server's environment
-    {hears: ['RoleGrant', 'Mandate'], listen: later(async () => (await actions()).endLinksOfEmpowered)},
+    {hears: ['RoleGrant', 'Mandate'], listen: lazy(async () => (await actions()).endLinksOfEmpowered)},
   ],
 }
