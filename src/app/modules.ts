@@ -11,9 +11,9 @@ import {performance} from '#modules/performance'
 import {personnel} from '#modules/personnel'
 import {privacy, retention, traffic} from '#modules/privacy'
 import {quality} from '#modules/quality'
-import {factor, identity, signOn} from '#services/accounts'
+import {accounts, mfa, signOn} from '#services/accounts'
 import {api} from '#services/api'
-import {decision} from '#services/approvals'
+import {approvals} from '#services/approvals'
 import {backup} from '#services/backup'
 import {briefing} from '#services/briefing'
 import {calendar} from '#services/calendar'
@@ -22,12 +22,12 @@ import {documents} from '#services/documents'
 import {exports} from '#services/exports'
 import {files} from '#services/files'
 import {health} from '#services/health'
-import {trail} from '#services/history'
-import {tables} from '#services/imports'
+import {history} from '#services/history'
+import {imports} from '#services/imports'
 import {jobs} from '#services/jobs'
 import {mail} from '#services/mail'
 import {mandates} from '#services/mandates'
-import {notice} from '#services/notifications'
+import {notifications} from '#services/notifications'
 import {registers} from '#services/registers'
 import {search} from '#services/search'
 import {settings} from '#services/settings'
@@ -36,11 +36,11 @@ import {home} from './home.ts'
 /** All slices, lower ones first: a department may use only those before it. */
 export const modules: Module[] = [
   home,
-  identity,
+  accounts,
   signOn,
-  factor,
+  mfa,
   mandates,
-  decision,
+  approvals,
   documents,
   dispatch,
   briefing,
@@ -49,11 +49,11 @@ export const modules: Module[] = [
   mail,
   files,
   exports,
-  tables,
+  imports,
   settings,
-  trail,
+  history,
   health,
-  notice,
+  notifications,
   backup,
   api,
   calendar,

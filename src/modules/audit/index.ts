@@ -85,7 +85,7 @@ export const audit: Module = {
     [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportPaper,
   },
   records,
-  tables: {
+  imports: {
     universe: lazy(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
     ledger: lazy(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
     population: lazy(async () => (await import('./paper/sample.actions.ts')).populationIntake),

@@ -57,7 +57,7 @@ export const damrongtham: Module = {
     {hears: [matterSubject, 'AgendaItem'], listen: lazy(async () => (await import('./concern/follow.ts')).followBars)},
     {hears: [matterSubject], listen: lazy(async () => (await import('./report/standing.store.ts')).keepStandings)},
   ],
-  tables: {outside: lazy(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
+  imports: {outside: lazy(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
   panels: async (deps, caller, of, lang) =>
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? (await import('./report/agencies.page.ts')).riskPanels(deps, caller, of, lang)

@@ -43,7 +43,7 @@ export const performance: Module = {
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundPaper,
   },
   records: {...agreementRecords, ...appraisalRecords},
-  tables: {agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
+  imports: {agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
   ruleSubjects: [agreementRuleSubject, appraisalRuleSubject],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},

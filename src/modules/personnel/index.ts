@@ -145,7 +145,7 @@ export const personnel: Module = {
     [applyPositionsJob]: lazy(async () => (await import('./position/position-import.actions.ts')).applyPositions),
     [applyOrdersJob]: lazy(async () => (await import('./order/effect/effect.actions.ts')).applyOrders),
   },
-  tables: {
+  imports: {
     officials: lazy(async () => (await import('./import/import.actions.ts')).officialsIntake),
     positions: lazy(async () => (await import('./position/position-import.actions.ts')).positionsIntake),
     annex: lazy(async () => (await import('./order/annex/annex.actions.ts')).annexIntake),

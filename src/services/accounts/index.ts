@@ -27,7 +27,7 @@ export {changedHands} from './hands.ts'
 export {agencyList, mandatesBegun, matterList, standIns} from './mandate.store.ts'
 export type {MandateTable} from './mandate.tables.ts'
 export {lacksDemandedFactor} from './mfa/factor.store.ts'
-export {factor, resetFactor} from './mfa/index.ts'
+export {mfa, resetFactor} from './mfa/index.ts'
 export {freshVisitOf, proofFor, visitOf} from './mfa/visit.ts'
 export {ownerOf} from './own-account.routes.ts'
 export {openUnits} from './person.store.ts'
@@ -55,7 +55,7 @@ const confirmationsTile = async (...[deps, caller]: Parameters<NonNullable<Modul
   ]
 }
 
-export const identity: Module = {
+export const accounts: Module = {
   name: 'identity',
   middleware: firstRun,
   publicRoutes(router, deps) {

@@ -57,7 +57,7 @@ const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, acto
   ]
 }
 
-export const decision: Module = {
+export const approvals: Module = {
   name: 'decision',
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,

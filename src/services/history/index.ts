@@ -15,7 +15,7 @@ export {eventsReached, readableAmong} from './trail-list.store.ts'
 export {type TrailProblem, type Verification, verifyTrail} from './verify.ts'
 export {eventText, fieldLabel, type RecordNames, sayValue, subjectOfField} from './words.ts'
 
-export const trail: Module = {
+export const history: Module = {
   name: 'trail',
   pages: {under: ['trail'], read: async () => (await import('./trail.routes.ts')).trailRoutes},
   abilities({actor: {accountId}, allow}) {

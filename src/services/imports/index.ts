@@ -26,7 +26,7 @@ declare module '#core' {
   }
 }
 
-export const tables: Module = {
+export const imports: Module = {
   name: 'tables',
   pages: {
     under: ['settings', 'tables'],

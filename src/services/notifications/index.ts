@@ -9,7 +9,7 @@ import {digestJob, lookJob, noteChanges, planDigests} from './planning.ts'
 
 export {linePath} from './notice.ts'
 
-export const notice: Module = {
+export const notifications: Module = {
   name: 'notice',
   pages: {under: ['account', 'line'], read: async () => (await import('./notice.routes.ts')).noticeRoutes},
   records: choices.record,

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {console as atConsole, buildAbility, can, canSome, roles, transact} from '#core'
-import {accountIdOf, actorOfAccount, confirmGrant, grantRole, identity, linkFor, makeAccount} from '#services/accounts'
+import {accountIdOf, accounts, actorOfAccount, confirmGrant, grantRole, linkFor, makeAccount} from '#services/accounts'
 import {abilities} from '#services/accounts/abilities.ts'
 import {records} from '#services/accounts/records.ts'
 import {grantsInForce} from '#services/accounts/role-grant.store.ts'
@@ -62,7 +62,7 @@ test('the governor, the Chief of the Provincial Office and a holder of the same 
 })
 
 test('the trail of an account and a grant is readable to whom they are', async (t) => {
-  const deps = await testDeps(t, {modules: [identity]})
+  const deps = await testDeps(t, {modules: [accounts]})
   const admin = await person(deps, {roles: ['administrator']})
   const governor = await person(deps, {roles: ['governor']})
   const auditor = await person(deps, {roles: ['auditor']})
@@ -80,7 +80,7 @@ test('the trail of an account and a grant is readable to whom they are', async (
 })
 
 test('the console makes accounts, grants and links by the same rules', async (t) => {
-  const deps = await testDeps(t, {modules: [identity]})
+  const deps = await testDeps(t, {modules: [accounts]})
   const actor = atConsole('root')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   const scopeId = await unit(deps)

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps, Module, Role} from '#core'
 import {type Clock, newId} from '#lib'
-import {identity} from '#services/accounts'
+import {accounts} from '#services/accounts'
 import {hashPassword} from '#services/accounts/password.ts'
 import {type Answer, type Client, serve, testDay, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -37,7 +37,7 @@ export type Office = {deps: Deps; clock: MovedClock; client: Client}
 
 /** An installation with nothing but identity, on a clock of its own. */
 export async function office(t: ExecutionContext, options: {demo?: boolean; modules?: Module[]} = {}): Promise<Office> {
-  const deps = await testDeps(t, {modules: [identity, home, ...(options.modules ?? [])], demo: options.demo === true})
+  const deps = await testDeps(t, {modules: [accounts, home, ...(options.modules ?? [])], demo: options.demo === true})
   const clock = movedClock()
   deps.clock = clock
   return {deps, clock, client: await serve(t, deps)}

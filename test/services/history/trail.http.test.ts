@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {RecordKind} from '#core'
-import {trail} from '#services/history'
+import {history} from '#services/history'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {happen, makePapers, papers} from '../../support/papers.ts'
 import {person} from '../../support/people.ts'
 
 const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
-  const deps = await testDeps(t, {modules: [settings, papers(more), trail]})
+  const deps = await testDeps(t, {modules: [settings, papers(more), history]})
   const [reader, other] = [await person(deps, {name: 'ผู้อ่าน'}), await person(deps, {name: 'ผู้อื่น'})]
   const client = await serve(t, deps)
   return {deps, reader, other, client: client.as(reader.cookie), others: client.as(other.cookie)}

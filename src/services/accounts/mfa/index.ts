@@ -9,7 +9,7 @@ export const resetFactor = lazy(async () => (await import('./reset.actions.ts'))
 
 const steps = async () => (await import('./step.routes.ts')).steps
 
-export const factor: Module = {
+export const mfa: Module = {
   name: 'factor',
   // a session at the gate is nobody's to every other page, so these ask for it themselves
   publicRoutes(router, deps) {

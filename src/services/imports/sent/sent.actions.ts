@@ -22,7 +22,7 @@ import {type About, type Sent, sealContent, sentOf, sentPath, sentTables} from '
 
 /** @throws Refusal as the slice does when the caller may not send such a table now */
 export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, 'kind' | 'about'>): Promise<Intake> {
-  const open = deps.modules.map(({tables}) => tables?.[kind]).find(Boolean)
+  const open = deps.modules.map(({imports: tables}) => tables?.[kind]).find(Boolean)
   if (!open) throw notFound()
   return open(deps, caller, about)
 }

@@ -36,6 +36,6 @@ export type Intake<F extends string = string> = {
 declare module '#core' {
   interface Module {
     /** Tables that it imports, by kind. @throws Refusal when the caller may not upload such a one now */
-    tables?: Record<string, (deps: Deps, caller: Caller, about: About) => Promise<Intake>>
+    imports?: Record<string, (deps: Deps, caller: Caller, about: About) => Promise<Intake>>
   }
 }
