@@ -64,9 +64,9 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
     breachesHref: pathOf(paths.results, filterOf('breached')),
     coming: coming
       .map((row) => lineOf(reading, row))
-      .flatMap((line) => {
-        const day = line.outcome === 'due' ? line.dueOn : line.nextOn
-        return day === null ? [] : [{...line, on: day}]
+      .flatMap((row) => {
+        const day = row.outcome === 'due' ? row.dueOn : row.nextOn
+        return day === null ? [] : [{...row, on: day}]
       })
       .slice(0, shortList),
     comingTitle: t('compliance.overview.coming', {count: daysAhead}),

@@ -35,22 +35,22 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, asked))
   if (rows.length === 0 && !awaited) return []
   const reading = readingOf(deps, ability, lang)
-  const lines = rows.map((row) => panelLine(reading, row, own))
+  const items = rows.map((row) => panelLine(reading, row, own))
   // on another record's page, only results that need action
   const pageless = ruleSubjects.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
-  const concerned = lines.filter(({outcome, of: whom, record}) =>
+  const concerned = items.filter(({outcome, of: whom, record}) =>
     whom === null || own.length === 0 || pageless.includes(record.subject)
       ? outcome !== 'not-applicable'
       : pressing.includes(outcome),
   )
   const inOrder = concerned.filter(({outcome, of: whom}) => whom !== null && outcome === 'met')
-  const told = inOrder.length > fewOthers ? concerned.filter((line) => !inOrder.includes(line)) : concerned
+  const told = inOrder.length > fewOthers ? concerned.filter((row) => !inOrder.includes(row)) : concerned
   const more = rows.length === mostOfRecords
   const model = {
     lines: told,
     met: more ? 0 : concerned.length - told.length,
     open: concerned.filter(({outcome}) => pressing.includes(outcome)).length,
-    others: lines.filter(({outcome, of: whom}) => whom === null && outcome === 'not-applicable').length,
+    others: items.filter(({outcome, of: whom}) => whom === null && outcome === 'not-applicable').length,
     more,
     awaited,
   }
@@ -62,14 +62,14 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
  * sentence.
  */
 function panelLine(reading: Reading, row: ResultRow, own: readonly string[]) {
-  const line = lineOf(reading, row)
+  const item = lineOf(reading, row)
   const rule = reading.catalogue.rules.get(row.ruleId)
   const open = rule !== undefined && pressing.includes(row.outcome)
   const {instrument, clause} = rule && open ? citationOf(rule, reading) : {instrument: null, clause: null}
   return {
-    ...line,
+    ...item,
     of: own.includes(row.subject) ? null : row.label,
-    said: line.sentence ?? line.rule.title,
+    said: item.sentence ?? item.rule.title,
     citation: clause === null ? instrument : `${instrument} ${clause}`,
     mend: open ? mendOf(reading, rule, row).mend : null,
   }

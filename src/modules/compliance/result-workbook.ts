@@ -28,16 +28,16 @@ export async function* workbookRows(
 
 function cellsOf(reading: Reading, row: ResultRow): WrittenCell[] {
   const {t} = reading
-  const line = lineOf(reading, row)
+  const item = lineOf(reading, row)
   return [
-    line.record.label,
-    line.unit?.name ?? null,
-    t(`outcome.${line.outcomeName}`),
-    line.rule.title,
-    t(`rules.severity.${line.severity}`),
-    line.sentence,
-    line.dueOn && {date: line.dueOn},
-    {date: line.since},
-    line.doubt,
+    item.record.label,
+    item.unit?.name ?? null,
+    t(`outcome.${item.outcomeName}`),
+    item.rule.title,
+    t(`rules.severity.${item.severity}`),
+    item.sentence,
+    item.dueOn && {date: item.dueOn},
+    {date: item.since},
+    item.doubt,
   ]
 }

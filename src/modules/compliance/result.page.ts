@@ -21,18 +21,18 @@ import {parameterLabel, reasonDemand} from './words.ts'
 export function resultPage(reading: Reading, row: ResultRow, past: readonly RuleResultPastTable[]) {
   const {catalogue, lang, t} = reading
   const rule = catalogue.rules.get(row.ruleId) as Rule
-  const line = lineOf(reading, row)
+  const item = lineOf(reading, row)
   const evaluation = seesValues(reading, rule, row) ? evaluationOf(row) : null
   const asksForDeed = pressing.includes(row.outcome)
   return {
-    ...line,
-    title: line.rule.title,
+    ...item,
+    title: item.rule.title,
     crumbs: [
       {label: t('compliance.title'), href: paths.overview},
       {label: t('compliance.result.list.title'), href: paths.results},
       {label: row.label, href: null},
     ],
-    said: line.sentence ?? t('compliance.result.withheld'),
+    said: item.sentence ?? t('compliance.result.withheld'),
     withheld: evaluation === null,
     asOf: row.asOf,
     judgedAt: row.judgedAt,

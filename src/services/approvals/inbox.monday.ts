@@ -11,7 +11,7 @@ export const briefingNews: NonNullable<Module['briefing']> = async ({db, modules
     approvalKinds(modules),
   ])
   const isSecret = (matter: string, id: string) => kinds.get(matter)?.secrecy ?? kinds.get(matter)?.isSecret?.(db, id)
-  const lines = rows.slice(0, mostLines).map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({
+  const items = rows.slice(0, mostLines).map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({
     text: (await isSecret(matter, subjectId)) ? {key: 'monday.secret'} : asText(title),
     note: {key: 'monday.since', values: {day: sinceOn ?? proposedOn}},
     href: decisionPath(id),
@@ -22,7 +22,7 @@ export const briefingNews: NonNullable<Module['briefing']> = async ({db, modules
       count: Number(count),
       list: 'monday.list.papers',
       href: decisionsPath,
-      lines: await Promise.all(lines),
+      lines: await Promise.all(items),
     },
   ]
 }

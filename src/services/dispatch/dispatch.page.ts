@@ -36,7 +36,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
   const papers = all.filter(({over, name}) => !over || links.some(({paper}) => paper === name))
   if (papers.length === 0) return []
   const t = translator(lang)
-  const lines = papers.map((paper) => {
+  const rows = papers.map((paper) => {
     const last = lastWays(links, paper)
     const behind = last.filter((link) => stateOf(link) !== 'failed' && !isOfEdition(link, paper)).length
     const sent = last.filter((link) => stateOf(link) === 'sent' && isOfEdition(link, paper)).length
@@ -53,7 +53,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
       open: last.length <= 3 || last.some((link) => stateOf(link) === 'failed'),
     }
   })
-  return [{view: 'dispatch/_panel', model: {papers: lines}}]
+  return [{view: 'dispatch/_panel', model: {papers: rows}}]
 }
 
 const [toldForMs, patienceMs] = [14 * 86_400_000, 3_600_000]

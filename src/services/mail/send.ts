@@ -24,14 +24,14 @@ export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number
   const {closing, patienceMs = minute} = sending
   if (!hasMail(deps)) return 0
   const {db, clock, config} = deps
-  const line = config.mail ? openLine(config.mail, patienceMs) : nowhere
+  const row = config.mail ? openLine(config.mail, patienceMs) : nowhere
   const cut = new AbortController()
   const cutSoon = () => setTimeout(() => cut.abort(), graceMs).unref()
   closing?.addEventListener('abort', cutSoon)
   let taken = 0
   try {
     for (let due = await dueMail(db, clock.now()); due.length > 0; due = await dueMail(db, clock.now())) {
-      const {sent, trouble} = await round(due, (mail) => attempt(deps, line, mail, cut.signal), sending)
+      const {sent, trouble} = await round(due, (mail) => attempt(deps, row, mail, cut.signal), sending)
       if (sent.length > 0 && config.mail) await forgetContents(db, sent)
       if (sent.length > 0 && taken === 0 && !trouble) await wake(db, clock.now())
       taken += sent.length
@@ -43,7 +43,7 @@ export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number
     return taken
   } finally {
     closing?.removeEventListener('abort', cutSoon)
-    line.close()
+    row.close()
   }
 }
 
@@ -69,7 +69,7 @@ async function round(
   return made
 }
 
-async function attempt(deps: Deps, line: Line, mail: Due, cut: AbortSignal): Promise<Trouble | 'sent' | null> {
+async function attempt(deps: Deps, row: Line, mail: Due, cut: AbortSignal): Promise<Trouble | 'sent' | null> {
   const {db, clock, keys} = deps
   const holder = newId()
   if (!(await holdMail(db, mail, holder, after(clock.now(), leaseMs)))) return null
@@ -87,10 +87,7 @@ async function attempt(deps: Deps, line: Line, mail: Due, cut: AbortSignal): Pro
   if (!to) return end('dropped', 'noAddress')
   if (!isMailAddress(to)) return end('failed', 'refused')
   const signal = AbortSignal.any([cut, AbortSignal.timeout(attemptMs)])
-  const trouble = await line.send(
-    {...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt},
-    signal,
-  )
+  const trouble = await row.send({...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt}, signal)
   const now = clock.now()
   const tried = {attempts: mail.attempts + 1, sentTo: sealPath(keys, to), why: null, answer: null, ...trouble}
   const over = !trouble || trouble.why === 'refused' || trouble.why === 'content'

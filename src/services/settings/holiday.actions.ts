@@ -18,25 +18,25 @@ export async function addHoliday(tx: Tx, {day, name, reason}: NewHoliday): Promi
 /** Removes a holiday: offices are open on that day. */
 export async function removeHoliday(tx: Tx, day: Day, {reason, version}: HolidayChange): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const line = await lineOf(tx, day)
-  if (!line) throw notFound()
-  if (line.removed) throw changedMeanwhile(line)
-  await say(tx, day, 'removed', line.source === 'office' ? line.nameTh : null, reason, version)
+  const row = await lineOf(tx, day)
+  if (!row) throw notFound()
+  if (row.removed) throw changedMeanwhile(row)
+  await say(tx, day, 'removed', row.source === 'office' ? row.nameTh : null, reason, version)
 }
 
 /** Undoes a removal: the day is a holiday again, with its old name. */
 export async function restoreHoliday(tx: Tx, day: Day, {reason, version}: HolidayChange): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const line = await lineOf(tx, day)
-  if (!line) throw notFound()
-  if (!line.removed) throw changedMeanwhile(line)
-  const own = line.source === 'office'
-  await say(tx, day, own ? 'added' : 'restored', own ? line.nameTh : null, reason, version)
+  const row = await lineOf(tx, day)
+  if (!row) throw notFound()
+  if (!row.removed) throw changedMeanwhile(row)
+  const own = row.source === 'office'
+  await say(tx, day, own ? 'added' : 'restored', own ? row.nameTh : null, reason, version)
 }
 
 async function lineOf(tx: Tx, day: Day): Promise<HolidayLine | null> {
-  const lines = await holidaysOf(tx.db, yearOf(day))
-  return lines.find((line) => line.day === day) ?? null
+  const rows = await holidaysOf(tx.db, yearOf(day))
+  return rows.find((row) => row.day === day) ?? null
 }
 
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
@@ -88,7 +88,7 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
   }
   await sayAll(tx, [
     ...days.map(({day, name}) => word(day, 'added', name)),
-    ...gone.map((line) => word(line.day, 'removed', line.source === 'office' ? line.nameTh : null)),
+    ...gone.map((row) => word(row.day, 'removed', row.source === 'office' ? row.nameTh : null)),
   ])
   await addYear(tx.db, {...setBy(tx), id: newId(), year, reason: input.reason})
   tx.record({

@@ -20,16 +20,16 @@ const badgeOf = ({source, certainty, removed}: HolidayLine, t: Translate) => {
   return {label: t('setting.holiday.source.shipped'), tone: 'good'}
 }
 
-const rowOf = (line: HolidayLine, t: Translate, lang: Lang) => ({
-  day: line.day,
-  href: `${list}/${line.day}`,
-  weekday: t(`setting.weekday.${weekdayOf(line.day)}`),
-  name: lang === 'th' ? line.nameTh : line.nameEn,
-  source: line.source,
-  certainty: line.certainty,
-  removed: line.removed,
-  badge: badgeOf(line, t),
-  by: line.change?.setByName ?? null,
+const rowOf = (row: HolidayLine, t: Translate, lang: Lang) => ({
+  day: row.day,
+  href: `${list}/${row.day}`,
+  weekday: t(`setting.weekday.${weekdayOf(row.day)}`),
+  name: lang === 'th' ? row.nameTh : row.nameEn,
+  source: row.source,
+  certainty: row.certainty,
+  removed: row.removed,
+  badge: badgeOf(row, t),
+  by: row.change?.setByName ?? null,
 })
 
 type YearPage = {year: number; years: number[]; lines: HolidayLine[]; may: boolean; t: Translate; lang: Lang}
@@ -58,7 +58,7 @@ export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
     },
     can: {change: may},
     more: may ? [{label: t('setting.holiday.addYear'), href: `${list}/years/new?year=${year}`, icon: 'calendar'}] : [],
-    items: lines.map((line) => rowOf(line, t, lang)),
+    items: lines.map((row) => rowOf(row, t, lang)),
     next: null,
     total: lines.length,
   }
@@ -93,14 +93,14 @@ export function newHolidayPage(formState: FormState, t: Translate) {
 }
 
 /** One holiday a line, as `readYear` reads them. */
-const yearText = (lines: HolidayLine[]): string =>
-  lines
+const yearText = (rows: HolidayLine[]): string =>
+  rows
     .filter(({removed}) => !removed)
     .map(({day, nameTh}) => `${formatDay(day, 'th', 'short')} ${nameTh}`)
     .join('\n')
 
 /** The form for a whole year's holidays. It starts with the table as it is. */
-export function newYearPage(formState: FormState, year: number, lines: HolidayLine[], t: Translate) {
+export function newYearPage(formState: FormState, year: number, rows: HolidayLine[], t: Translate) {
   const title = t('setting.holiday.addYear')
   const form = formModel(
     {
@@ -111,7 +111,7 @@ export function newYearPage(formState: FormState, year: number, lines: HolidayLi
         reason,
       ],
     },
-    formState.values ?? {year: String(year), days: yearText(lines)},
+    formState.values ?? {year: String(year), days: yearText(rows)},
     formState.problems,
     t,
   )

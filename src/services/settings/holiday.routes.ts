@@ -87,8 +87,8 @@ async function submitDay(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function showYearForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const year = requestedYear(ctx, deps)
-  const lines = await holidaysOf(deps.db, year - buddhistOffset)
-  const model = {...newYearPage(formState, year, lines, translatorFor(ctx)), action: `${list}/years`}
+  const rows = await holidaysOf(deps.db, year - buddhistOffset)
+  const model = {...newYearPage(formState, year, rows, translatorFor(ctx)), action: `${list}/years`}
   show(ctx, deps, 'settings/holiday/form', model, formState.status)
 }
 
@@ -105,10 +105,10 @@ async function submitYear(ctx: Ctx, deps: Deps): Promise<Done> {
 
 async function requestedLine(ctx: Ctx, deps: Deps) {
   const day = String(ctx.params.day)
-  const lines = isDay(day) ? await holidaysOf(deps.db, yearOf(day)) : []
-  const line = lines.find((each) => each.day === day)
-  if (!line) throw notFound()
-  return line
+  const rows = isDay(day) ? await holidaysOf(deps.db, yearOf(day)) : []
+  const row = rows.find((each) => each.day === day)
+  if (!row) throw notFound()
+  return row
 }
 
 async function showHoliday(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

@@ -60,8 +60,8 @@ export async function holidayCalendar(db: Reader): Promise<Calendar> {
   const key = db.getExecutor().adapter
   const known = cache.get(key)
   if (known?.stamp === stamp) return known.calendar
-  const lines = holidayLines(shippedHolidays(), await officeHolidays(db))
-  const days = lines.filter(({removed}) => !removed).map(({day, nameTh}) => ({day, name: nameTh}))
+  const rows = holidayLines(shippedHolidays(), await officeHolidays(db))
+  const days = rows.filter(({removed}) => !removed).map(({day, nameTh}) => ({day, name: nameTh}))
   const calendar = calendarOf(days, await holidayYears(db))
   cache.set(key, {stamp, calendar})
   return calendar

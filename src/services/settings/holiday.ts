@@ -54,7 +54,7 @@ export type HolidayChange = z.output<typeof holidayChange>
 export const newYear = z.object({year: buddhistYear(), days: requiredText(20_000), reason: requiredText(1000)})
 
 const longestName = 200
-const line = /^(\d{4}-\d\d-\d\d|.*?[\d๐-๙]{4})[\s:–-]+(.+)$/u
+const row = /^(\d{4}-\d\d-\d\d|.*?[\d๐-๙]{4})[\s:–-]+(.+)$/u
 
 /**
  * Reads a pasted table of a year: one holiday per line, with the date before the name. Every line that cannot be read
@@ -67,7 +67,7 @@ export function readYear(text: string, year: number): {days: {day: Day; name: st
     problems.push({field: 'days', message: {key: `setting.holiday.line.${key}`, values: {line: number, ...values}}})
   for (const [index, written] of text.split('\n').entries()) {
     if (written.trim() === '') continue
-    const [, date = '', name = ''] = line.exec(written.trim()) ?? []
+    const [, date = '', name = ''] = row.exec(written.trim()) ?? []
     const read = date ? readThaiDate(date) : null
     if (!read?.ok) refuse('unreadable', index + 1)
     else if (yearOf(read.day) + buddhistOffset !== year) refuse('otherYear', index + 1, {year})

@@ -149,7 +149,7 @@ const shownOfSample = 25
 
 function evidenceLines({evidence, signatures, writes}: PaperRead, path: string, t: Translate) {
   const byId = new Map(evidence.map((row) => [row.id, row]))
-  const line = (row: (typeof evidence)[number]) => ({
+  const rowOf = (row: (typeof evidence)[number]) => ({
     id: row.id,
     name: row.name,
     href: row.origin === null ? `/files/${row.fileId}` : `${path}/evidence/${row.id}/file`,
@@ -161,17 +161,17 @@ function evidenceLines({evidence, signatures, writes}: PaperRead, path: string, 
     at: row.recordedAt,
   })
   const earlier = (row: (typeof evidence)[number]) => {
-    const found: ReturnType<typeof line>[] = []
+    const found: ReturnType<typeof rowOf>[] = []
     for (let id = row.replacesId; id !== null; id = byId.get(id)?.replacesId ?? null) {
       const old = byId.get(id)
-      if (old) found.push(line(old))
+      if (old) found.push(rowOf(old))
     }
     return found
   }
   return evidence
     .filter(({replacedById}) => replacedById === null)
     .map((row) => ({
-      ...line(row),
+      ...rowOf(row),
       earlier: earlier(row),
       replace: writes ? `${path}/evidence/${row.id}/replacement` : null,
       removal:

@@ -13,7 +13,7 @@ export function comparisonPage({now, before}: Awaited<ReturnType<typeof readComp
   const goesOn = new Set(kept.values())
   const days = (items: readonly PlanItemRow[]) => items.reduce((sum, {personDays}) => sum + personDays, 0)
   const money = (items: readonly PlanItemRow[]) => formatBaht(items.reduce((sum, {budget}) => sum + budget, 0))
-  const line = (item: PlanItemRow | null, last: PlanItemRow | null, change: 'kept' | 'new' | 'gone') => ({
+  const rowOf = (item: PlanItemRow | null, last: PlanItemRow | null, change: 'kept' | 'new' | 'gone') => ({
     what: (item ?? last)?.what ?? '',
     agency: (item ?? last)?.agencyName ?? '',
     was: item && last && item.what !== last.what ? t('audit.comparison.was', {what: last.what}) : null,
@@ -33,9 +33,9 @@ export function comparisonPage({now, before}: Awaited<ReturnType<typeof readComp
     items: [
       ...now.items.map((item) => {
         const last = kept.get(item) ?? null
-        return line(item, last, last ? 'kept' : 'new')
+        return rowOf(item, last, last ? 'kept' : 'new')
       }),
-      ...earlier.filter((item) => !goesOn.has(item)).map((item) => line(null, item, 'gone')),
+      ...earlier.filter((item) => !goesOn.has(item)).map((item) => rowOf(null, item, 'gone')),
     ],
     totals: [
       {label: t('audit.comparison.items'), now: String(now.items.length), before: String(earlier.length)},

@@ -102,7 +102,7 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
   const differs = differing(opinions)
   const cells = (scores: Record<FactorKey, number | null> | null, marked: readonly FactorKey[] = []) =>
     factorKeys.map((key) => ({text: sayScore(scores?.[key] ?? null), differs: marked.includes(key)}))
-  const line = (label: string, kind: string, risk: number | null, of: ReturnType<typeof cells>) => ({
+  const rowOf = (label: string, kind: string, risk: number | null, of: ReturnType<typeof cells>) => ({
     label,
     kind,
     cells: of,
@@ -112,10 +112,10 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
     ...opinions
       .filter((opinion) => opinion !== own)
       .sort((a, b) => (a.accountId < b.accountId ? -1 : 1))
-      .map((opinion) => line(opinion.accountName, 'colleague', opinion.risk, cells(scoresOf(opinion), differs))),
-    ...(last ? [line(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
+      .map((opinion) => rowOf(opinion.accountName, 'colleague', opinion.risk, cells(scoresOf(opinion), differs))),
+    ...(last ? [rowOf(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
     // a suggestion follows today's records, which those who scored a closed year did not have
-    ...(formState ? [line(t('risk.grid.suggested'), 'suggested', null, cells(suggested))] : []),
+    ...(formState ? [rowOf(t('risk.grid.suggested'), 'suggested', null, cells(suggested))] : []),
   ]
   return {
     id: thing.id,

@@ -13,7 +13,7 @@ import {helpedAnswers, longest} from '../telling/telling.ts'
 const kinds = ['person', 'secret', 'unnamed'] as const
 const replyWays = ['page', 'phone', 'letter'] as const
 
-const line = (max: number) => optionalText(max).transform((text) => text && cleanText(text))
+const rowOf = (max: number) => optionalText(max).transform((text) => text && cleanText(text))
 
 /** One list, so that it needs no script: each district, then its subdistricts. */
 const placesIn = ({places}: Lists) =>
@@ -32,11 +32,11 @@ export const tellInput = (lists: Lists) =>
     place: optionalChoice(placesIn(lists).map(({value}) => value)).transform((chosen) =>
       placesIn(lists).find(({value}) => value === chosen),
     ),
-    spot: line(200),
+    spot: rowOf(200),
     petitionerKind: choice(kinds),
-    name: line(200),
-    phone: line(60),
-    address: line(400),
+    name: rowOf(200),
+    phone: rowOf(60),
+    address: rowOf(400),
     replyWay: optionalChoice(replyWays).transform((way) => way ?? 'page'),
     mayShare: flag(),
   })

@@ -35,27 +35,27 @@ export async function openCourse(ctx: Ctx, {db}: Deps): Promise<it.Course> {
 type Shown = {fields: FieldDefinition[]; values?: FormValues}
 
 const of = fieldsIn('course')
-const line = (name: string, more = {}) => of(name, 'text', {max: 240, optional: true, ...more})
+const rowOf = (name: string, more = {}) => of(name, 'text', {max: 240, optional: true, ...more})
 const reason = (more = {}) => of('reason', 'textarea', {max: 2000, rows: 2, ...more})
 
 async function courseFields(year: Year, ctx: Ctx, {db, clock}: Deps): Promise<FieldDefinition[]> {
   const t = translatorFor(ctx)
   const {all} = await needsOf(db, ctx.state.caller.ability, year, clock.today())
   return [
-    line('title', {optional: false}),
-    line('need', {help: true, suggestions: all.slice(0, 40).map(({need}) => need)}),
+    rowOf('title', {optional: false}),
+    rowOf('need', {help: true, suggestions: all.slice(0, 40).map(({need}) => need)}),
     of('provider', 'radios', {options: optionsOf(it.providers, 'course.provider', t)}),
-    line('organiser', {help: true}),
-    line('letter', {help: true}),
+    rowOf('organiser', {help: true}),
+    rowOf('letter', {help: true}),
     of('trainingKind', 'radios', {options: optionsOf(it.trainingKinds, 'trail.value.trainingKind', t)}),
     of('startsOn', 'date'),
     of('endsOn', 'date'),
     of('hours', 'number', {width: 'short'}),
-    line('venue'),
-    line('audience', {help: true}),
+    rowOf('venue'),
+    rowOf('audience', {help: true}),
     of('places', 'number', {width: 'short'}),
     of('budget', 'money', {help: true}),
-    line('funds'),
+    rowOf('funds'),
   ]
 }
 
@@ -82,7 +82,7 @@ async function resultsShown(course: it.Course, ctx: Ctx, {db}: Deps): Promise<Sh
     const values = {name: fullName(person)}
     return [
       {name: act.resultField(person), kind: 'select', label: 'course.resultOf', values, options, blank: null},
-      line(act.certificateField(person), {label: 'course.certificateOf', values, width: 'medium'}),
+      rowOf(act.certificateField(person), {label: 'course.certificateOf', values, width: 'medium'}),
     ]
   })
   // at first most have passed, and only the others need a choice

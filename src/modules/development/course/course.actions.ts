@@ -13,24 +13,24 @@ import {type Course, courses, type Participant, participants, providers, results
 const thai = translator('th')
 export const mostPlaces = 500
 
-const line = field.optionalText(240)
+const row = field.optionalText(240)
 const courseForm = (named: number) =>
   alsoBetween(
     z.object({
       title: field.requiredText(240),
-      need: line,
+      need: row,
       provider: field.choice(providers),
-      organiser: line,
-      letter: line,
+      organiser: row,
+      letter: row,
       trainingKind: field.choice(trainingKinds),
       startsOn: field.thaiDate(),
       endsOn: field.thaiDate(),
       hours: field.wholeNumber(1, 5000),
-      venue: line,
-      audience: line,
+      venue: row,
+      audience: row,
       places: field.wholeNumber(1, mostPlaces),
       budget: field.baht({zero: true}),
-      funds: line,
+      funds: row,
     }),
     (input) => [
       ...backwards(input),
@@ -94,7 +94,7 @@ export async function recordResults(tx: Tx, id: string, body: Body): Promise<voi
   const people = (await participantsFor(tx.db, tx.ability, 'judge', id)).filter((it) => resultField(it) in body)
   const own = people.flatMap((it) => [
     [resultField(it), field.choice(results)],
-    [certificateField(it), line],
+    [certificateField(it), row],
   ])
   const corrects = people.some((it) => it.result !== 'named' && body[resultField(it)] !== it.result)
   const reason = corrects ? field.requiredText(2000) : field.optionalText(2000)

@@ -23,16 +23,16 @@ function readLine(line: string) {
 
 /** Somebody outside the actor's units is as unknown as nobody. @throws Refusal invalid, with every line that is wrong */
 async function officialsIn(tx: Tx, course: Course, list: string): Promise<string[]> {
-  const lines = list.split(/[\r\n]+/).flatMap((line) => (line.trim() ? [readLine(line.trim())] : []))
-  if (lines.length > mostPlaces) throw invalidField('names', 'course.problem.tooMany', {most: mostPlaces})
-  const names = lines.map(({name}) => name)
+  const rows = list.split(/[\r\n]+/).flatMap((line) => (line.trim() ? [readLine(line.trim())] : []))
+  if (rows.length > mostPlaces) throw invalidField('names', 'course.problem.tooMany', {most: mostPlaces})
+  const names = rows.map(({name}) => name)
   const called = await officialsCalled(tx.db, course.unitId, names)
   const people = await officialsOf(tx.db, [...new Set([...called.values()].flat().map(({id}) => id))])
   const mayName = (id: string) => {
     const official = people.get(id)
     return official && official.status !== leftService && can(tx.ability, 'name', participantSubject, official)
   }
-  const found = lines.map(({line, name, post}) => ({
+  const found = rows.map(({line, name, post}) => ({
     line,
     ids: (called.get(name) ?? []).filter(
       (it) => mayName(it.id) && (!post || numberKey(it.positionNumber ?? '') === numberKey(post)),

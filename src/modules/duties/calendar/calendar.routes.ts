@@ -19,7 +19,7 @@ async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
   const [{caller, lang}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
   const [year, tabs] = [requestedYear(ctx, today), dutyTabs(caller.ability, calendarPath, t)]
   const due = await dueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
-  const lines = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
+  const rows = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
     .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))
     .map((some) => {
       const [item] = some as [Standing]
@@ -42,7 +42,7 @@ async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
     years: yearsBeside(calendarPath, year),
     months: monthsOf(year, today, lang).map((each) => ({
       ...each,
-      due: lines.filter(({dueOn}) => dueOn.startsWith(each.month)),
+      due: rows.filter(({dueOn}) => dueOn.startsWith(each.month)),
     })),
   })
 }

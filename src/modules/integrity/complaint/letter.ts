@@ -10,7 +10,7 @@ import {categories, desks} from '../docket/docket.ts'
 
 export const longest = 20_000
 
-const line = (max: number) => optionalText(max).transform((text) => text && cleanText(text))
+const rowOf = (max: number) => optionalText(max).transform((text) => text && cleanText(text))
 
 export const letterInput = z.object({
   title: requiredText(200).transform(cleanText),
@@ -22,11 +22,11 @@ export const letterInput = z.object({
   evidence: optionalText(4000),
   witnesses: optionalText(4000),
   signed: choice(['yes', 'no']),
-  name: line(200),
-  address: line(400),
-  phone: line(60),
-  email: line(200),
-  nationalId: line(30),
+  name: rowOf(200),
+  address: rowOf(400),
+  phone: rowOf(60),
+  email: rowOf(200),
+  nationalId: rowOf(30),
   wantsSecrecy: flag(),
 })
 

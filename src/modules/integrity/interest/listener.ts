@@ -35,14 +35,14 @@ export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise
 }
 
 async function changesBy({db, today}: Tx, {id, effectiveOn}: Order): Promise<Found[]> {
-  const lines = (await linesOfOrder(db, id)).filter(emptiesPost)
-  if (lines.length === 0) return []
+  const rows = (await linesOfOrder(db, id)).filter(emptiesPost)
+  if (rows.length === 0) return []
   const listed = await readSetting(db, 'integrity.declaringPosts', today)
   const postOf = (held?: PostHeld) =>
     held && held.status !== leftService && isListed(held, listed) ? [held.post, held.agency].join(' ').trim() : null
-  const newcomers = new Set(lines.filter(({action}) => action === 'instate').map(({officialId}) => officialId))
+  const newcomers = new Set(rows.filter(({action}) => action === 'instate').map(({officialId}) => officialId))
   const found: Found[] = []
-  await inBatches([...new Set(lines.map(({officialId}) => officialId))], async (ids) => {
+  await inBatches([...new Set(rows.map(({officialId}) => officialId))], async (ids) => {
     const before = new Map(
       (await postsHeldOn(db, ids, addDays(effectiveOn, -1))).map((held) => [held.officialId, held]),
     )

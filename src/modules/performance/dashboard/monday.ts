@@ -19,6 +19,6 @@ export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {abili
     .flatMap(({measured}) => measured)
     .filter(({weakness}) => weakness).length
   const list = 'monday.list.indicators'
-  const line = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
-  return [lateByAgency('monday.list.agreements', href, late), {part: 'risks', count, list, href, lines: [line]}]
+  const row = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
+  return [lateByAgency('monday.list.agreements', href, late), {part: 'risks', count, list, href, lines: [row]}]
 }

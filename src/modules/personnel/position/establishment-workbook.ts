@@ -10,12 +10,12 @@ export function establishmentSheet({items}: Table, unitId: string, {t}: Locale):
   const head = ['unit', 'kind', 'type', 'levels', 'posts', 'occupied', 'vacant', 'frozen', 'openPosts'] as const
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (const {unit, lines, open} of items)
-      for (const line of lines) {
-        const named = open.filter(({rank}) => rank === line.rank)
+      for (const row of lines) {
+        const named = open.filter(({rank}) => rank === row.rank)
         const text = named
           .map(({number, title, sinceWords: sinceText}) => `${number} ${title} (${sinceText})`)
           .join(', ')
-        const {kind, type, levels, posts, occupied, vacant, frozen} = line
+        const {kind, type, levels, posts, occupied, vacant, frozen} = row
         yield [unit, kind, type, levels, posts, occupied, vacant, frozen, text || null]
       }
   }

@@ -48,7 +48,7 @@ export function establishmentTable(
       ...unit,
       unit: directory.get(unitId)?.label ?? '',
       href: pathOf(positionsPath, [['unit', unitId]]),
-      lines: lines.map((line) => ({...line, rank: [line.type, line.levels].filter(Boolean).join(' ')})),
+      lines: lines.map((row) => ({...row, rank: [row.type, row.levels].filter(Boolean).join(' ')})),
       open: open.map((post) => ({
         ...post,
         href: positionPath(post.id),
@@ -110,7 +110,7 @@ export function establishmentPaper(read: EstablishmentPageData, locale: Locale) 
   // a unit is named only in its first row
   const items = table.items.map(({lines, open, ...item}) => ({
     ...item,
-    lines: lines.map((line, at) => ({...line, under: at === 0 ? item.unit : ''})),
+    lines: lines.map((row, at) => ({...row, under: at === 0 ? item.unit : ''})),
     open: open.map((post, at) => ({...post, under: at === 0 ? item.unit : ''})),
   }))
   return {

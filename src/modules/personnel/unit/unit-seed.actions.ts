@@ -56,20 +56,20 @@ const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
  * they are, so importing the same table again changes nothing.
  * @throws Refusal forbidden; invalid with all problems
  */
-export async function seedUnits(tx: Tx, lines: readonly UnitLine[]): Promise<Seeded> {
+export async function seedUnits(tx: Tx, rows: readonly UnitLine[]): Promise<Seeded> {
   tx.require('import', 'Unit', {})
   const known = await allUnits(tx.db)
-  const {added, problems} = planUnits(known, lines)
+  const {added, problems} = planUnits(known, rows)
   if (problems.length > 0) throw invalid(problems)
-  if (added.length === 0) return {added: 0, known: lines.length}
+  if (added.length === 0) return {added: 0, known: rows.length}
   await unlessAbbreviationTaken(insertUnits(tx.db, added, tx.now))
   await renewAbilities(tx)
   for (const unit of added) unitRows.tell(tx, unit, 'opened', {unitId: unit.id, after: unitRows.fieldsOf(unit)})
-  return {added: added.length, known: lines.length - added.length}
+  return {added: added.length, known: rows.length - added.length}
 }
 
 /** Matches each line to an existing unit by its parent and any writing of its name: a name is unique under its parent. */
-function planUnits(known: readonly Unit[], lines: readonly UnitLine[]) {
+function planUnits(known: readonly Unit[], rows: readonly UnitLine[]) {
   const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${bare(unit.name)}`, unit]))
   // names that other lines refer to are unique in the table
   const named = new Map<string, Unit>()
@@ -77,7 +77,7 @@ function planUnits(known: readonly Unit[], lines: readonly UnitLine[]) {
   const inRegister = registered(known)
   const unitCalled = (name: string) => named.get(bare(name)) ?? inRegister(name)[0]
   const added: {line: UnitLine; unit: Unit}[] = []
-  for (const line of lines) {
+  for (const line of rows) {
     const parent = line.parent === null ? null : (unitCalled(line.parent) ?? null)
     const called = lookup.named(line.name).find(({parentId, kind}) => parentId === parent?.id && kind === line.kind)
     const found = byPlace.get(`${parent?.id ?? null} ${bare(line.name)}`) ?? known.find(({id}) => id === called?.id)

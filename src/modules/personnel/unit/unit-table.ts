@@ -30,10 +30,10 @@ type RowProblemAt = {row: number; reason: string; values?: Message['values']; ot
  * appears twice, an unknown or ambiguous parent, or a circle
  */
 export function unitLines({rows, reading: {sheets}}: Table<UnitField>, known: readonly Unit[]): UnitLine[] {
-  const lines = rows.map(lineOf)
-  const problems = [...rows.flatMap((row) => [...wrongCells(row)]), ...repeated(lines), ...unknownUnits(lines, known)]
+  const items = rows.map(lineOf)
+  const problems = [...rows.flatMap((row) => [...wrongCells(row)]), ...repeated(items), ...unknownUnits(items, known)]
   if (problems.length > 0) throw refusal(problems, sheets)
-  return inOrder(lines, sheets).map(({row: _, ...line}) => line)
+  return inOrder(items, sheets).map(({row: _, ...line}) => line)
 }
 
 /** A whole province from a CSV file that leaves nothing to ask, such as the shipped one. It holds no days. */
@@ -80,15 +80,15 @@ export function registered(known: readonly Unit[]): (name: string) => Unit[] {
 }
 
 /** Finds repeated lines. Units may share a name if their parents differ, but abbreviations must be unique. */
-function repeated(lines: readonly Line[]): RowProblemAt[] {
+function repeated(rows: readonly Line[]): RowProblemAt[] {
   const problems: RowProblemAt[] = []
   const names = new Map<string, number>()
   const abbreviations = new Map<string, number>()
-  for (const line of lines) {
-    const {row, name, abbreviation} = line
-    const before = names.get(identity(line))
+  for (const item of rows) {
+    const {row, name, abbreviation} = item
+    const before = names.get(identity(item))
     if (before !== undefined && name !== '') problems.push({row, reason: 'nameTwice', values: {name}, other: before})
-    names.set(identity(line), row)
+    names.set(identity(item), row)
     if (abbreviation === null) continue
     const other = abbreviations.get(bare(abbreviation))
     if (other !== undefined) problems.push({row, reason: 'abbreviationTwice', values: {abbreviation}, other})
@@ -98,14 +98,14 @@ function repeated(lines: readonly Line[]): RowProblemAt[] {
 }
 
 /** The lines by name. A parent must match exactly one. */
-function byName(lines: readonly Line[]): Map<string, Line[]> {
-  return Map.groupBy(lines, ({name}) => bare(name))
+function byName(rows: readonly Line[]): Map<string, Line[]> {
+  return Map.groupBy(rows, ({name}) => bare(name))
 }
 
-function unknownUnits(lines: readonly Line[], known: readonly Unit[]): RowProblemAt[] {
+function unknownUnits(rows: readonly Line[], known: readonly Unit[]): RowProblemAt[] {
   const inRegister = registered(known)
-  const named = byName(lines)
-  return lines.flatMap(({row, parent, reportsTo}) =>
+  const named = byName(rows)
+  return rows.flatMap(({row, parent, reportsTo}) =>
     [parent, reportsTo].flatMap((name): RowProblemAt[] => {
       if (name === null) return []
       const count = (named.get(bare(name)) ?? inRegister(name)).length
@@ -116,13 +116,13 @@ function unknownUnits(lines: readonly Line[], known: readonly Unit[]): RowProble
 }
 
 /** Sorts parents before their children. @throws Refusal when units form a circle in either of the two trees */
-function inOrder(lines: readonly Line[], sheets: readonly string[]): Line[] {
-  const named = byName(lines)
-  const line = (name: string | null) => (name === null ? null : (named.get(bare(name))?.[0] ?? null))
-  const parentOf = ({parent}: Line) => line(parent)
-  const superiorOf = ({parent, reportsTo}: Line) => line(reportsTo ?? parent)
-  const circular = lines.filter(
-    (each) => isCircular(each, parentOf, lines.length) || isCircular(each, superiorOf, lines.length),
+function inOrder(rows: readonly Line[], sheets: readonly string[]): Line[] {
+  const named = byName(rows)
+  const rowOf = (name: string | null) => (name === null ? null : (named.get(bare(name))?.[0] ?? null))
+  const parentOf = ({parent}: Line) => rowOf(parent)
+  const superiorOf = ({parent, reportsTo}: Line) => rowOf(reportsTo ?? parent)
+  const circular = rows.filter(
+    (each) => isCircular(each, parentOf, rows.length) || isCircular(each, superiorOf, rows.length),
   )
   if (circular.length > 0)
     throw refusal(
@@ -133,13 +133,13 @@ function inOrder(lines: readonly Line[], sheets: readonly string[]): Line[] {
     const parent = parentOf(each)
     return parent ? depth(parent) + 1 : 0
   }
-  return lines.toSorted((one, other) => depth(one) - depth(other))
+  return rows.toSorted((one, other) => depth(one) - depth(other))
 }
 
-function isCircular(line: Line, above: (line: Line) => Line | null, most: number): boolean {
-  let current = above(line)
+function isCircular(row: Line, above: (row: Line) => Line | null, most: number): boolean {
+  let current = above(row)
   for (let step = 0; current && step < most; step += 1) {
-    if (current === line) return true
+    if (current === row) return true
     current = above(current)
   }
   return false

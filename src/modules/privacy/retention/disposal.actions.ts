@@ -120,9 +120,9 @@ export async function orderDestruction(tx: Tx, id: string, {archives, version}: 
   })
 }
 
-async function fateOf(tx: Tx, deps: Deps, {kind}: DisposalTable, disposable: Disposable, line: LineTable) {
-  const [now] = await pastPeriod(tx, kind, disposable, line.recordId)
-  if (now?.endedOn !== line.endedOn || now.reference !== line.reference) return 'changed'
+async function fateOf(tx: Tx, deps: Deps, {kind}: DisposalTable, disposable: Disposable, row: LineTable) {
+  const [now] = await pastPeriod(tx, kind, disposable, row.recordId)
+  if (now?.endedOn !== row.endedOn || now.reference !== row.reference) return 'changed'
   return (await heldAmong(deps, tx.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
 }
 
@@ -141,12 +141,12 @@ export const destroyListed: JobRunner = async (deps, {payload, caller, progress,
     if (signal.aborted) return null
     progress(at / all.length)
     await onList(async (tx, list) => {
-      const [line, disposable] = [await lines.locked(tx, lineId, null), await disposableOf(deps, list.kind)]
-      if (line.fate !== 'listed') return
-      await disposable.lock(tx, line.recordId)
-      const fate = await fateOf(tx, deps, list, disposable, line)
-      if (fate === 'destroyed') await disposable.destroy(tx, line.recordId)
-      await lines.change(tx, line, {fate, settledOn: tx.today}, 'settled', {unitId: list.unitId})
+      const [row, disposable] = [await lines.locked(tx, lineId, null), await disposableOf(deps, list.kind)]
+      if (row.fate !== 'listed') return
+      await disposable.lock(tx, row.recordId)
+      const fate = await fateOf(tx, deps, list, disposable, row)
+      if (fate === 'destroyed') await disposable.destroy(tx, row.recordId)
+      await lines.change(tx, row, {fate, settledOn: tx.today}, 'settled', {unitId: list.unitId})
     })
     await letOthersIn()
   }

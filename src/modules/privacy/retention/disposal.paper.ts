@@ -22,15 +22,15 @@ export const listTitle = (list: DisposalTable): string => thai('disposal.title',
 /** With `fateOf`, what became of each record stands in a last column. */
 export const listTable = (
   list: DisposalTable,
-  lines: LineTable[],
-  fateOf?: (line: LineTable) => string,
+  rows: LineTable[],
+  fateOf?: (row: LineTable) => string,
 ): DocumentBlock => ({
   kind: 'table',
   head: [figure('ลำดับที่'), ...['เลขทะเบียน', 'วันที่เรื่องยุติ', 'เก็บถึงวันที่', ...(fateOf ? ['การพิจารณา'] : [])].map(cell)],
-  rows: lines.map((line, at) => [
+  rows: rows.map((row, at) => [
     figure(String(at + 1)),
-    ...[line.reference, short(line.endedOn), short(retainedUntil(line.endedOn, list.years))].map(cell),
-    ...(fateOf ? [cell(fateOf(line))] : []),
+    ...[row.reference, short(row.endedOn), short(retainedUntil(row.endedOn, list.years))].map(cell),
+    ...(fateOf ? [cell(fateOf(row))] : []),
   ]),
 })
 
@@ -55,10 +55,10 @@ export const proposedList: ApprovalKind = {
   async draw(db, id) {
     const list = await disposalById(db, id)
     if (!list) return null
-    const lines = await linesOf(db, id)
+    const rows = await linesOf(db, id)
     const document = {
-      opening: `ได้สำรวจ${thai(`retention.kind.${list.kind}`)}ที่เก็บไว้ในระบบแล้ว พบว่าครบอายุการเก็บ ${list.years} ปี จำนวน ${lines.length} รายการ ตามบัญชีนี้ เมื่อทำลายแล้วจะเรียกคืนไม่ได้ รายการที่ถูกระงับการทำลายในภายหลังจะไม่ถูกทำลาย`,
-      blocks: [heading(listTitle(list)), listTable(list, lines)],
+      opening: `ได้สำรวจ${thai(`retention.kind.${list.kind}`)}ที่เก็บไว้ในระบบแล้ว พบว่าครบอายุการเก็บ ${list.years} ปี จำนวน ${rows.length} รายการ ตามบัญชีนี้ เมื่อทำลายแล้วจะเรียกคืนไม่ได้ รายการที่ถูกระงับการทำลายในภายหลังจะไม่ถูกทำลาย`,
+      blocks: [heading(listTitle(list)), listTable(list, rows)],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ทำลาย',
     }
     return {

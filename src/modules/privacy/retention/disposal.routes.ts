@@ -97,7 +97,7 @@ async function standing(deps: Deps, list: DisposalTable, t: Translate) {
   const held = await act.heldAmong(deps, deps.db, list.kind, waiting)
   const fateOf = ({fate, recordId}: LineTable) =>
     held.has(recordId) ? 'held' : fate === 'listed' && !isLive(list) ? 'stays' : fate
-  const textOf = (line: LineTable) => t(`disposal.fate.${fateOf(line)}`)
+  const textOf = (row: LineTable) => t(`disposal.fate.${fateOf(row)}`)
   return {lines, fateOf, said: textOf, going: waiting.length - held.size, held: held.size}
 }
 
@@ -140,15 +140,15 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
       href: null,
       note: name === 'years' ? leastInWords(t) : null,
     })),
-    lines: lines.map((line) => ({
-      reference: line.reference,
-      href: hrefOf?.(line.recordId) ?? null,
-      endedOn: line.endedOn,
-      keptUntil: retainedUntil(line.endedOn, list.years),
-      fate: fateOf(line),
+    lines: lines.map((row) => ({
+      reference: row.reference,
+      href: hrefOf?.(row.recordId) ?? null,
+      endedOn: row.endedOn,
+      keptUntil: retainedUntil(row.endedOn, list.years),
+      fate: fateOf(row),
       badge: {
-        label: said(line),
-        tone: fateOf(line) === 'held' ? 'attention' : line.fate === 'destroyed' ? 'good' : 'neutral',
+        label: said(row),
+        tone: fateOf(row) === 'held' ? 'attention' : row.fate === 'destroyed' ? 'good' : 'neutral',
       },
     })),
     history: history.events,

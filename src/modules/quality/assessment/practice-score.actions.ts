@@ -43,12 +43,12 @@ const lineOf = ({practice, score, reason}: Omit<ScoreLine, 'seen'>) =>
  * Writes many scores at once, but only those that were changed. @throws Refusal invalid at each line that somebody else
  * changed meanwhile
  */
-export async function writeScores(tx: Tx, id: string, lines: readonly ScoreLine[]): Promise<void> {
+export async function writeScores(tx: Tx, id: string, items: readonly ScoreLine[]): Promise<void> {
   const assessment = await scoring(tx, id)
   const rows = new Map((await scoresOfAssessments(tx.db, [id])).map((row) => [row.practice, row]))
   const problems: Problem[] = []
   const [before, after]: [string[], string[]] = [[], []]
-  for (const {practice, seen, ...input} of lines) {
+  for (const {practice, seen, ...input} of items) {
     const row = rows.get(practice)
     const version = Number.parseInt(seen, 10)
     if (!row || !differs(row, input) || seenOf({...input, version}) === seen) continue

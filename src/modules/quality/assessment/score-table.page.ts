@@ -33,8 +33,8 @@ export function scoreTablePage(
 ) {
   const options = scoreOptions(by.scale, lang, t)
   const found = new Map(scores.map((each) => [each.practice, each]))
-  const lines = practicesOf(by).filter(({practice}) => found.has(practice.code))
-  const fields = lines.flatMap(({practice}): FieldDefinition[] => {
+  const items = practicesOf(by).filter(({practice}) => found.has(practice.code))
+  const fields = items.flatMap(({practice}): FieldDefinition[] => {
     const values = {code: practice.code}
     const {score, reason} = lineFields(practice.code)
     return [
@@ -76,7 +76,7 @@ export function scoreTablePage(
     action: `${path}/scores`,
     back: path,
     groups: by.groups.flatMap((group) => {
-      const rows = lines.filter(({standard}) => standard.group === group.code).map(lineOf)
+      const rows = items.filter(({standard}) => standard.group === group.code).map(lineOf)
       return rows.length > 0 ? [{code: group.code, name: group[lang], rows}] : []
     }),
   }

@@ -47,19 +47,19 @@ export async function endTrial(ctx: Ctx, deps: Deps, visit: Visit): Promise<void
   if (administrator(ctx) !== visit.trialOf || !provider) throw notFound()
   const t = translatorFor(ctx)
   const seen: Seen = new Map()
-  const lines = await whoCame(provider, cameAt(ctx, deps), visit, (step, values) => seen.set(step, values)).then(
+  const rows = await whoCame(provider, cameAt(ctx, deps), visit, (step, values) => seen.set(step, values)).then(
     async (person) => [...steps.map((step) => passed(step, seen, t)), await matchLine(deps, provider, person, t)],
     (error) => untilFault(error, seen, t),
   )
-  await showProvider(ctx, deps, lines)
+  await showProvider(ctx, deps, rows)
 }
 
 type Seen = Map<Step, Parameters<Watch>[1]>
-type Line = ReturnType<typeof line>
+type Line = ReturnType<typeof rowOf>
 
 const tones = {passed: 'good', failed: 'attention', skipped: 'neutral'}
 
-const line = (step: Step | 'account', state: keyof typeof tones, said: string[], t: Translate) => ({
+const rowOf = (step: Step | 'account', state: keyof typeof tones, said: string[], t: Translate) => ({
   step,
   label: t(`signOn.step.${step}`),
   state: {label: t(`signOn.state.${state}`), tone: tones[state]},
@@ -67,7 +67,7 @@ const line = (step: Step | 'account', state: keyof typeof tones, said: string[],
 })
 
 const passed = (step: Step, seen: Seen, t: Translate) =>
-  line(step, 'passed', [t(`signOn.passed.${step}`, seen.get(step))], t)
+  rowOf(step, 'passed', [t(`signOn.passed.${step}`, seen.get(step))], t)
 
 function untilFault(fault: unknown, seen: Seen, t: Translate): Line[] {
   if (!(fault instanceof ProviderFault)) throw fault
@@ -75,13 +75,13 @@ function untilFault(fault: unknown, seen: Seen, t: Translate): Line[] {
   const at = steps.indexOf(step)
   return [
     ...steps.slice(0, at).map((each) => passed(each, seen, t)),
-    line(
+    rowOf(
       step,
       'failed',
       [t(`signOn.why.${why}`, variables), ...(detail ? [t('signOn.trial.detail', {detail})] : [])],
       t,
     ),
-    ...[...steps.slice(at + 1), 'account' as const].map((each) => line(each, 'skipped', [], t)),
+    ...[...steps.slice(at + 1), 'account' as const].map((each) => rowOf(each, 'skipped', [], t)),
   ]
 }
 
@@ -95,10 +95,10 @@ async function matchLine(deps: Deps, provider: Provider, person: Person, t: Tran
     email ? t('signOn.found.email', {email: email.replace(/\d{7,}/g, '…')}) : t('signOn.found.noEmail'),
     match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : t('signOn.found.nobody'),
   ]
-  return line('account', match ? 'passed' : 'failed', said, t)
+  return rowOf('account', match ? 'passed' : 'failed', said, t)
 }
 
-async function showProvider(ctx: Ctx, deps: Deps, lines: Line[]): Promise<void> {
+async function showProvider(ctx: Ctx, deps: Deps, rows: Line[]): Promise<void> {
   const t = translatorFor(ctx)
   const {provider} = deps.config
   const fact = (name: string, value: string | null, href: string | null = null) => ({
@@ -124,6 +124,6 @@ async function showProvider(ctx: Ctx, deps: Deps, lines: Line[]): Promise<void> 
     lead: t(`signOn.trial.${provider ? (provider.trialOnly ? 'only' : 'lead') : 'none'}`, variables),
     can: {try: provider !== null},
     facts: [...(facts ?? []), fact('back', returnPath(ctx, deps))],
-    steps: lines,
+    steps: rows,
   })
 }

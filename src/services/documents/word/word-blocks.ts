@@ -14,7 +14,7 @@ const gap = 120
 const dotted = {style: BorderStyle.DOTTED, size: 4, space: 1}
 const together = {keepLines: true, keepNext: true}
 
-const line = (paragraph: IParagraphOptions): Block => ({paragraph})
+const rowOf = (paragraph: IParagraphOptions): Block => ({paragraph})
 
 /** @throws Error at an element that cannot stand there */
 export const blocksOf = (nodes: readonly DocumentElement[], place: Place): Block[] =>
@@ -60,12 +60,12 @@ function blockOf(node: DocumentElement, place: Place): Block[] {
 function divisionOf(node: DocumentElement, place: Place): Block[] {
   const [name] = node.classes
   const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
-  if (name === 'page-break') return [line({pageBreakBefore: true, spacing: {after: 0}})]
-  if (name === 'garuda-room') return [line({spacing: {line: garuda, lineRule: LineRuleType.EXACT}})]
+  if (name === 'page-break') return [rowOf({pageBreakBefore: true, spacing: {after: 0}})]
+  if (name === 'garuda-room') return [rowOf({spacing: {line: garuda, lineRule: LineRuleType.EXACT}})]
   if (name === 'sign-line') return signature(node, place)
   if (name === 'sign-lines') return besideEachOther(elementsIn(node), 2, place.width, signatureInCell)
   if (name === 'slip-reference')
-    return [line({...narrowGap, ...together}), ...besideEachOther(elementsIn(node), 2, place.width, inCell, [cm(3.4)])]
+    return [rowOf({...narrowGap, ...together}), ...besideEachOther(elementsIn(node), 2, place.width, inCell, [cm(3.4)])]
   return inner()
 }
 
@@ -79,8 +79,8 @@ const signatureInCell = (node: DocumentElement, width: number) =>
 
 /** A signature, centred in the right half of the page. A page break never splits it. */
 function signature(node: DocumentElement, {width}: Place, left = Math.round(width * 0.44)): Block[] {
-  const lines = elementsIn(node)
-  return lines.flatMap((each, at) =>
+  const rows = elementsIn(node)
+  return rows.flatMap((each, at) =>
     paragraphs(
       each,
       {size: sizes.text, white: 'all'},
@@ -88,7 +88,7 @@ function signature(node: DocumentElement, {width}: Place, left = Math.round(widt
         alignment: AlignmentType.CENTER,
         indent: {left},
         keepLines: true,
-        keepNext: at < lines.length - 1,
+        keepNext: at < rows.length - 1,
         spacing: {before: at === 0 ? 480 : 0, after: hasClass(each, 'sign-off') ? 900 : 0},
       },
     ),
@@ -96,7 +96,7 @@ function signature(node: DocumentElement, {width}: Place, left = Math.round(widt
 }
 
 /** A line across the page. */
-const rule = () => line({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
+const rule = () => rowOf({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
 
 function headingOf(node: DocumentElement, isName: boolean): Block[] {
   const format: IParagraphOptions = isName
@@ -133,7 +133,7 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
     case 'letter-line': {
       const middle = Math.round(width / 2)
       const stops = name === 'letter-line' ? letterStops(node, middle) : memoStops(middle)
-      return [line({children: apart(node.children, manner), ...stops, spacing: {after: gap / 2}})]
+      return [rowOf({children: apart(node.children, manner), ...stops, spacing: {after: gap / 2}})]
     }
     case 'letter-date':
     case 'sign-sample':
@@ -142,7 +142,7 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
       return paragraphs(node, manner, {alignment: AlignmentType.RIGHT})
     case 'slip-blank':
       // Word merges equal lines that follow one another into one box unless it is told of the line between them
-      return [line({border: {bottom: dotted, between: dotted}, spacing: {before: gap}})]
+      return [rowOf({border: {bottom: dotted, between: dotted}, spacing: {before: gap}})]
     default:
       throw new Error(`A paper cannot hold <p class="${name}"> there`)
   }
@@ -165,7 +165,7 @@ function bodyText(node: DocumentElement, manner: Manner): Block[] {
   const lines = linesOf(node.children, {...manner, white: 'lines'})
   while (lines.at(-1)?.length === 0) lines.pop()
   return lines.map((children, at) =>
-    line({
+    rowOf({
       children,
       alignment: AlignmentType.THAI_DISTRIBUTE,
       indent: {firstLine: at === 0 ? firstLine : 0},
@@ -175,7 +175,7 @@ function bodyText(node: DocumentElement, manner: Manner): Block[] {
 }
 
 const paragraphs = (node: DocumentElement, manner: Manner, format: IParagraphOptions): Block[] =>
-  linesOf(node.children, manner).map((children) => line({...format, children}))
+  linesOf(node.children, manner).map((children) => rowOf({...format, children}))
 
 /** Labels with their values, which are aligned beside the longest label. */
 function factsOf(list: DocumentElement, {width}: Place): Block[] {
@@ -188,7 +188,7 @@ function factsOf(list: DocumentElement, {width}: Place): Block[] {
   const longest = Math.max(...rows.map(({label}) => lengthOf(textOf(label))))
   const left = Math.round(Math.min(width * 0.75, Math.max(cm(4), longest * letterOf(sizes.text) + cm(0.5))))
   return rows.map(({label, value}, at) =>
-    line({
+    rowOf({
       children: apart([{...label, children: [{...label, tag: 'strong'}]}, value], {size: sizes.text}),
       indent: {left, hanging: left},
       tabStops: [{type: TabStopType.LEFT, position: left}],
