@@ -4,7 +4,7 @@
 import {closuresOf, evaluateMany, loadCatalogue, periodsOf} from '#core/rules/engine'
 import {judge} from '#core/rules/engine/judge.ts'
 import {inForce} from '#core/rules/engine/periods.ts'
-import {official} from '#modules/personnel/official/judged/judged.ts'
+import {official} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {addDays, shippedCalendar} from '#thai'
 import {subjects as judgedSubjects} from '../test/support/subjects.ts'

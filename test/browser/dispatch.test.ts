@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {sessionCookie} from '#services/accounts'
 import {asText} from '#services/briefing'
-import {briefingSections} from '#services/briefing/monday.ts'
+import {briefingSections} from '#services/briefing/briefing.ts'
 import type {Client} from '../support/app.ts'
 import {heldMeeting} from '../support/meetings.ts'
 import {person} from '../support/people.ts'

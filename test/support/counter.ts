@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {counterTasks} from '#modules/damrongtham/counter/my-work.ts'
+import {counterTasks} from '#modules/damrongtham/counter/tasks.ts'
 import {depsOn, serve} from './app.ts'
 import {person} from './people.ts'
 

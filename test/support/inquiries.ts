@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Member, StepName} from '#modules/integrity/docket/details.ts'
-import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {membersOf} from '#modules/integrity/inquiry/members.ts'
 import {planJob, runJobs} from '#services/jobs'
 import type {Client} from './app.ts'

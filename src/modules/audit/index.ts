@@ -9,21 +9,21 @@ import {auditPath} from './audit-tabs.ts'
 import {stampOnAudits} from './audit-year.store.ts'
 import {noticesPath} from './auditee/notice.ts'
 import {charterMatter} from './charter/audit-charter.ts'
-import {charterRuleSubject} from './charter/charter-judged.ts'
+import {charterRuleSubject} from './charter/charter.rule-subject.ts'
 import {engagementAbilities} from './engagement/abilities.ts'
 import {engagementsPath} from './engagement/engagement.ts'
-import {engagementRuleSubject} from './engagement/engagement-judged.ts'
+import {engagementRuleSubject} from './engagement/engagement.rule-subject.ts'
 import {auditorRuleSubject, auditUnitRuleSubject} from './facts.ts'
 import {forgetFindingCounts} from './finding/board/board.counts.store.ts'
 import {exportFindingsJob} from './finding/board/board.ts'
 import {editionMatter} from './finding/edition/edition.ts'
-import {findingRuleSubject} from './finding/judged/judged.ts'
+import {findingRuleSubject} from './finding/rule-subject/rule-subject.ts'
 import {offeredFindings} from './finding/offer/offer.ts'
 import {readLedgerJob} from './ledger/ledger.ts'
 import {longTermMatter} from './long-term-plan/long-term-audit-plan.ts'
-import {auditDeadline} from './my-work/deadline.ts'
+import {auditDeadline} from './tasks/deadline.ts'
 import {planMatter} from './plan/annual-audit-plan.ts'
-import {planRuleSubject} from './plan/plan-judged.ts'
+import {planRuleSubject} from './plan/plan.rule-subject.ts'
 import {records} from './records.ts'
 import {auditRecords} from './records-begin.store.ts'
 import {reportMatter} from './report/report.ts'
@@ -93,7 +93,7 @@ export const audit: Module = {
   calendar: {deadline: auditDeadline, entries: lazy(async () => (await import('./calendar.ts')).auditEntries)},
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
   tasks: lazy(async () => (await import('./tiles.ts')).tasks),
-  briefing: lazy(async () => (await import('./monday.store.ts')).briefingNews),
+  briefing: lazy(async () => (await import('./briefing.store.ts')).briefingNews),
   panels: lazy(async () => (await import('./panels.ts')).panels),
   livePages: {
     'audit-results': counting(

@@ -3,7 +3,7 @@ import {tilesOf} from '#services/tasks'
 import {agencyTasks} from './auditee/tasks.ts'
 import {followUpTiles} from './finding/board/board.tiles.ts'
 import {findingTiles} from './finding/urgent/urgent.tiles.ts'
-import {tasks as auditorTasks} from './my-work/my-work.ts'
+import {tasks as auditorTasks} from './tasks/tasks.ts'
 import {reviewTiles} from './paper/review.tiles.ts'
 import {scheduleTiles} from './schedule/schedule.tiles.ts'
 

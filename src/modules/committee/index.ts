@@ -6,17 +6,17 @@ import {itemSubject} from './agenda/agenda-item.ts'
 import {noteRecord} from './agenda/item-note.store.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, followSeatsJob} from './committee/committee.ts'
-import {committeeRuleSubject} from './committee/committee-judged.ts'
+import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {meetings} from './meeting/meeting.store.ts'
 import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
-import {meetingRuleSubject} from './meeting/meeting-judged.ts'
+import {meetingRuleSubject} from './meeting/meeting.rule-subject.ts'
 import {allMinutes} from './minutes/minutes.store.ts'
 import {oversightRecords} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutions} from './resolution/resolution.store.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
-import {resolutionRuleSubject} from './resolution/resolution-judged.ts'
+import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {committeeTies} from './ties.ts'
 
 export {namesTyped} from './agenda/agenda-item.ts'
@@ -69,7 +69,7 @@ export const committee: Module = {
   panels: lazy(async () => (await import('./panels.ts')).panels),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
   calendar: {entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
-  briefing: lazy(async () => (await import('./meeting/monday.ts')).briefingNews),
+  briefing: lazy(async () => (await import('./meeting/briefing.ts')).briefingNews),
   listeners: (deps) => [
     {
       hears: [itemSubject, resolutionSubject, meetingSubject],
@@ -77,7 +77,7 @@ export const committee: Module = {
     },
     {
       hears: [itemSubject],
-      listen: lazy(async () => (await import('./meeting/agenda-kept.ts')).keepChangedAgenda(deps)),
+      listen: lazy(async () => (await import('./meeting/agenda-archive.ts')).keepChangedAgenda(deps)),
     },
     {
       hears: [itemSubject],
@@ -97,7 +97,7 @@ export const committee: Module = {
   jobs: {
     [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
     'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradePapers),
-    'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/keep-sent.ts')).keepSentMinutes),
+    'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/archive-sent.ts')).keepSentMinutes),
   },
   nav: [
     {

@@ -2,7 +2,7 @@ import {fileURLToPath} from 'node:url'
 import type {Module} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {type Catalogue, loadCatalogue} from '#core/rules/engine'
-import {ruleSubjectsOf} from './judged.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
 
 const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
 

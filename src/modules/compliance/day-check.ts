@@ -13,7 +13,7 @@ import {
   walk,
 } from './check-steps.ts'
 import {countsOfDay, forgetOthers, keepCheckedDay, storedOfDay, writeDay} from './day-result.store.ts'
-import {ruleSubjectsOf, secretSubjects} from './judged.ts'
+import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 import {differenceOf} from './result.ts'
 
 /**

@@ -3,7 +3,7 @@ import type {RuleSubject} from '#core/rules'
 import {idPattern} from '#lib'
 import {planJob} from '#services/jobs'
 import {markPending} from './check.store.ts'
-import {ruleSubjectsOf, secretSubjects} from './judged.ts'
+import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 
 /** The job that checks what has changed. */
 export const checkJob = 'compliance.check'

@@ -8,7 +8,7 @@ import {numberOn, numbersInForce, type Setting} from './office-parameter.ts'
 import type {Reading} from './reading.ts'
 import {citationOf} from './result.page.ts'
 import type {OfficeParameterTable} from './tables.ts'
-import {parameterLabel} from './words.ts'
+import {parameterLabel} from './text.ts'
 
 type Shown = {
   setting: Setting

@@ -5,7 +5,7 @@ import type {Lang} from '#thai'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {readGrounds} from './grounds.ts'
-import {ruleSubjectsOf} from './judged.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {shownFacts} from './rule-facts.ts'
 

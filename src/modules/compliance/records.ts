@@ -1,6 +1,6 @@
 import {canSome, type RecordKind, translator} from '#core'
 import {paths} from './addresses.ts'
-import {parameterLabel} from './words.ts'
+import {parameterLabel} from './text.ts'
 
 /** The records of this slice in the trail: runs of the check, exported lists, and the office's own numbers. */
 export const records: Record<string, RecordKind> = {

@@ -15,7 +15,7 @@ import {evaluationOf, lineOf, outcomeOf, type Reading, seesValues} from './readi
 import {pressing} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import type {RuleResultPastTable} from './tables.ts'
-import {parameterLabel, reasonDemand} from './words.ts'
+import {parameterLabel, reasonDemand} from './text.ts'
 
 /** One result with everything that led to it, as far as this reader may see the values. */
 export function resultPage(reading: Reading, row: ResultRow, past: readonly RuleResultPastTable[]) {

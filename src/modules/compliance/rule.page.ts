@@ -15,7 +15,7 @@ import {citationOf, numberOf} from './result.page.ts'
 import {byUrgency} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
 import {authorityOf, filterOf, pathOf} from './result-list.ts'
-import {conditionInWords, referenceInWords} from './words.ts'
+import {conditionInWords, referenceInWords} from './text.ts'
 
 /**
  * The results a reader may know of, counted by outcome, each with a link to its list; `fields` is null when there is no

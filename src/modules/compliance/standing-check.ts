@@ -17,7 +17,7 @@ import {
   walk,
   walkAmong,
 } from './check-steps.ts'
-import {ruleSubjectsOf, secretSubjects} from './judged.ts'
+import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 import {
   judgedPairs,
   recordsToLookAt,

@@ -1,6 +1,6 @@
 import type {Module} from '#core'
 import type {Tile} from '#services/tasks'
-import {mayKnowResults} from './judged.ts'
+import {mayKnowResults} from './rule-subject.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {filterOf, pathOf} from './result-list.ts'
 import {worksHere} from './works-here.ts'

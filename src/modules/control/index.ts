@@ -7,15 +7,15 @@ import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {completions} from './completions.ts'
 import {assessmentSubject, controlPath, matters, reportSubject} from './control.ts'
-import {planRuleSubject, reportRuleSubject} from './judged.ts'
+import {planRuleSubject, reportRuleSubject} from './rule-subject.ts'
 import {plans} from './plan/plan.store.ts'
 import {reports, reviews} from './report/report.store.ts'
 
 const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 
 const yearPanels = lazy(async () => (await import('./overview.page.ts')).yearPanels)
-const lateNews = lazy(async () => (await import('./assessment/monday.ts')).briefingNews)
-const riskNews = lazy(async () => (await import('./plan/monday.ts')).briefingNews)
+const lateNews = lazy(async () => (await import('./assessment/briefing.ts')).briefingNews)
+const riskNews = lazy(async () => (await import('./plan/briefing.ts')).briefingNews)
 
 export const control: Module = {
   name: 'control',
@@ -33,7 +33,7 @@ export const control: Module = {
   records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
   ruleSubjects: [reportRuleSubject, planRuleSubject],
   calendar: {deadline: plainDeadline},
-  tasks: lazy(async () => (await import('./my-work.ts')).tasks),
+  tasks: lazy(async () => (await import('./tasks.ts')).tasks),
   briefing: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
   async panels(deps, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)

@@ -16,11 +16,11 @@ import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
 import {centreRecords} from './records-begin.store.ts'
 import {sentReports} from './report/sent-report.store.ts'
-import {tellPortal} from './tell/tell.door.ts'
-import {mattersRuleSubject} from './telling/judged.ts'
+import {tellPortal} from './tell/tell.portal.ts'
+import {mattersRuleSubject} from './telling/rule-subject.ts'
 import {resultListener} from './telling/listener.ts'
 
-const tellingTasks = lazy(async () => (await import('./telling/my-work.ts')).tellingTasks)
+const tellingTasks = lazy(async () => (await import('./telling/tasks.ts')).tellingTasks)
 
 export const damrongtham: Module = {
   name: 'damrongtham',

@@ -11,7 +11,7 @@ import {ethicsPath} from './ethics/ethics.ts'
 import {completionsOf} from './item/completion.ts'
 import {yearRuleSubject} from './office-year.ts'
 import {openness} from './openness/index.ts'
-import {pmqaRuleSubject} from './pmqa/judged.ts'
+import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
 import {pmqaMatter} from './pmqa/pmqa.ts'
 
 export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
@@ -20,7 +20,7 @@ export type {Completion} from './item/completion.ts'
 
 export const openDuty = lazy(async () => (await import('./year/year.actions.ts')).openDuty)
 
-const itemTasks = lazy(async () => (await import('./my-work.ts')).itemTasks)
+const itemTasks = lazy(async () => (await import('./tasks.ts')).itemTasks)
 const adviceTasks = lazy(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
 const breachPanel = lazy(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
 
@@ -56,8 +56,8 @@ export const duties: Module = {
         ? {label: {key: 'calendar.duty', values: {...task.about.values, code: task.label.values?.code ?? ''}}}
         : plainDeadline(task),
   },
-  tiles: lazy(async () => (await import('./my-work.ts')).laggingTiles),
-  briefing: lazy(async () => (await import('./my-work.ts')).briefingNews),
+  tiles: lazy(async () => (await import('./tasks.ts')).laggingTiles),
+  briefing: lazy(async () => (await import('./tasks.ts')).briefingNews),
   tasks: async (...args) =>
     (await Promise.all([itemTasks(...args), adviceTasks(...args), openness.tasks(...args)])).flat(),
   firstPage: lazy(async () => (await import('./calendar/calendar.ts')).calendarPanel),

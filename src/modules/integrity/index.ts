@@ -12,16 +12,16 @@ import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
 import {gifts} from './gift/gift.store.ts'
 import {giftTiles, policyMatter} from './gift/gift.ts'
-import {giftsRuleSubject} from './gift/judged.ts'
+import {giftsRuleSubject} from './gift/rule-subject.ts'
 import {policies} from './gift/policy.store.ts'
 import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
-import {postChangesRuleSubject} from './interest/judged.ts'
-import {docketRuleSubjects, judgedRecords} from './judged/judged.ts'
-import {subjects} from './judged/subjects.ts'
+import {postChangesRuleSubject} from './interest/rule-subject.ts'
+import {docketRuleSubjects, judgedRecords} from './rule-subject/rule-subject.ts'
+import {subjects} from './rule-subject/subjects.ts'
 import {ownTiles} from './own/own.tiles.ts'
 import {complaintRecords, giftRecords} from './records-begin.store.ts'
-import {reportPortal} from './report/report.door.ts'
+import {reportPortal} from './report/report.portal.ts'
 import {matterListener} from './resolution/listener.ts'
 import {matterTies} from './resolution/withheld.ts'
 import {mayCount, statisticsPath} from './statistics/statistics.ts'
@@ -38,8 +38,8 @@ export const takeFromCentre = lazy(async () => (await import('./centre/centre.ts
 export const newsForCentre = lazy(async () => (await import('./centre/centre.ts')).newsForCentre)
 export const partForCentre = lazy(async () => (await import('./centre/centre.ts')).partForCentre)
 
-const clockTasks = lazy(async () => (await import('./clock/my-work.ts')).clockTasks)
-const giftTasks = lazy(async () => (await import('./gift/my-work.ts')).giftTasks)
+const clockTasks = lazy(async () => (await import('./clock/tasks.ts')).clockTasks)
+const giftTasks = lazy(async () => (await import('./gift/tasks.ts')).giftTasks)
 
 export const integrity: Module = {
   name: 'integrity',
@@ -84,7 +84,7 @@ export const integrity: Module = {
     ownTiles,
     unsealingTiles,
     giftTiles,
-    lazy(async () => (await import('./clock/my-work.ts')).clockTiles),
+    lazy(async () => (await import('./clock/tasks.ts')).clockTiles),
   ),
   tasks: async (...args) => (await Promise.all([clockTasks(...args), giftTasks(...args)])).flat(),
   listeners: (deps) => [

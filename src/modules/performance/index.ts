@@ -4,14 +4,14 @@ import {exportJob} from '#services/exports'
 import {abilities} from './abilities.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementMatter, agreementSubject, agreementsPath} from './agreement/agreement.ts'
-import {agreementRuleSubject} from './agreement/agreement-judged.ts'
+import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {offeredAgreements} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
 import {followJob, formsPath, makeFormsJob} from './appraisal/appraisal.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
 import {exportScoresJob, exportSpreadJob, exportWaitingJob, forgetCounts} from './calibration/calibration.ts'
-import {appraisalRuleSubject} from './calibration/judged/index.ts'
+import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
 import {indicatorsPath} from './indicator/result.ts'
 import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
 
@@ -49,7 +49,7 @@ export const performance: Module = {
   offers: {Agreement: offeredAgreements},
   calendar: {entries: lazy(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
-  briefing: lazy(async () => (await import('./dashboard/monday.ts')).briefingNews),
+  briefing: lazy(async () => (await import('./dashboard/briefing.ts')).briefingNews),
   jobs: {
     [makeFormsJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
     [followJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),
@@ -67,7 +67,7 @@ export const performance: Module = {
     {hears: Object.keys(appraisalRecords), listen: forgetCounts},
     {
       hears: [agreementSubject],
-      listen: lazy(async () => (await import('./paper/agreement-kept.ts')).keepSigned(deps)),
+      listen: lazy(async () => (await import('./paper/agreement-archive.ts')).keepSigned(deps)),
     },
   ],
   nav: [

@@ -18,7 +18,7 @@ import {scopeOf} from './official/list/list.ts'
 import {ownPath} from './official/official.ts'
 import {forgetCounts, writeBuckets} from './official/search/index.ts'
 import {offeredOrders} from './order/draft/draft.offer.ts'
-import {appointmentRuleSubject, resignationRuleSubject} from './order/judged/judged.ts'
+import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
 import {orderAbilities} from './order/order.abilities.ts'
 import {orderRecords} from './order/order.record.ts'
 import {applyOrdersJob, orderMatter, ordersPath} from './order/order.ts'
@@ -39,7 +39,7 @@ export type {Career} from './entry/career.store.ts'
 export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
 export type {ImportOptions} from './import/import-officials.ts'
 export type {ImportReport} from './import/import-report.ts'
-export {personnelTypeFact} from './official/judged/judged.ts'
+export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {type PostHeld, postsHeldOn} from './official/moment/moment.post.store.ts'
 export {postedOn} from './official/moment/moment.store.ts'
 export {officialPath, personnelTypes, postName} from './official/official.ts'
@@ -59,7 +59,7 @@ export {
 } from './official/tenure/index.ts'
 export type {Discipline, DisciplinePlan} from './order/discipline/index.ts'
 export {draftToCite} from './order/draft/draft.offer.ts'
-export {rulesOfListedPosts} from './order/judged/judged.ts'
+export {rulesOfListedPosts} from './order/rule-subject/rule-subject.ts'
 export {type Leaving, leavingOf} from './order/leaving.store.ts'
 export {emptiesPost} from './order/order.ts'
 export {governorPower} from './position/governor-power.ts'
@@ -78,7 +78,7 @@ export {unitsFor, unitWords} from './workbook/unit-words.ts'
 export const appointmentSubject = appointmentRuleSubject.subject
 
 export const exportOfficials = lazy(async () => (await import('./official/list/list.export.ts')).exportOfficials)
-export const entryInWords = lazy(async () => (await import('./entry/entry-said.ts')).entryInWords)
+export const entryInWords = lazy(async () => (await import('./entry/entry-payload.ts')).entryInWords)
 export const differenceInWords = lazy(async () => (await import('./liaison/difference.page.ts')).differenceInWords)
 export const careersFor = lazy(async () => (await import('./entry/career.store.ts')).careersFor)
 export const recordDecorations = lazy(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
@@ -170,7 +170,7 @@ export const personnel: Module = {
   offers: {Order: offeredOrders},
   calendar: {deadline: plainDeadline},
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
-  tasks: lazy(async () => (await import('./liaison/my-work.ts')).letterTasks),
+  tasks: lazy(async () => (await import('./liaison/tasks.ts')).letterTasks),
   listeners: [
     {listen: writeBuckets},
     {

@@ -7,7 +7,7 @@ import {counting} from '#services/live-pages'
 import {activities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
-import {breachRuleSubject, requestRuleSubject} from './judged.store.ts'
+import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
 import {privacyPath} from './privacy.ts'
 import {privacyRecords} from './records-begin.store.ts'
 import {requests} from './request/request.store.ts'
@@ -33,7 +33,7 @@ export const privacy: Module = {
   records: {...activities.record, ...requests.record, ...breaches.record},
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: plainDeadline},
-  tasks: lazy(async () => (await import('./my-work.ts')).privacyTasks),
+  tasks: lazy(async () => (await import('./tasks.ts')).privacyTasks),
   panels: async (_parts, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownWays(id)}] : [],
   disposables: {

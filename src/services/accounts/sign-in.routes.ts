@@ -16,7 +16,7 @@ import {
 import {readForm} from '#web/fields'
 import {demoPeople} from './demo.routes.ts'
 import {inLanguage, refusedNotice} from './form-page.ts'
-import {leadingTo, paths} from './mfa/factor.ts'
+import {leadingTo, paths} from './mfa/mfa.ts'
 import {signOut} from './session.actions.ts'
 import {browserOf, giveSession, takeSession} from './session-cookie.ts'
 import {signIn} from './sign-in.actions.ts'

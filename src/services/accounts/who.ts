@@ -5,7 +5,7 @@ import {type Ability, type Actor, buildAbility, type Deps, gathered, type Module
 import {Refusal} from '#lib'
 import {chosenLang, cookieOf, type Middleware} from '#web'
 import {actorOn} from './account-actor.ts'
-import {gateMinutes, isWithin} from './mfa/factor.ts'
+import {gateMinutes, isWithin} from './mfa/mfa.ts'
 import {isTouched, sessionFinder, touchSession} from './session.store.ts'
 
 export const sessionCookie = 'mukda_session'

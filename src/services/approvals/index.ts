@@ -63,7 +63,7 @@ export const approvals: Module = {
   abilities,
   records,
   tiles,
-  briefing: lazy(async () => (await import('./inbox.monday.ts')).briefingNews),
+  briefing: lazy(async () => (await import('./inbox.briefing.ts')).briefingNews),
   nav: [
     {
       label: 'decision.nav',

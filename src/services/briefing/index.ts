@@ -3,7 +3,7 @@ import {can, type Module} from '#core'
 import {lazy} from '#lib'
 import {hasMail} from '#services/mail'
 
-export {asText, type BriefingNews, lateByAgency, mostLines} from './monday.ts'
+export {asText, type BriefingNews, lateByAgency, mostLines} from './briefing.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -13,7 +13,7 @@ declare module '#core' {
 
 export const briefing: Module = {
   name: 'monday',
-  pages: {under: ['monday'], read: async () => (await import('./monday.routes.ts')).briefingRoutes},
+  pages: {under: ['monday'], read: async () => (await import('./briefing.routes.ts')).briefingRoutes},
   abilities({allow, has}) {
     if (has('governor', 'deputy-governor')) allow('read', 'Monday')
   },
@@ -23,7 +23,7 @@ export const briefing: Module = {
       : [],
   panels: async (deps, caller, {subject, id}) =>
     subject === 'Account' && id === caller.actor.accountId && hasMail(deps) && can(caller.ability, 'read', 'Monday', {})
-      ? [await (await import('./monday.mail.ts')).wishPanel(deps, id)]
+      ? [await (await import('./briefing.mail.ts')).wishPanel(deps, id)]
       : [],
-  jobs: {'monday.mail': lazy(async () => (await import('./monday.mail.ts')).mailBriefing)},
+  jobs: {'monday.mail': lazy(async () => (await import('./briefing.mail.ts')).mailBriefing)},
 }

@@ -18,6 +18,6 @@ export const wordFile = lazy(async () => (await import('./word/word.ts')).wordFi
 export const documents: Module = {
   name: 'documents',
   jobs: {
-    'documents.keep-earlier': async (deps, run) => (await import('./keep-earlier.ts')).archiveEarlier(deps, run),
+    'documents.keep-earlier': async (deps, run) => (await import('./archive-earlier.ts')).archiveEarlier(deps, run),
   },
 }

@@ -3,7 +3,7 @@ import {type Ability, type EventTable, type Payload, type Reader, type RecordKin
 import type {Lang} from '#thai'
 import {readableOf} from './reach.store.ts'
 import {readableAmong} from './trail-list.store.ts'
-import {fieldLabel, idsIn, type RecordNames, sayValue} from './words.ts'
+import {fieldLabel, idsIn, type RecordNames, sayValue} from './text.ts'
 
 export type Change = {field: string; label: string; before: string | null; after: string | null}
 

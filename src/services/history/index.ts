@@ -13,7 +13,7 @@ export {reachOf, readableOf, recordKinds} from './reach.store.ts'
 export {type TimelineEvent, timelineFor} from './timeline.ts'
 export {eventsReached, readableAmong} from './trail-list.store.ts'
 export {type TrailProblem, type Verification, verifyTrail} from './verify.ts'
-export {eventText, fieldLabel, type RecordNames, sayValue, subjectOfField} from './words.ts'
+export {eventText, fieldLabel, type RecordNames, sayValue, subjectOfField} from './text.ts'
 
 export const history: Module = {
   name: 'trail',

@@ -1,7 +1,7 @@
 // Who looked at a record or took a copy is shown to himself and to those who answer for it, not to its other readers.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, visible} from '#core'
-import {readingTypes} from './words.ts'
+import {readingTypes} from './text.ts'
 
 /**
  * The events that this reader may see of a record that he may read. Slices name those who answer for their records with

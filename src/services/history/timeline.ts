@@ -5,7 +5,7 @@ import type {Lang} from '#thai'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
 import {readableOf, recordKinds} from './reach.store.ts'
 import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
-import {eventText} from './words.ts'
+import {eventText} from './text.ts'
 
 export type TimelineEvent = {
   what: string

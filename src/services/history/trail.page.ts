@@ -5,7 +5,7 @@ import {formModel} from '#web'
 import type {Change} from './changes.ts'
 import {type FilterName, filterFields, type TrailFilter, trailPath} from './filter.ts'
 import {toneOf} from './timeline.ts'
-import {eventText, eventTypes, type RecordNames} from './words.ts'
+import {eventText, eventTypes, type RecordNames} from './text.ts'
 
 type Kinds = Map<string, RecordKind>
 

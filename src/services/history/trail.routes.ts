@@ -6,7 +6,7 @@ import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts
 import {type Reached, reachOf, readableOf, recordKinds} from './reach.store.ts'
 import {eventPage, trailPage} from './trail.page.ts'
 import {eventReached, eventsReached, readableAmong, subjectOfEvent} from './trail-list.store.ts'
-import type {RecordNames} from './words.ts'
+import type {RecordNames} from './text.ts'
 
 const pageSize = 50
 

@@ -17,7 +17,7 @@ export {
 export type {Intake, Taken} from './sent/sent.intake.ts'
 export {readingPanel, tableField} from './sent/sent.page.ts'
 export {type About, sentOf} from './sent/sent.ts'
-export {answeredBy, type QuestionView, questionViews} from './told-questions.ts'
+export {answeredBy, type QuestionView, questionViews} from './question-views.ts'
 
 declare module '#core' {
   interface Permissions {

@@ -18,8 +18,8 @@ export const notifications: Module = {
     subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notifications/_card', model: {}}] : [],
   listeners: (deps) => [noteChanges(deps)],
   jobs: {
-    [lookJob]: lazy(async () => (await import('./tell.ts')).tellOfChanges),
-    [digestJob]: lazy(async () => (await import('./tell.ts')).sendDigests),
+    [lookJob]: lazy(async () => (await import('./notify.ts')).tellOfChanges),
+    [digestJob]: lazy(async () => (await import('./notify.ts')).sendDigests),
   },
   start: planDigests,
 }

@@ -22,7 +22,7 @@ import {choice, readForm} from '#web/fields'
 import {choices, choicesOf} from './notice.store.ts'
 import {kinds, type Line, linesPath, noticesPath, occasions, paces, usual} from './notice.ts'
 import {waitingFor} from './waiting.ts'
-import {linesOf} from './words.ts'
+import {linesOf} from './text.ts'
 
 export function noticeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {

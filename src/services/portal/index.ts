@@ -1,4 +1,4 @@
-export {portalRoutes} from './door.routes.ts'
+export {portalRoutes} from './portal.routes.ts'
 export {
   addingForm,
   asSender,
@@ -9,6 +9,6 @@ export {
   secretFiles,
   showsWriterField,
   strangersForm,
-} from './door.ts'
+} from './portal.ts'
 export {receivedNow} from './office-hours.ts'
 export {drawSigns, isReceiptCode, newReceiptCode, receiptHash} from './receipt-code.ts'

@@ -18,7 +18,7 @@ import {
 import {cacheFor} from '#lib'
 import {type Day, type Lang, searchText} from '#thai'
 import {leadingOf, startOf} from './search.ts'
-import {bucketOf, firstDay, loose, lotsOf} from './shelf.ts'
+import {bucketOf, firstDay, loose, lotsOf} from './bucket.ts'
 import type {Hit, Index, Kind, Source} from './source.ts'
 
 declare module '#core' {

@@ -5,7 +5,7 @@ import {once} from '#lib'
 import type {Lang} from '#thai'
 import {compose} from './compose.ts'
 import {readViews, viewsFolder} from './read-views.ts'
-import {present, viewLabels} from './view-words.ts'
+import {present, viewLabels} from './view-labels.ts'
 
 /**
  * Fills a view, named by its path under `views/` without `.hbs`. Throws when the model lacks a name that the view uses.

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {archiveEarlier} from '#services/documents/keep-earlier.ts'
+import {archiveEarlier} from '#services/documents/archive-earlier.ts'
 import type {JobRun} from '#services/jobs'
 import {consoleCaller} from '../../support/console.ts'
 import {engagementOffice, stages} from '../../support/engagement-walk.ts'

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readTable} from '#lib/tables'
-import {populationForm, populationIn} from '#modules/audit/paper/sample-asked.ts'
+import {populationForm, populationIn} from '#modules/audit/paper/sample-params.ts'
 import {onceOf} from '../../support/database.ts'
 import {answerAt, mixtures} from '../../support/table-answers.ts'
 import {type CleanTable, type Layout, laidOut, layouts, workbookOf} from '../../support/table-forms.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {meetingRuleSubject} from '#modules/committee/meeting/meeting-judged.ts'
+import {meetingRuleSubject} from '#modules/committee/meeting/meeting.rule-subject.ts'
 import {checkAll} from '#modules/compliance'
 import {heldMeeting, send} from '../../support/meetings.ts'
 

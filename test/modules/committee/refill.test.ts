@@ -1,5 +1,5 @@
 import test from 'ava'
-import {factsOf} from '#modules/committee/committee/committee-judged.ts'
+import {factsOf} from '#modules/committee/committee/committee.rule-subject.ts'
 import type {CommitteeMemberTable} from '#modules/committee/tables.ts'
 
 const term = {capacity: 'elected', toDay: '2028-12-31', ministry: null, officialId: null, otherCommittees: null}

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {planRuleSubject} from '#modules/control/judged.ts'
+import {planRuleSubject} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit-office.ts'
 import {controlOffice, fill, sectionOf} from '../../support/control.ts'
 

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {reportRuleSubject} from '#modules/control/judged.ts'
+import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {dutyPath, openDuty} from '#modules/duties'
 import {auditOffice} from '../../support/audit-office.ts'
 import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'

@@ -4,7 +4,7 @@ import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {drawLive} from '#modules/duties/evidence/live.ts'
-import {pmqaRuleSubject} from '#modules/duties/pmqa/judged.ts'
+import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {profileParts, room} from '#modules/duties/pmqa/pmqa.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {awaitsDecision, basisOf, isCorruption, isSerious, needsResolution} from '#modules/integrity/branch/basis.ts'
-import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {addDays} from '#thai'
 import {refusedAt} from '../../support/dockets.ts'
 import {clerk, nextOn, offeredOn, panelsOn, screeningOffice} from '../../support/triage.ts'

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {allRecorded} from '#core'
 import {addBar} from '#modules/integrity/docket/guard.ts'
-import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
 import type {Client} from '../../support/app.ts'
 import type {Colleague} from '../../support/dockets.ts'

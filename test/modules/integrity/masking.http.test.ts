@@ -1,5 +1,5 @@
 import test from 'ava'
-import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {atWork, writeStep} from '#modules/integrity/step/step-write.ts'
 import {everythingIn, openOffice, writer} from '../../support/complaints.ts'
 import {refusedAt} from '../../support/dockets.ts'

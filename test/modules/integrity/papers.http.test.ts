@@ -1,5 +1,5 @@
 import test from 'ava'
-import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import type {StepPaper} from '#modules/integrity/step/step.ts'
 import {atWork, writeStep} from '#modules/integrity/step/step-write.ts'
 import {lines} from '#services/approvals'

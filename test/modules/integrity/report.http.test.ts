@@ -1,6 +1,6 @@
 import test from 'ava'
 import {pino} from 'pino'
-import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {atWork, writeStep} from '#modules/integrity/step/step-write.ts'
 import {serve} from '../../support/app.ts'
 import {beginUpload, everythingIn, letter, openOffice, writer} from '../../support/complaints.ts'

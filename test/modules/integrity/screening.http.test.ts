@@ -1,7 +1,7 @@
 import test from 'ava'
 import {addAccused} from '#modules/integrity/docket/docket.actions.ts'
 import {addBar} from '#modules/integrity/docket/guard.ts'
-import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {refusedAt} from '../../support/dockets.ts'
 import {clerk, nextOn, offeredOn, ours, panelsOn, screeningOffice} from '../../support/triage.ts'
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {can, type Role, readAreas, roles, transact} from '#core'
 import {recordKinds} from '#services/history'
-import {readingTypes} from '#services/history/words.ts'
+import {readingTypes} from '#services/history/text.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {officialIn} from '../../support/official-form.ts'

@@ -5,7 +5,7 @@ import {langs} from '#core'
 import {createRenderer} from '#web'
 import {compose} from '#web/rendering/compose.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {viewLabels} from '#web/rendering/view-words.ts'
+import {viewLabels} from '#web/rendering/view-labels.ts'
 import {everything, model, viewsWith} from './sample.ts'
 
 const views = [...readViews(viewsFolder)]

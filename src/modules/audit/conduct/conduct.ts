@@ -2,7 +2,7 @@
 import type {Day} from '#thai'
 import type {AuditorRecords, AuditUnit} from '../auditor/auditor.store.ts'
 import type {AtReport} from '../engagement/at-report.ts'
-import {standingThen} from '../finding/judged/judged.store.ts'
+import {standingThen} from '../finding/rule-subject/rule-subject.store.ts'
 import type {ConductRows, EngagementRow, FindingRow} from './conduct.store.ts'
 
 /** An engagement with the facts that were frozen when its report went up. */

@@ -11,7 +11,7 @@ import type {EarlierMatrix} from './earlier.store.ts'
 import type {LibraryRow} from './library/library.ts'
 import {lacksProcedure, matrixPath, sameRisk} from './matrix.ts'
 import {matrixForm} from './matrix-form.page.ts'
-import {rowLink, standingBadge} from './matrix-words.ts'
+import {rowLink, standingBadge} from './matrix-text.ts'
 import {field} from './row-fields.ts'
 import type {RowTexts} from './tables.ts'
 

@@ -5,7 +5,7 @@ import {type FieldDefinition, type FormState, formPage, type Option} from '#web'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {type MatrixRow, matrixPath, results, rowPath} from './matrix.ts'
 import {matrixCrumbs} from './matrix-reading.ts'
-import {findingLink, rowLink} from './matrix-words.ts'
+import {findingLink, rowLink} from './matrix-text.ts'
 import {field, optionsOf, valuesOf, wordFields} from './row-fields.ts'
 
 type Form = {

@@ -8,7 +8,7 @@ import {inspectedFinding} from '../finding/finding.store.ts'
 import {reportedStanding, summaryOf} from './matrix.paper.ts'
 import {matrixOf} from './matrix.store.ts'
 import {gapsOf, matrixPath} from './matrix.ts'
-import {caveatsOf, findingLink, findingsOn, levelBadge, noteOf, rowLink} from './matrix-words.ts'
+import {caveatsOf, findingLink, findingsOn, levelBadge, noteOf, rowLink} from './matrix-text.ts'
 
 /** The rows on which a finding hangs. The agency, which reads the finding but does not inspect it, gets no panel. */
 export const matrixPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {

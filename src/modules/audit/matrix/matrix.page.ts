@@ -13,7 +13,7 @@ import type {EarlierMatrix} from './earlier.store.ts'
 import {libraryPath} from './library/library.ts'
 import {isWeak, lacksProcedure, levelsFrom, type MatrixRow, matrixPath, rowPath, sameRisk} from './matrix.ts'
 import {matrixCrumbs} from './matrix-reading.ts'
-import {findingLink, findingsOn, noteOf, rowLink, standingBadge, wordsShown} from './matrix-words.ts'
+import {findingLink, findingsOn, noteOf, rowLink, standingBadge, wordsShown} from './matrix-text.ts'
 
 /** `earlier` is empty for those who may see this engagement alone. `barred`: the reader's objectivity is impaired. */
 export type MatrixRead = FileRead & {earlier: EarlierMatrix[]; barred: boolean}

@@ -5,7 +5,7 @@ import {cell, type DocumentBlock, figure, heading, text} from '#services/approva
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {gapsOf, levelOf, levelsFrom, type MatrixRow, type Standing, standingOf} from './matrix.ts'
-import {caveatsOf, controlText, findingsOn, levelBadge, noteOf} from './matrix-words.ts'
+import {caveatsOf, controlText, findingsOn, levelBadge, noteOf} from './matrix-text.ts'
 
 const t = translator('th')
 

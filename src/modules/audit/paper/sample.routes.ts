@@ -10,7 +10,7 @@ import {paperFileOf, paperOf, readPaper, writtenFileOf} from './read-paper.ts'
 import {samplePaper} from './sample.actions.ts'
 import {sampleForm} from './sample.page.ts'
 import {sampleOf} from './sample.ts'
-import {parseSampleForm, typedPopulation} from './sample-asked.ts'
+import {parseSampleForm, typedPopulation} from './sample-params.ts'
 import {papers} from './working-paper.store.ts'
 
 /** The sample of a working paper: drawing, printing and exporting it. */

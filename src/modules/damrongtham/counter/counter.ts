@@ -2,18 +2,18 @@
 
 import type {Module} from '#core'
 import {lazy} from '#lib'
-import {disputeRuleSubject} from '../consumer/consumer.judged.ts'
+import {disputeRuleSubject} from '../consumer/consumer.rule-subject.ts'
 import {offeredDisputes} from '../consumer/consumer.offer.ts'
 import {disputeRecords} from '../consumer/consumer.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
-import {requestRuleSubject} from '../permission/permission.judged.ts'
+import {requestRuleSubject} from '../permission/permission.rule-subject.ts'
 import {manuals, requests} from '../permission/permission.store.ts'
 
 export const counter = {
   records: {...disputeRecords, ...manuals.record, ...requests.record},
   ruleSubjects: [disputeRuleSubject, requestRuleSubject],
   offers: {[disputeSubject]: offeredDisputes},
-  tasks: lazy(async () => (await import('./my-work.ts')).counterTasks),
+  tasks: lazy(async () => (await import('./tasks.ts')).counterTasks),
   issuedDocuments: async () => [
     ...Object.values((await import('../consumer/consumer.papers.ts')).disputePapers),
     ...Object.values((await import('../permission/permission.papers.ts')).requestPapers),

@@ -6,10 +6,10 @@ import type {PanelsFor} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {linkPaper, linkSubject} from './link.ts'
 
-export {linkRuleSubject} from './judged.ts'
+export {linkRuleSubject} from './rule-subject.ts'
 export {linkRecords} from './link.store.ts'
 export {linkPath, linkSubject} from './link.ts'
-export {linkNav, linkTasks, linkTiles} from './my-work.ts'
+export {linkNav, linkTasks, linkTiles} from './tasks.ts'
 
 export const linkJobs = {'damrongtham.remind': lazy(async () => (await import('./remind.ts')).remindNightly)}
 
@@ -22,7 +22,7 @@ export const linkPapers = {[linkPaper]: async () => (await import('./letter.pape
 
 export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
 
-export const linkBriefing = lazy(async () => (await import('./monday.ts')).briefingNews)
+export const linkBriefing = lazy(async () => (await import('./briefing.ts')).briefingNews)
 
 export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
 

@@ -17,7 +17,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {type Body, requestedYear, typedPeriod, yearCrumbs} from '../asked.ts'
+import {type Body, requestedYear, typedPeriod, yearCrumbs} from '../requested-year.ts'
 import {needsOf, type Year} from '../year/year.store.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './course.actions.ts'

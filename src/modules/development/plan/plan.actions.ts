@@ -13,7 +13,7 @@ import {
   requiredText,
   thaiDate,
 } from '#web/fields'
-import {type Body, backwards, version} from '../asked.ts'
+import {type Body, backwards, version} from '../requested-year.ts'
 import {officialsOf} from '../names.store.ts'
 import {activitiesOf, appraisalWithGaps, planOfYear} from './plan.store.ts'
 import {

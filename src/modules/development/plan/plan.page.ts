@@ -4,7 +4,7 @@ import {type Ability, type Action, can, type Reader, type Translate, translator}
 import {postsHeldOn} from '#modules/personnel'
 import {type Day, formatDay, type Lang} from '#thai'
 import {confirmButton} from '#web'
-import {periodOf, yearCrumbs} from '../asked.ts'
+import {periodOf, yearCrumbs} from '../requested-year.ts'
 import {coursePath} from '../course/course.ts'
 import {hoursIn, measuresOn} from '../year/year.store.ts'
 import {yearPath} from '../year/year.ts'

@@ -22,7 +22,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {requestedYear, typedPeriod, yearCrumbs, yearTabs} from '../asked.ts'
+import {requestedYear, typedPeriod, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {officialsOf} from '../names.store.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'

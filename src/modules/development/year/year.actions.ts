@@ -2,7 +2,7 @@ import {z} from 'zod'
 import {type Tx, unlessThere} from '#core'
 import {conflict} from '#lib'
 import {baht, optionalBaht, readForm, requiredText} from '#web/fields'
-import {type Body, version} from '../asked.ts'
+import {type Body, version} from '../requested-year.ts'
 import {type Year, yearPlanOf} from './year.store.ts'
 import {assertOpen, yearSubject, years} from './year.ts'
 

@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import type {Block, LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {formatBaht} from '#thai'
-import {periodOf} from '../asked.ts'
+import {periodOf} from '../requested-year.ts'
 import {type Figures, figuresOf, needsOf} from './year.store.ts'
 
 /** Cut off, not rounded: a share just under the measure must not look like it. */

@@ -15,7 +15,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {periodOf, requestedYear, yearCrumbs, yearTabs} from '../asked.ts'
+import {periodOf, requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
 import {courseRecords} from '../records-begin.store.ts'

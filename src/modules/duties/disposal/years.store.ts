@@ -9,7 +9,7 @@ import {duties, dutyOfYear, evidenceOf, itemsOf} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutySubject, evidenceSubject, itemSubject} from '../duty.ts'
 import {yearRuleSubject} from '../office-year.ts'
 import {opennessFacts} from '../openness/year-facts.ts'
-import {pmqaRuleSubject} from '../pmqa/judged.ts'
+import {pmqaRuleSubject} from '../pmqa/rule-subject.ts'
 
 /** The tables whose rows go with their year, each before those to which it points. */
 export const tablesOfYear = [

@@ -3,7 +3,7 @@ import {addYears, type Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import {all, ever, last, type Whose} from '../docket/standing.ts'
 import {inquiryOf, objectionsOf, within} from '../inquiry/members.ts'
-import {type CaseFacts, caseFacts} from '../judged/case-facts.ts'
+import {type CaseFacts, caseFacts} from '../rule-subject/case-facts.ts'
 import {
   after,
   appealFacts,
@@ -13,7 +13,7 @@ import {
   orderKnownOn,
   penaltyFacts,
   proceedingsOf,
-} from '../judged/facts.ts'
+} from '../rule-subject/facts.ts'
 import type {Law} from '../law.ts'
 import {penaltyOf} from '../penalty/course.ts'
 import {type Clock, type Start, starting} from './clock.ts'

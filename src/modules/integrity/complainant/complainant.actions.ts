@@ -3,7 +3,7 @@ import {conflict, forbidden, invalidField, type Keys, newId, notFound} from '#li
 import {type CleanedUpload, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import type {Dossier} from '../docket/dossier.ts'
-import {lockDocketFor} from '../docket/held.ts'
+import {lockDocketFor} from '../docket/lock.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {complainants, complainantsOf, custodianOf, custodians, unsealings, unsealingsOf} from './complainant.store.ts'
 import {

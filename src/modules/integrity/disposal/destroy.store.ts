@@ -8,7 +8,7 @@ import {complainantSubject} from '../complainant/complainant.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketSubject, stepSubject} from '../docket/docket.ts'
 import type {StepTable} from '../docket/tables.ts'
-import {subjects} from '../judged/subjects.ts'
+import {subjects} from '../rule-subject/subjects.ts'
 
 /** The rows of these dockets in which a name may stand. */
 export async function rowsOf(db: Reader, ids: string[]) {

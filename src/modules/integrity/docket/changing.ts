@@ -2,7 +2,7 @@ import {type Deps, type Tx, transact} from '#core'
 import {type Ctx, callerOf, type Done} from '#web'
 import {knownDocket} from './access.store.ts'
 import {docketPath} from './docket.ts'
-import {openDocket} from './held.ts'
+import {openDocket} from './lock.ts'
 
 /** The `submit` of a form that changes the docket of its address. Whom the change shuts out is led to his first page. */
 export async function changeDocket(

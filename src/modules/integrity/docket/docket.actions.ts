@@ -5,7 +5,7 @@ import {type Desk, newReference} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import {accountOfOfficial} from './guard.store.ts'
 import {addBar, guard} from './guard.ts'
-import {restand} from './held.ts'
+import {restand} from './lock.ts'
 import type {DocketTable} from './tables.ts'
 
 export type Entry = Omit<

@@ -6,7 +6,7 @@ import type {TimelineEvent} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import type {Panel} from '#web'
 import {casesPath, complaintsPath, type DocketState, docketPath, isEnd} from './docket.ts'
-import type {Opened} from './held.ts'
+import type {Opened} from './lock.ts'
 import {stateOf} from './standing.ts'
 import type {DocketTable} from './tables.ts'
 

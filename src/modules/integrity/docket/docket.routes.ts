@@ -8,7 +8,7 @@ import {shownSteps, waysIn, withReturned} from '../step/step.page.ts'
 import {docketPage} from './docket.page.ts'
 import {dockets, stepRowsOf} from './docket.store.ts'
 import {docketPath, docketSubject, stepSubject} from './docket.ts'
-import {openDocket} from './held.ts'
+import {openDocket} from './lock.ts'
 import {accusedWays} from './people/people.page.ts'
 
 export function docketRoutes(router: Routes, deps: Deps): void {

@@ -7,7 +7,7 @@ import {bars, dockets, duties} from './docket.store.ts'
 import {type Desk, desks} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import {accountOfOfficial, hasPapers, type Watcher, watchersOn} from './guard.store.ts'
-import {lockDocket} from './held.ts'
+import {lockDocket} from './lock.ts'
 import type {BarTable, DocketTable, DutyTable, Somebody} from './tables.ts'
 
 export {concernsOf, isBarred, isSame} from './concern.ts'

@@ -1,7 +1,7 @@
 import type {Caller, Deps, Translate} from '#core'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
-import type {Opened} from './held.ts'
+import type {Opened} from './lock.ts'
 
 export type Reading = {deps: Deps; caller: Caller; opened: Opened; lang: Lang; t: Translate}
 

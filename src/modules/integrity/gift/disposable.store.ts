@@ -5,7 +5,7 @@ import {forgetResults} from '#modules/compliance'
 import {deletedWhole, wipe} from '#services/disposal'
 import {bangkokDay, fiscalYearOf} from '#thai'
 import {giftSubject} from './gift.ts'
-import {giftsRuleSubject} from './judged.ts'
+import {giftsRuleSubject} from './rule-subject.ts'
 
 /** Only the trail has this day. */
 async function withdrawnOn(db: Reader, subjectId: string) {

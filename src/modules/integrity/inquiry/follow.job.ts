@@ -1,6 +1,6 @@
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {lockDocket} from '../docket/held.ts'
+import {lockDocket} from '../docket/lock.ts'
 import {atWork} from '../step/step-write.ts'
 import {docketsWithMembers} from './follow.store.ts'
 import {followMembers} from './follow.ts'

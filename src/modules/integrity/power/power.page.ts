@@ -1,7 +1,7 @@
 // The power over each accused on the page of a docket, and the notice that a docket concerns the governor.
 import type {Translate} from '#core'
 import {isEnd, newStepPath} from '../docket/docket.ts'
-import type {Opened} from '../docket/held.ts'
+import type {Opened} from '../docket/lock.ts'
 import type {Section} from '../docket/section.ts'
 import {ever, isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'

@@ -15,7 +15,7 @@ import {beginDocket} from '../docket/docket.actions.ts'
 import {docketById} from '../docket/docket.store.ts'
 import {type Desk, isEnd} from '../docket/docket.ts'
 import {guard} from '../docket/guard.ts'
-import {lockDocket} from '../docket/held.ts'
+import {lockDocket} from '../docket/lock.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
 

@@ -2,7 +2,7 @@
 import type {LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {lawOf} from '../law.ts'
-import {reportPortal} from '../report/report.door.ts'
+import {reportPortal} from '../report/report.portal.ts'
 import {notesOf, type StatisticsPageData, tablesOf, unrecordedIn} from './statistics.page.ts'
 import {publicFigures} from './statistics.store.ts'
 

@@ -10,7 +10,7 @@ import {steps} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
-import {restand} from '../docket/held.ts'
+import {restand} from '../docket/lock.ts'
 import {type ArchivedPaper, stepPaper} from './paper.ts'
 import type {At, Draft, StepPaper} from './step.ts'
 

@@ -8,7 +8,7 @@ import {type Disposable, wipe} from '#services/disposal'
 import {type Day, fullName} from '#thai'
 import {appraisalSubject, grievanceSubject, resultSubject} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {appraisalRuleSubject} from '../calibration/judged/index.ts'
+import {appraisalRuleSubject} from '../calibration/rule-subject/index.ts'
 import {rounds} from './round.store.ts'
 import {roundCode, roundSubject} from './round.ts'
 

@@ -1,5 +1,5 @@
 import {canSome, type RecordKind} from '#core'
-import {visibleAskedIds} from '../asked.store.ts'
+import {visibleAskedIds} from '../requests.store.ts'
 import {certificateNumbers} from './certificate.store.ts'
 import {certificatePrint} from './certificate.ts'
 

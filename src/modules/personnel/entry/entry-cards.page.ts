@@ -2,7 +2,7 @@
 import type {OfficialRow} from '../official/official-row.ts'
 import {type Entry, entriesOn, entriesPath, type Moment} from './entry.ts'
 import {type EntryKind, entryKinds} from './entry-kind.ts'
-import {describeEntry, type Locale, stateOf} from './entry-words.ts'
+import {describeEntry, type Locale, stateOf} from './entry-summary.ts'
 
 type Cards = {
   row: OfficialRow

@@ -10,7 +10,7 @@ import {type Entry, entriesOn, entriesPath} from './entry.ts'
 import {approvalKinds} from './entry-files.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
 import type {EntryVerb} from './entry-ordered.ts'
-import {besideOf, daysOf, type Locale, stateOf, whatOf} from './entry-words.ts'
+import {besideOf, daysOf, type Locale, stateOf, whatOf} from './entry-summary.ts'
 
 const above = (row: OfficialRow, t: Translate) => [
   {label: t('official.many'), href: officialsPath},

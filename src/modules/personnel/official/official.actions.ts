@@ -19,7 +19,7 @@ import {
   planCorrection,
   readOfficialForm,
 } from './change/index.ts'
-import {keepCircumstances} from './judged/judged.past.store.ts'
+import {keepCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {insertOfficials, officialsByIndex} from './official-batch.store.ts'
 import {fieldsChanged, loggedFields, loggedValue} from './official-correction.ts'
 import {datedRowsOf, insertDated, lockVisibleOfficial, updateOfficial, visibleOfficial} from './official-file.store.ts'

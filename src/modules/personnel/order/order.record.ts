@@ -1,5 +1,5 @@
 import {canSome, type RecordKind} from '#core'
-import {readableLineIds} from './judged/judged.store.ts'
+import {readableLineIds} from './rule-subject/rule-subject.store.ts'
 import {draftableOrderIds, orders} from './order.store.ts'
 import {linePath, orderPath} from './order.ts'
 

@@ -1,5 +1,5 @@
 import {canSome, type RecordKind} from '#core'
-import {visibleAskedIds} from '../asked.store.ts'
+import {visibleAskedIds} from '../requests.store.ts'
 import {requestsPath} from './correction-request.ts'
 
 /** Whoever may read a request may read its evidence and events. */

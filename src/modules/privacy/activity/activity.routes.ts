@@ -14,7 +14,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {copiedColumns} from '../copy/copy.words.ts'
+import {copiedColumns} from '../copy/copy.text.ts'
 import {ownProvince} from '../law.ts'
 import {paperOf, paperView} from '../paper.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'

@@ -5,7 +5,7 @@ import {codeOf} from '#lib'
 import {forgetResults} from '#modules/compliance'
 import {type Disposable, wipe} from '#services/disposal'
 import {bangkokDay} from '#thai'
-import {breachRuleSubject} from '../judged.store.ts'
+import {breachRuleSubject} from '../rule-subject.store.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachSubject, owed} from './breach.ts'
 

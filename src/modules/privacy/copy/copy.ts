@@ -9,7 +9,7 @@ import type {Block} from '#services/live-pages'
 import {leftOut} from '../activity/activity.tables.ts'
 import {paperOf, paperView} from '../paper.ts'
 import {accountsOf, filesAbout, type Person, type Row, rowsAbout} from './copy.store.ts'
-import {namesFor, rowInWords, tableName} from './copy.words.ts'
+import {namesFor, rowInWords, tableName} from './copy.text.ts'
 
 type Of = {officialId: string; applicant: string; unitId: string; back: string}
 

@@ -34,7 +34,7 @@ import {
 import {conclusionForm, givenUpForm, sendingForm} from './assessment-course.page.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
-import {assessmentName} from './assessment-words.page.ts'
+import {assessmentName} from './assessment-text.page.ts'
 import {concludeAssessment, reopenAssessment} from './conclusion.actions.ts'
 import {returnAnswers, sendDraft} from './practice-score.actions.ts'
 import {aboveAssessment} from './practice-score.page.ts'

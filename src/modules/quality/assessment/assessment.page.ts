@@ -24,7 +24,7 @@ import {
   isSelf,
   mayReopen,
 } from './assessment.ts'
-import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-words.page.ts'
+import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
 import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
 import {concluded, lackForDraft} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'

@@ -2,7 +2,7 @@
 import type {PageReader} from '#modules/audit'
 import {type Edition, edition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, isSelf} from './assessment.ts'
-import {aboveAssessments, assessmentName, bandText} from './assessment-words.page.ts'
+import {aboveAssessments, assessmentName, bandText} from './assessment-text.page.ts'
 import {concluded, type Standing, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 

@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import type {Lang} from '#thai'
 import type {Edition} from '../standard/standard.ts'
 import {assessmentPath, isHeard, isOpen, isSelf} from './assessment.ts'
-import {shortBadge} from './assessment-words.page.ts'
+import {shortBadge} from './assessment-text.page.ts'
 import {highestOf, isLow, type Lack, lackForDraft, lackOf, practicesOf, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 

@@ -3,7 +3,7 @@ import type {Called} from '#modules/personnel'
 import {formatDay} from '#thai'
 import {type FieldDefinition, type FormState, formPage} from '#web'
 import {assessorPath, assessorsPath, qualifications, qualificationsOf} from './assessor.ts'
-import {aboveAssessors} from './assessor-words.page.ts'
+import {aboveAssessors} from './assessor-text.page.ts'
 import type {AssessorTable} from './tables.ts'
 
 export const field = (

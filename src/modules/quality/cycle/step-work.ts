@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {addMonths, type Day, type Lang} from '#thai'
 import {assessmentPath, assessmentsPath, isSelf} from '../assessment/assessment.ts'
-import {assessmentName} from '../assessment/assessment-words.page.ts'
+import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {externalKind} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityPath} from '../quality-tabs.ts'

@@ -3,7 +3,7 @@ import type {PageReader} from '#modules/audit'
 import type {Day, Lang} from '#thai'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {editions, type Standard, standardPath} from '../standard/standard.ts'
-import {type ReadinessParams, readinessPath, yearChoices} from './asked.ts'
+import {type ReadinessParams, readinessPath, yearChoices} from './params.ts'
 import {codesBehind, percentOf, percentOfAll, type Readiness, type StandardReadiness} from './readiness.ts'
 
 export type ReadinessRead = {

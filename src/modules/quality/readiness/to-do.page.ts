@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {type Standard, standardPath} from '../standard/standard.ts'
-import {type ReadinessParams, readinessPath} from './asked.ts'
+import {type ReadinessParams, readinessPath} from './params.ts'
 import {asksOf, standardsBehind} from './readiness.page.ts'
 import type {Readiness, Seen} from './readiness.ts'
 

@@ -3,7 +3,7 @@ import {type CompletedEngagement, engagementPath, type PageReader} from '#module
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {type FieldDefinition, type FormState, formPage} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
-import {assessmentName} from '../assessment/assessment-words.page.ts'
+import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {type Member, samplePath, strataKinds} from './engagement-sample.ts'

@@ -3,7 +3,7 @@ import {hash, randomInt} from 'node:crypto'
 import {Secret, TOTP} from 'otpauth'
 import {blindIndex, type Keys, seal, unseal} from '#lib'
 import {arabicDigits, cleanText} from '#thai'
-import type {Session} from './factor.store.ts'
+import type {Session} from './mfa.store.ts'
 import type {Factor} from './tables.ts'
 
 const stepMs = 30_000

@@ -3,7 +3,7 @@
 import type {Module} from '#core'
 import {lazy} from '#lib'
 import {formRoute} from '#web'
-import {paths} from './factor.ts'
+import {paths} from './mfa.ts'
 
 export const resetFactor = lazy(async () => (await import('./reset.actions.ts')).resetFactor)
 
@@ -20,5 +20,5 @@ export const mfa: Module = {
         submit: async (ctx) => (await steps())[step].submit(ctx, deps),
       })
   },
-  pages: {under: ['account', 'accounts'], read: async () => (await import('./factor.routes.ts')).factorRoutes},
+  pages: {under: ['account', 'accounts'], read: async () => (await import('./mfa.routes.ts')).factorRoutes},
 }

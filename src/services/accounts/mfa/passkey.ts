@@ -2,7 +2,7 @@
 import {hash} from 'node:crypto'
 import {isIP} from 'node:net'
 import {blindIndex, type Keys, once} from '#lib'
-import type {Session} from './factor.store.ts'
+import type {Session} from './mfa.store.ts'
 import type {Factor} from './tables.ts'
 
 const webauthn = once(() => import('@simplewebauthn/server'))

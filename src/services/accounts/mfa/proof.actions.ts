@@ -15,7 +15,7 @@ import {
   removeFactors,
   type Session,
   sessionById,
-} from './factor.store.ts'
+} from './mfa.store.ts'
 import {type Asking, signerOf} from './passkey.ts'
 import {seeResets} from './reset.store.ts'
 import type {Factor} from './tables.ts'

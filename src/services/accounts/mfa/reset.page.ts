@@ -3,8 +3,8 @@
 import type {Deps, Translate} from '#core'
 import {accountNames} from '../account.store.ts'
 import {nameOf} from '../role-grant.page.ts'
-import {factorsOf, isDemanded} from './factor.store.ts'
-import {devicesIn} from './factor.ts'
+import {factorsOf, isDemanded} from './mfa.store.ts'
+import {devicesIn} from './mfa.ts'
 import {resetsToTell, waitingResetOf} from './reset.store.ts'
 
 /** A callout for a reset that waits, and for each that took effect lately: who, when, why, and who agreed. */

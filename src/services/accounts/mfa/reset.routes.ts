@@ -19,7 +19,7 @@ import {accountsCrumb} from '../account.page.ts'
 import {accountNames, visibleAccount} from '../account.store.ts'
 import {linkState} from '../account-link.ts'
 import {nameOf} from '../role-grant.page.ts'
-import {resetPath} from './factor.ts'
+import {resetPath} from './mfa.ts'
 import {confirmReset, refuseReset, resetFactor} from './reset.actions.ts'
 import {visibleReset} from './reset.store.ts'
 

@@ -7,9 +7,9 @@ import {accountById} from '../account.store.ts'
 import {publicUrl} from '../account-link.page.ts'
 import {asOwner} from '../sign-in.actions.ts'
 import {localPath} from '../sign-in.ts'
-import {mayChange} from './factor.actions.ts'
-import {factorsOf, sessionById} from './factor.store.ts'
-import {leadingTo, paths} from './factor.ts'
+import {mayChange} from './mfa.actions.ts'
+import {factorsOf, sessionById} from './mfa.store.ts'
+import {leadingTo, paths} from './mfa.ts'
 import {askingAt} from './passkey.ts'
 
 /** @throws Refusal unauthenticated without a session of a browser */

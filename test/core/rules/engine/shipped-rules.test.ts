@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {loadCatalogue, runCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {official} from '#modules/personnel/official/judged/judged.ts'
+import {official} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {subjects} from '../../../support/subjects.ts'
 import {type Json, matter, textsOf} from './matter.ts'
 

@@ -7,7 +7,7 @@ import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
 import {editionById} from './edition.store.ts'
 import {contentOf, editionPath} from './edition.ts'
-import {editionBlocks} from './edition.words.ts'
+import {editionBlocks} from './edition.text.ts'
 
 /** An edition with its finding, and how papers call the two. For a document, so without checking who reads. */
 export async function editionToWrite(db: Reader, id: string) {

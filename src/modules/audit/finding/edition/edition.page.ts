@@ -11,7 +11,7 @@ import type {EngagementTable} from '../../tables.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import {amendable, contentOf, editionPath, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
-import {changesInWords, partInWords} from './edition.words.ts'
+import {changesInWords, partInWords} from './edition.text.ts'
 
 type Locale = Pick<PageReader, 'lang' | 't'>
 

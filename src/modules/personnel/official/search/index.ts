@@ -10,5 +10,5 @@ export {
   type Place,
 } from './list.store.ts'
 export {listOfficialsOn, type OfficialThenRow, type ThenQuestion} from './list-on.store.ts'
-export {bucketsFor, bucketsForAll, noteBucketed, writeBuckets} from './shelf.store.ts'
-export {bucketOf, lotsOf} from './shelf.ts'
+export {bucketsFor, bucketsForAll, noteBucketed, writeBuckets} from './bucket.store.ts'
+export {bucketOf, lotsOf} from './bucket.ts'

@@ -2,7 +2,7 @@
 // question, so that every page costs one walk along an index in name order, however far down the list it is.
 import {type SqlBool, sql} from 'kysely'
 import {askTexts, type Buckets, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
-import {lotsOf} from './shelf.ts'
+import {lotsOf} from './bucket.ts'
 
 export type Place = {sortKey: string; id: string}
 

@@ -3,7 +3,7 @@
 
 import {inBatches, type Reader, type Tx, type Writer} from '#core'
 import {keyAnew} from '../../liaison/keying.store.ts'
-import {supersedeCircumstances} from '../../official/judged/judged.past.store.ts'
+import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {happened} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {conductRows} from '#modules/audit'
 import {figuresOf} from '#modules/audit/annual-report/annual-report-figures.store.ts'
-import {findingRuleSubject} from '#modules/audit/finding/judged/judged.ts'
+import {findingRuleSubject} from '#modules/audit/finding/rule-subject/rule-subject.ts'
 import {disagreement, hearing, textOf} from '../../../../support/answers.ts'
 import {approval, problemsOf, read, send, sendBack, takenNote} from '../../../../support/audit-plans.ts'
 import {finding} from '../../../../support/findings.ts'

@@ -1,0 +1,147 @@
+// An index for searching by any part of a text: it says on which shelves (see `buckets.ts`) each group of three
+// characters occurs. New occurrences are added as rows of their own, so that writers never wait for each other. Entries
+// are not removed; an outdated one only costs a useless look at a shelf.
+import type {Kysely} from 'kysely'
+import {newId} from '#lib'
+import {inBatches} from './batches.ts'
+import {insertMany} from './cached-insert.ts'
+import {cachedQuery} from './cached-query.ts'
+import type {Reader, Writer} from './database.ts'
+import {type Buckets, bothOf, inOrder, packBuckets, soughtFor, trigramsOf, unpackBuckets} from './buckets.ts'
+
+/**
+ * Shelves on which a group of three characters occurs. A trigram can have several rows, which together hold all of its
+ * shelves.
+ */
+export type TrigramTable = {trigram: number; id: string; shelves: Uint8Array}
+
+/** The shelves that a transaction has added, by trigram. */
+type Noted = {shelves: Map<number, number[]>; count: number}
+
+/** With more entries than this the notes are written early, to save memory. */
+const mostNoted = 1_000_000
+
+/** Once a trigram has this many rows, new entries are merged with its smaller ones. */
+const mostRows = 8
+
+/** Further trigrams of a long search text would hardly narrow the result. */
+const mostTrigrams = 12
+
+/** With so few shelves left, looking at them costs less than narrowing them further. */
+const fewBuckets = 32
+
+/** The index kept in `table`, whose rows are of the type `TrigramTable`. Several share a table by their `number`. */
+export function bucketsIn(table: string, number = 0) {
+  const base = number << 24
+  const noted = new WeakMap<object, Noted>()
+  const rows = (db: Reader) => (db as unknown as Kysely<Record<string, TrigramTable>>).selectFrom(table)
+  const lists = (db: Reader) => rows(db).select(['trigram', 'shelves'])
+  const among = cachedQuery((db, all: Record<string, number>) => lists(db).where('trigram', 'in', Object.values(all)))
+  const between = cachedQuery((db, {from, to}: {from: number; to: number}) =>
+    lists(db).where('trigram', '>=', from).where('trigram', '<=', to),
+  )
+
+  /** Notes that a text is on a shelf. Call `write` before the transaction ends, or the text will not be found. */
+  async function note(db: Writer, bucket: number, text: string): Promise<void> {
+    const notes = noted.get(db) ?? {shelves: new Map<number, number[]>(), count: 0}
+    for (const each of trigramsOf(text)) {
+      const trigram = base + each
+      const known = notes.shelves.get(trigram)
+      if (known) known.push(bucket)
+      else notes.shelves.set(trigram, [bucket])
+      notes.count += 1
+    }
+    if (notes.count > 0) noted.set(db, notes)
+    if (notes.count > mostNoted) await write({db})
+  }
+
+  /** Writes what the transaction has noted. Call it at the end of the transaction. */
+  async function write({db}: {db: Writer}): Promise<void> {
+    const notes = noted.get(db)
+    if (!notes) return
+    noted.delete(db)
+    const trigrams = [...notes.shelves.keys()].sort((a, b) => a - b)
+    await inBatches(trigrams, async (batch) => {
+      const known = Map.groupBy(
+        await rows(db).selectAll().where('trigram', 'in', batch).execute(),
+        ({trigram}) => trigram,
+      )
+      const superseded: string[] = []
+      const added = batch.flatMap((trigram) => {
+        const there = known.get(trigram) ?? []
+        const missing = missingFrom(there, inOrder(Uint32Array.from(notes.shelves.get(trigram) ?? [])))
+        if (missing.length === 0) return []
+        const buckets = packBuckets(missing)
+        const merged = there.length < mostRows ? [] : alike(there, buckets.length)
+        if (merged.length === 0) return [{trigram, id: newId(), shelves: buckets}]
+        superseded.push(...merged.map(({id}) => id))
+        return [{trigram, id: newId(), shelves: packBuckets(unpackBuckets([buckets, ...packed(merged)]))}]
+      })
+      await insertMany(db, table as never, added as never)
+      await inBatches(superseded, (ids) =>
+        (db as unknown as Kysely<Record<string, TrigramTable>>).deleteFrom(table).where('id', 'in', ids).execute(),
+      )
+    })
+  }
+
+  /** The packed lists of each trigram of `part`, the rarest first; a text with it is on a shelf that all of them name. */
+  async function listsOf(db: Reader, part: string): Promise<Uint8Array[][]> {
+    const sought = soughtFor(part)
+    if ('from' in sought) return [packed(await between(db, {from: base + sought.from, to: base + sought.to}))]
+    const trigrams = sought.all.slice(0, mostTrigrams).map((each) => base + each)
+    const found = Map.groupBy(await among(db, Object.fromEntries(trigrams.entries())), ({trigram}) => trigram)
+    return trigrams.map((each) => packed(found.get(each) ?? [])).sort((a, b) => bytesOf(a) - bytesOf(b))
+  }
+
+  /**
+   * The shelves, in order, that may have a text containing `part`. Every such text is on one of them, but not every
+   * shelf has one.
+   */
+  async function find(db: Reader, part: string): Promise<Buckets> {
+    const [rarest = [], ...others] = await listsOf(db, part)
+    let left = unpackBuckets(rarest)
+    for (const some of others) if (left.length > fewBuckets) left = bothOf(left, unpackBuckets(some))
+    return left
+  }
+
+  /** The shelves that may have a text containing all of the parts. */
+  async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<Buckets> {
+    let left = await find(db, first)
+    for (const part of others) if (left.length > fewBuckets) left = bothOf(left, await find(db, part))
+    return left
+  }
+
+  const clear = (db: Writer) =>
+    (db as unknown as Kysely<Record<string, TrigramTable>>)
+      .deleteFrom(table)
+      .where('trigram', '>=', base)
+      .where('trigram', '<', base + 2 ** 24)
+      .execute()
+
+  return {note, write, listsOf, find, findAll, clear}
+}
+
+/**
+ * The smaller rows, from the smallest up, until one is more than twice as large as all before it. Large rows are thus
+ * seldom rewritten.
+ */
+function alike<Row extends {shelves: Uint8Array}>(rows: readonly Row[], size: number): Row[] {
+  const found: Row[] = []
+  let sum = size
+  for (const row of rows.toSorted((a, b) => a.shelves.length - b.shelves.length)) {
+    if (row.shelves.length > 2 * sum) return found
+    sum += row.shelves.length
+    found.push(row)
+  }
+  return found
+}
+
+const packed = (rows: readonly {shelves: Uint8Array}[]) => rows.map(({shelves: buckets}) => buckets)
+
+export const bytesOf = (lists: readonly Uint8Array[]): number => lists.reduce((sum, {length}) => sum + length, 0)
+
+function missingFrom(rows: readonly {shelves: Uint8Array}[], buckets: Buckets): Buckets {
+  let missing = buckets
+  for (const row of rows) if (missing.length > 0) missing = bothOf(missing, unpackBuckets([row.shelves]), true)
+  return missing
+}

@@ -1,0 +1,75 @@
+import type {RuleSubject, Subject} from '#core/rules'
+import {findingPath} from '../finding.ts'
+import {type FindingFacts, findingFacts, followUpsOf, standingOf, standingThen} from './rule-subject.store.ts'
+
+const auditFinding: Subject = {
+  name: 'audit-finding',
+  label: {th: 'ข้อตรวจพบ', en: 'audit finding'},
+  facts: {
+    foundBy: {
+      type: 'text',
+      values: ['unit', 'other-body'],
+      absent: 'unit',
+      valueKeys: {unit: 'finding.foundBy.unit', 'other-body': 'finding.foundBy.otherBody'},
+      label: {th: 'ผู้ตรวจพบ', en: 'who found it'},
+    },
+    hasCriteria: {type: 'flag', label: {th: 'การระบุเกณฑ์', en: 'criteria are stated'}},
+    hasCondition: {type: 'flag', label: {th: 'การระบุสภาพที่พบ', en: 'the condition is stated'}},
+    hasCause: {type: 'flag', label: {th: 'การระบุสาเหตุ', en: 'the cause is stated'}},
+    hasEffect: {type: 'flag', label: {th: 'การระบุผลกระทบ', en: 'the effect is stated'}},
+    hasRecommendation: {type: 'flag', label: {th: 'การให้ข้อเสนอแนะ', en: 'a recommendation is made'}},
+    ownerNamed: {type: 'flag', label: {th: 'การระบุผู้รับผิดชอบแก้ไข', en: 'an owner of the action is named'}},
+    issuedOn: {type: 'date', label: {th: 'วันที่แจ้งข้อตรวจพบแก่หน่วยรับตรวจ', en: 'day the finding was issued'}},
+    dueOn: {type: 'date', plan: true, label: {th: 'วันกำหนดแก้ไขแล้วเสร็จ', en: 'day the action is due'}},
+    respondedOn: {type: 'date', label: {th: 'วันที่หน่วยรับตรวจชี้แจง', en: 'day the auditee responded'}},
+    lastFollowedUpOn: {type: 'date', label: {th: 'วันที่ติดตามผลครั้งล่าสุด', en: 'day of the last follow-up'}},
+    closedOn: {type: 'date', label: {th: 'วันที่ยุติการติดตาม', en: 'day the finding was closed'}},
+    closureVerified: {
+      type: 'flag',
+      label: {th: 'การยืนยันผลการแก้ไขก่อนยุติการติดตาม', en: 'the closure was verified'},
+    },
+  },
+}
+
+/** Issued findings, as the rules check them. */
+export const findingRuleSubject: RuleSubject = {
+  subject: auditFinding,
+  record: 'Finding',
+  keeper: 'chief-auditor',
+  async facts({db}, which, on = null) {
+    const rows = await findingFacts(db, which)
+    const told =
+      on === null
+        ? null
+        : await followUpsOf(
+            db,
+            rows.map(({id}) => id),
+          )
+    return rows.map((row) => ({
+      id: row.id,
+      unitId: row.unitId,
+      label: `${row.engagementId === null ? 'ข้อตรวจพบของหน่วยงานอื่น' : `ข้อตรวจพบที่ ${row.number}`} ${row.title}`,
+      facts: {
+        foundBy: row.engagementId === null ? 'other-body' : 'unit',
+        ...partsOf(row),
+        issuedOn: issuedOn(row, on),
+        respondedOn: row.respondedOn,
+        ...(on === null ? standingOf(row) : standingThen(row, told?.get(row.id) ?? [], on)),
+      },
+    }))
+  },
+  mend: findingPath,
+}
+
+/** An agency that had not answered yet has its time anew from the day of an amendment. */
+const issuedOn = (row: FindingFacts, on: string | null) =>
+  row.reissuedOn !== null && (on === null || row.reissuedOn <= on) ? row.reissuedOn : row.issuedOn
+
+const partsOf = (row: FindingFacts) => ({
+  hasCriteria: row.criteria === 1,
+  hasCondition: row.conditionFound === 1,
+  hasCause: row.cause === 1,
+  hasEffect: row.effect === 1,
+  hasRecommendation: row.recommendation === 1,
+  ownerNamed: row.owner === 1,
+})

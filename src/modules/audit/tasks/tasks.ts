@@ -1,0 +1,135 @@
+// An auditor's tasks on the first page.
+import {type Caller, can, canSome, type Deps} from '#core'
+import type {Task} from '#services/tasks'
+import {bangkokDay} from '#thai'
+import {engagementPath} from '../engagement/engagement.ts'
+import {editionPath} from '../finding/edition/edition.ts'
+import {findingPath} from '../finding/finding.ts'
+import {handsOf, paperPath} from '../paper/working-paper.ts'
+import {programmePath} from '../programme/procedure.ts'
+import {tortsOf} from '../tort/tort.store.ts'
+import {tortPath} from '../tort/tort.ts'
+import {
+  answersThatCame,
+  editionsProposed,
+  engagementsLed,
+  type Me,
+  openNotes,
+  proceduresToDo,
+  repliesDue,
+  teamsOf,
+} from './tasks.store.ts'
+
+export async function tasks({db, clock}: Deps, {actor, ability}: Caller): Promise<Task[]> {
+  const {accountId, officialId} = actor
+  if (accountId === null || !canSome(ability, 'work', 'Engagement')) return []
+  const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}
+  return (
+    await Promise.all([replies, answers, editions, notes, procedures, engagements, torts].map((kind) => kind(me)))
+  ).flat()
+}
+
+const say = (key: string, values: Record<string, string> = {}) => ({key: `myWork.${key}`, values})
+
+/** Its day is that of its state: the first in the schedule, the last, or the end of the agency's time to answer. */
+async function engagements(me: Me): Promise<Task[]> {
+  return (await engagementsLed(me)).map(({id, title, state, firstDay, lastDay, responseDueOn}) => {
+    const begins = state === 'planned' || state === 'notified' || state === 'programme-approved'
+    const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
+    const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
+    return {
+      label: say('leads', {title}),
+      about: say(`stage.${dueOn === null ? 'plain' : stage}`, {state}),
+      href: engagementPath(id),
+      dueOn,
+    }
+  })
+}
+
+async function procedures(me: Me): Promise<Task[]> {
+  return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn}) => ({
+    label: say('procedure', {subject}),
+    about: say('within', {title}),
+    href: `${programmePath(engagementId)}#procedure-${id}`,
+    dueOn,
+  }))
+}
+
+/** A note waits for those who wrote the paper; its answer, for whoever wrote the note. */
+async function notes(me: Me): Promise<Task[]> {
+  return (await openNotes(me)).flatMap((note) => {
+    const {id, paperId, engagementId, reference, title, notedAt, answeredAt} = note
+    const wrote = note.notedBy === me.accountId
+    if (answeredAt === null ? wrote || !handsOf(note).includes(me.accountId) : !wrote) return []
+    return {
+      label: say(answeredAt === null ? 'note' : 'noteAnswered', {reference, title}),
+      about: say('within', {title: note.engagementTitle}),
+      href: `${paperPath({engagementId, id: paperId})}#note-${id}`,
+      dueOn: null,
+      cameOn: bangkokDay(answeredAt ?? notedAt),
+      ...(answeredAt === null && {notice: 'returned'}),
+    }
+  })
+}
+
+/** Tells by its engagement whether a finding is his. One of another body has none, and is everybody's. */
+async function findingsOf(me: Me): Promise<(engagementId: string | null) => boolean> {
+  const teams = await teamsOf(me).execute()
+  return (id) => id === null || teams.some(({engagementId}) => engagementId === id)
+}
+
+async function answers(me: Me): Promise<Task[]> {
+  const [came, onTeam] = await Promise.all([answersThatCame(me), findingsOf(me)])
+  return came
+    .filter(({engagementId}) => onTeam(engagementId))
+    .map(({id, title, source, engagementTitle, stance, confirmedOn}) => ({
+      label: say(stance === 'agree' ? 'answer' : 'objection', {title}),
+      about: engagementTitle === null ? {key: `followUp.source.${source}`} : say('within', {title: engagementTitle}),
+      href: `${findingPath(id)}#follow-up`,
+      dueOn: null,
+      cameOn: confirmedOn ?? me.today,
+    }))
+}
+
+async function editions(me: Me): Promise<Task[]> {
+  return (await editionsProposed(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
+    label: say(kind, {title}),
+    about: say('within', {title: engagementTitle}),
+    href: editionPath(id),
+    dueOn: null,
+    cameOn: proposedOn,
+    notice: 'decide',
+  }))
+}
+
+/** The whole unit owes them. */
+async function replies(me: Me): Promise<Task[]> {
+  return (await repliesDue(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
+    label: say('reply', {title}),
+    about: say('letter', {source, letter: sourceLetter ?? ''}),
+    href: `${findingPath(id)}#letter`,
+    dueOn: replyDueOn,
+  }))
+}
+
+/**
+ * A case is for the auditor in charge; one without, for the team of its finding, or for all where it has none. The head
+ * of the unit also sees those that nobody has taken, that are overdue, or whose auditor is impaired.
+ */
+async function torts(me: Me): Promise<Task[]> {
+  const [open, onTeam] = await Promise.all([tortsOf(me.db, me.ability, 'open', me.today), findingsOf(me)])
+  return open.flatMap((tort) => {
+    const {auditorId, due} = tort
+    const watches = can(me.ability, 'settle', 'TortCase', tort) && (auditorId === null || (due && due.on < me.today))
+    const his = tort.caseId === null ? onTeam(tort.engagementId) : auditorId === me.officialId
+    const reassigns = can(me.ability, 'reassign', 'TortCase', {unitId: tort.unitId, findingId: tort.id})
+    if (!his && !watches && !reassigns) return []
+    return {
+      label: say('tort', {title: tort.title}),
+      about: reassigns ? {key: 'tort.impairedTodo'} : say('tortNext', {next: tort.next ?? 'closing'}),
+      href: tortPath(tort.id),
+      dueOn: due?.on ?? null,
+      secret: true,
+    }
+  })
+}

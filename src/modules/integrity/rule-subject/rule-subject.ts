@@ -1,0 +1,62 @@
+// Complaints and grievances are judged by docket; cases, penalties and appeals by accused.
+
+import type {RecordKind} from '#core'
+import type {RuleSubject} from '#core/rules'
+import {lazy} from '#lib'
+import {docketsFor, maySome} from '../docket/access.store.ts'
+import {docketPath, docketSubject} from '../docket/docket.ts'
+import {accusedIn} from './rule-subject.store.ts'
+import {subjects} from './subjects.ts'
+
+const accusedSubject = 'Accused'
+
+/** Leads to his docket. */
+export const accusedPath = (id: string): string => `/integrity/accused/${id}`
+
+export const judgedRecords: Record<string, RecordKind> = {
+  [accusedSubject]: {
+    label: 'docket.accused',
+    confidential: true,
+    href: accusedPath,
+    readable: (db, ability) =>
+      maySome(ability)
+        ? docketsFor(db, ability).innerJoin('accused', 'accused.docketId', 'docket.id').select('accused.id')
+        : null,
+    async names(db, ids) {
+      const rows = await db.selectFrom('accused').select(['id', 'name']).where('id', 'in', ids).execute()
+      return new Map(rows.map(({id, name}) => [id, name]))
+    },
+  },
+}
+
+const byDocket = (name: keyof typeof subjects): RuleSubject => ({
+  subject: subjects[name],
+  record: docketSubject,
+  keeper: 'hr-head',
+  secret: true,
+  facts: lazy(async () => (await import('./records.ts')).records[name]),
+  mend: docketPath,
+})
+
+const byAccused = (name: keyof typeof subjects): RuleSubject => ({
+  ...byDocket(name),
+  record: accusedSubject,
+  mend: accusedPath,
+  within: (db, page) => (page.subject === docketSubject ? accusedIn(db, [page.id]) : null),
+  hasNoPage: true,
+  touchedBy: {
+    hears: [docketSubject],
+    async ids(db, events) {
+      const rows = await accusedIn(db, [...new Set(events.map(({subjectId}) => subjectId))]).execute()
+      return rows.map(({id}) => id)
+    },
+  },
+})
+
+export const docketRuleSubjects: RuleSubject[] = [
+  byDocket('complaint'),
+  byDocket('grievance'),
+  byAccused('disciplinaryCase'),
+  byAccused('penaltyOrder'),
+  byAccused('appeal'),
+]

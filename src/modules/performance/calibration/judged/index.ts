@@ -1,1 +1,0 @@
-export {appraisalRuleSubject} from './appraisal-judged.ts'

@@ -1,0 +1,1 @@
+export {appraisalRuleSubject} from './appraisal.rule-subject.ts'

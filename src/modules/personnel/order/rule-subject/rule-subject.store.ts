@@ -1,0 +1,243 @@
+// Loads lines of orders for the rules of law, with a fixed number of queries per batch.
+import {sql} from 'kysely'
+import {type Ability, inBatches, type Reader, type Recorded, visible} from '#core'
+import type {RuleSubject} from '#core/rules'
+import type {Day} from '#thai'
+import {leftService} from '../../official/official-status.ts'
+import {appoints, binding, type OrderAction, resigns} from '../order.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import type {JudgedLine} from './rule-subject-line.ts'
+
+type Which = Parameters<RuleSubject['facts']>[1]
+
+/** With the columns that identify it in a list. */
+export type LineRead = JudgedLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
+type Person = {title: string; firstName: string; surname: string}
+
+const linesDoing = (db: Reader, actions: readonly OrderAction[]) =>
+  db.selectFrom('personnelOrderLine').selectAll().where('action', 'in', actions)
+
+/**
+ * Loads lines in order of id, a batch at a time. Reads on until the batch is full, since lines of orders that bind
+ * nobody are skipped.
+ */
+export async function linesToJudge(
+  db: Reader,
+  actions: readonly OrderAction[],
+  which: Which,
+  on: Day | null,
+): Promise<LineRead[]> {
+  const found: LineRead[] = []
+  if ('ids' in which) {
+    await inBatches(which.ids, async (ids) => {
+      found.push(...(await withOrders(db, await linesDoing(db, actions).where('id', 'in', ids).execute(), on)))
+    })
+    return found
+  }
+  for (let after = which.after; ; ) {
+    const all = linesDoing(db, actions).orderBy('id').limit(sql.lit(which.limit))
+    const rows: OrderLineTable[] = await (after === null ? all : all.where('id', '>', after)).execute()
+    found.push(...(await withOrders(db, rows, on)))
+    after = rows.at(-1)?.id ?? null
+    if (rows.length < which.limit || found.length >= which.limit) return found.slice(0, which.limit)
+  }
+}
+
+async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): Promise<LineRead[]> {
+  if (lines.length === 0) return []
+  const orders = await ordersOf(db, [...new Set(lines.map(({orderId}) => orderId))], on)
+  const bound = lines.filter(({orderId}) => orders.has(orderId))
+  const officialIds = [...new Set(bound.map(({officialId}) => officialId))]
+  const people = await peopleOf(db, officialIds)
+  const files = {postings: await postingsOf(db, officialIds), statuses: await statusesOf(db, bound)}
+  const posts = await postStates(db, bound, files.postings)
+  return bound.flatMap((line) => {
+    const [order, person] = [orders.get(line.orderId), people.get(line.officialId)]
+    if (!order || !person) return []
+    const {effectiveOn, unitId, orderedBy, orderedOn, delegationCited} = order
+    const posting = heldBefore(files.postings.get(line.officialId), line.id, effectiveOn)
+    const status = heldBefore(files.statuses.get(line.officialId), line.id, effectiveOn)
+    const post = posts.get(postOf(line, posting) ?? '')
+    const before = {
+      positionType: posting?.positionType ?? null,
+      positionLevel: posting?.positionLevel ?? null,
+      hadLeft: status?.status === leftService,
+    }
+    const administration = line.administration ?? heldBefore(post, '', effectiveOn, true)?.administration ?? null
+    return [{...line, ...person, unitId, effectiveOn, orderedBy, orderedOn, delegationCited, before, administration}]
+  })
+}
+
+/** The orders that bind people. For another day: those that had been issued and not yet undone by then. */
+async function ordersOf(db: Reader, ids: string[], on: Day | null): Promise<Map<string, OrderTable>> {
+  const found: OrderTable[] = []
+  await inBatches(ids, async (batch) => {
+    found.push(...(await db.selectFrom('personnelOrder').selectAll().where('id', 'in', batch).execute()))
+  })
+  const undone = on === null ? new Map<string, Day>() : await undoneOn(db, found)
+  const binds = ({id, state, issued, orderedOn}: OrderTable) =>
+    on === null
+      ? binding.includes(state)
+      : issued === 1 && orderedOn !== null && orderedOn <= on && (state !== 'cancelled' || (undone.get(id) ?? '') > on)
+  return new Map(found.filter(binds).map((order) => [order.id, order]))
+}
+
+/** The day on which each of these orders was undone. */
+async function undoneOn(db: Reader, orders: readonly OrderTable[]): Promise<Map<string, Day>> {
+  const ids = orders.filter(({state}) => state === 'cancelled').map(({id}) => id)
+  const found = new Map<string, Day>()
+  await inBatches(ids, async (batch) => {
+    const rows = await db
+      .selectFrom('personnelOrder')
+      .select(['correctsOrderId', 'effectiveOn'])
+      .where('correctsOrderId', 'in', batch)
+      .where('state', '=', 'applied')
+      .execute()
+    for (const {correctsOrderId, effectiveOn} of rows) found.set(correctsOrderId ?? '', effectiveOn)
+  })
+  return found
+}
+
+async function peopleOf(db: Reader, ids: string[]): Promise<Map<string, Person & {personnelType: string}>> {
+  const found = new Map<string, Person & {personnelType: string}>()
+  await inBatches(ids, async (batch) => {
+    const rows = await db
+      .selectFrom('official')
+      .select(['id', 'title', 'firstName', 'surname', 'personnelType'])
+      .where('id', 'in', batch)
+      .execute()
+    for (const {id, ...person} of rows) found.set(id, person)
+  })
+  return found
+}
+
+type Dated = {id: string; validFrom: Day | null}
+
+/** The latest of these rows that began on this day or before. They must be sorted by day. */
+const heldBefore = <Row extends Dated>(rows: readonly Row[] | undefined, own: string, day: Day, sameDay = false) =>
+  rows?.findLast(
+    ({id, validFrom}) => id !== own && (validFrom === null || validFrom < day || (sameDay && validFrom === day)),
+  )
+
+type Posting = Dated & {
+  officialId: string
+  positionId: string | null
+  positionType: string | null
+  positionLevel: string | null
+}
+
+async function postingsOf(db: Reader, officialIds: string[]): Promise<Map<string, Posting[]>> {
+  const found: Posting[] = []
+  await inBatches(officialIds, async (batch) => {
+    const rows = await db
+      .selectFrom('officialPosting')
+      .select(['id', 'officialId', 'validFrom', 'positionId', 'positionType', 'positionLevel'])
+      .where('officialId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom')
+      .orderBy('id')
+      .execute()
+    found.push(...rows)
+  })
+  return Map.groupBy(found, ({officialId}) => officialId)
+}
+
+/** Loaded only for people who are instated, since they may have served before. */
+async function statusesOf(db: Reader, lines: readonly OrderLineTable[]) {
+  const ids = lines.filter(({action}) => action === 'instate').map(({officialId}) => officialId)
+  const found: (Dated & {officialId: string; status: string})[] = []
+  await inBatches([...new Set(ids)], async (batch) => {
+    const rows = await db
+      .selectFrom('officialStatus')
+      .select(['id', 'officialId', 'validFrom', 'status'])
+      .where('officialId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom')
+      .orderBy('id')
+      .execute()
+    found.push(...rows)
+  })
+  return Map.groupBy(found, ({officialId}) => officialId)
+}
+
+/** The post that a line leads to. If it names none, the official keeps his post. */
+const postOf = ({toPositionId, toPositionNumber}: OrderLineTable, posting: Posting | undefined) =>
+  toPositionId ?? (toPositionNumber === null ? (posting?.positionId ?? null) : null)
+
+async function postStates(db: Reader, lines: readonly OrderLineTable[], postings: ReadonlyMap<string, Posting[]>) {
+  const own = lines
+    .flatMap(({officialId}) => postings.get(officialId) ?? [])
+    .flatMap(({positionId}) => positionId ?? [])
+  const ids = [...new Set([...own, ...lines.flatMap(({toPositionId}) => toPositionId ?? [])])]
+  const found: (Dated & {positionId: string; administration: string | null})[] = []
+  await inBatches(ids, async (batch) => {
+    const rows = await db
+      .selectFrom('positionState')
+      .select(['id', 'positionId', 'validFrom', 'administration'])
+      .where('positionId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom')
+      .orderBy('id')
+      .execute()
+    found.push(...rows)
+  })
+  return Map.groupBy(found, ({positionId}) => positionId)
+}
+
+/** The lines that rules judge, for these orders or these officials. */
+async function judgedLinesOf(
+  db: Reader,
+  by: 'orderId' | 'officialId',
+  ids: string[],
+  actions: readonly OrderAction[],
+): Promise<string[]> {
+  const found: string[] = []
+  await inBatches(ids, async (batch) => {
+    const rows = await linesDoing(db, actions).clearSelect().select('id').where(by, 'in', batch).execute()
+    found.push(...rows.map(({id}) => id))
+  })
+  return found
+}
+
+/** When more files than this change at once, their lines are judged again only at night. */
+const mostFiles = 500
+
+/** The lines to judge again after an order or a file changed, since somebody's former level may be different now. */
+export const linesTouched =
+  (actions: readonly OrderAction[]) =>
+  async (db: Reader, events: readonly Recorded[]): Promise<string[]> => {
+    const about = (wanted: string, type = '') => [
+      ...new Set(
+        events.filter((event) => event.subject === wanted && event.type.endsWith(type)).map(({subjectId}) => subjectId),
+      ),
+    ]
+    const files = about('Official', '.corrected')
+    return [
+      ...(await judgedLinesOf(db, 'orderId', about('Order'), actions)),
+      ...(files.length > mostFiles ? [] : await judgedLinesOf(db, 'officialId', files, actions)),
+    ]
+  }
+
+/**
+ * The ids of the lines whose results a reader may see, by their orders. Lines that only change pay are left out
+ * early.
+ */
+export const readableLineIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('personnelOrderLine')
+    .select('personnelOrderLine.id')
+    .where('personnelOrderLine.orderId', 'in', (orders) =>
+      orders
+        .selectFrom('personnelOrder')
+        .select('personnelOrder.id')
+        .where('personnelOrder.kind', 'in', [...appoints, ...resigns, 'correct'])
+        .where(visible(ability, 'read', 'OrderLine', 'personnelOrder')),
+    )
+
+/** The same as a subquery for one order or one official. */
+export const lineIdsWithin = (db: Reader, by: 'orderId' | 'officialId', id: string) =>
+  db
+    .selectFrom('personnelOrderLine')
+    .select('personnelOrderLine.id')
+    .where(by, '=', id)
+    .where('action', 'in', [...appoints, ...resigns])

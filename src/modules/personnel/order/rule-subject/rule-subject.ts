@@ -1,0 +1,58 @@
+import {translator} from '#core'
+import type {Facts, RuleSubject, Subject} from '#core/rules'
+import {formatDay, fullName} from '#thai'
+import {appoints, linePath, type OrderAction, resigns} from '../order.ts'
+import {type LineRead, lineIdsWithin, linesToJudge, linesTouched} from './rule-subject.store.ts'
+import {appointmentFactsOf, type JudgedLine, resignationFactsOf} from './rule-subject-line.ts'
+import {appointment, resignation} from './subjects.ts'
+
+/** Names of records are in Thai for every reader. */
+const t = translator('th')
+
+const labelOf = (line: LineRead): string =>
+  `${fullName(line)} ${t(`order.kind.${line.action}`)} ${formatDay(line.effectiveOn, 'th', 'short')}`
+
+const judgedLines = (
+  subject: Subject,
+  actions: readonly OrderAction[],
+  factsOf: (line: JudgedLine) => Facts,
+): RuleSubject => ({
+  subject,
+  record: 'OrderLine',
+  keeper: 'hr-head',
+  async facts({db}, which, on = null) {
+    const lines = await linesToJudge(db, actions, which, on)
+    return lines.map((line) => ({id: line.id, label: labelOf(line), unitId: line.unitId, facts: factsOf(line)}))
+  },
+  mend: (id, fact) => `${linePath(id)}/facts${places[fact] ?? ''}`,
+  within: (db, {subject: page, id}) => (page in pages ? lineIdsWithin(db, pages[page] ?? 'orderId', id) : null),
+  touchedBy: {hears: ['Order', 'Official'], ids: linesTouched(actions)},
+})
+
+/** The pages that show the results of lines, and the column by which each finds its lines. */
+const pages: Readonly<Record<string, 'orderId' | 'officialId'>> = {Order: 'orderId', Official: 'officialId'}
+
+/**
+ * The form field for each fact that can be answered on the page for a line's facts. Facts from the order itself are
+ * not changed there.
+ */
+const places: Readonly<Record<string, string>> = {
+  orderedBy: '#f-orderedBy',
+  delegationCited: '#f-delegationCited',
+  consentOnFile: '#f-consent',
+  provincialService: '#f-administration',
+  toLevelRank: '#f-lowerLevel',
+  fromLevelRank: '#f-lowerLevel',
+  submittedOn: '#f-submittedOn',
+  heldDays: '#f-heldDays',
+  politicalOrElection: '#f-politicalOrElection',
+}
+
+/** Their facts are kept with the declarations of interests. */
+export const rulesOfListedPosts = ['anti-corruption/post-change-notified', 'anti-corruption/interests-given-up']
+
+export const appointmentRuleSubject = {
+  ...judgedLines(appointment, appoints, appointmentFactsOf),
+  leaves: rulesOfListedPosts,
+}
+export const resignationRuleSubject = judgedLines(resignation, resigns, resignationFactsOf)

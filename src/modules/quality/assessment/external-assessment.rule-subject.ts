@@ -1,0 +1,66 @@
+import {translator} from '#core'
+import type {RuleSubject} from '#core/rules'
+import {assessorsById} from '../assessor/assessor.store.ts'
+import {teamPath} from '../assessor/assessor.ts'
+import {selectionsOf} from '../assessor/selection.store.ts'
+import {type Chosen, staying, teamFacts} from '../assessor/selection.ts'
+import {tieRecords} from '../assessor/tie.store.ts'
+import {tiesOf} from '../assessor/tie.ts'
+import {edition} from '../standard/standard.ts'
+import {assessmentPath, assessmentSubject} from './assessment.ts'
+import {assessmentName} from './assessment-text.page.ts'
+import {externalAssessments, standardsRated} from './external-assessment.store.ts'
+import {externalAssessment} from './external-assessment-facts.ts'
+
+const ofTeam = new Set(['assessorsIndependent', 'assessorsQualified', 'teamHoldsCia'])
+
+/** External assessments of every kind. */
+export const externalAssessmentRuleSubject: RuleSubject = {
+  subject: externalAssessment,
+  record: assessmentSubject,
+  keeper: 'chief-auditor',
+  async facts({db, clock}, which, on = null) {
+    const day = on ?? clock.today()
+    const rows = await externalAssessments(db, which)
+    const ids = rows.map(({id}) => id)
+    const rated = await standardsRated(db, ids)
+    const parts = staying(await selectionsOf(db, ids))
+    const assessors = await assessorsById(db, [...new Set(parts.map(({assessorId}) => assessorId))])
+    const completed = new Map(rows.map(({id, completedOn}) => [id, completedOn]))
+    const teams = new Map<string, Chosen[]>()
+    for (const [unitId, own] of Map.groupBy(assessors, (each) => each.unitId)) {
+      const records = await tieRecords(db, unitId, own, day)
+      for (const part of parts) {
+        const assessor = own.find(({id}) => id === part.assessorId)
+        if (!assessor) continue
+        // what happened after an assessment was completed does not change how its assessors are judged
+        const on = completed.get(part.assessmentId) ?? day
+        const chosen = {part, assessor, ties: tiesOf(assessor, records, on < day ? on : day)}
+        teams.set(part.assessmentId, [...(teams.get(part.assessmentId) ?? []), chosen])
+      }
+    }
+    return rows.map((row) => ({
+      id: row.id,
+      unitId: row.unitId,
+      label: assessmentName(row, 'th', th),
+      facts: {
+        completedOn: row.completedOn,
+        ...teamFacts(row.kind, teams.get(row.id) ?? []),
+        standardsRated: rated.get(row.id) ?? 0,
+        standardsInForce: edition(row.edition).standards.length,
+        improvementPlanOn: row.improvementPlanOn,
+      },
+    }))
+  },
+  mend: (id, fact) => (ofTeam.has(fact) ? teamPath(id) : assessmentPath(id)),
+  touchedBy: {
+    // changes to these may change whether an assessor is independent and qualified
+    hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],
+    ids: async (db) => (await externalAssessments(db, {after: null, limit: maxCached})).map(({id}) => id),
+  },
+}
+
+/** Far more than an office will ever have, with one every five years. */
+const maxCached = 200
+
+const th = translator('th')

@@ -1,0 +1,37 @@
+// The Monday page by mail: its four numbers and a link.
+import {can, type Deps, transact, translator} from '#core'
+import {accountById, actorOfAccount} from '#services/accounts'
+import {type JobRunner, planJob} from '#services/jobs'
+import {addressesOf, hasMail, mailLink, queueMail} from '#services/mail'
+import {weekdayOf} from '#thai'
+import type {Panel} from '#web'
+import {briefingPage} from './briefing.page.ts'
+import {wishers} from './briefing.store.ts'
+
+export async function wishPanel({db}: Deps, accountId: string): Promise<Panel> {
+  const [all, addresses] = await Promise.all([wishers(db), addressesOf(db, [accountId])])
+  return {view: 'briefing/_wish', model: {wanted: all.includes(accountId), hasAddress: addresses.size > 0}}
+}
+
+/** Runs each night; on a Monday it waits for seven o'clock, which is midnight in UTC. */
+export const mailBriefing: JobRunner = async (deps, run) => {
+  const day = deps.clock.today()
+  if (!hasMail(deps) || weekdayOf(day) !== 1) return {}
+  const runAt = `${day}T00:00:00.000Z`
+  if (deps.clock.now() < runAt) {
+    await planJob(deps.db, {kind: 'monday.mail', slot: 'monday morning', runAt})
+    return {}
+  }
+  for (const accountId of await wishers(deps.db)) {
+    const actor = await actorOfAccount(deps.db, accountId, day)
+    const ability = actor && (await deps.abilityOf(actor))
+    if (!actor || !ability || !can(ability, 'read', 'Monday', {})) continue
+    const t = translator((await accountById(deps.db, accountId))?.lang === 'en' ? 'en' : 'th')
+    const page = await briefingPage(deps, {...run.caller, actor, ability}, t)
+    const numbers = page.parts.map(({heading}) => heading).join('\n')
+    const text = `${page.week}\n\n${numbers}\n\n${t('monday.mail.open')}\n${mailLink(deps, '/monday')}`
+    const mail = {to: {accountId}, subject: t('monday.mail.subject', {day}), text, once: `monday ${day}`}
+    await transact(deps, run.caller, (tx) => queueMail(tx, deps, mail))
+  }
+  return {}
+}

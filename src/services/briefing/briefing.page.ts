@@ -1,0 +1,23 @@
+import type {Caller, Deps, Translate} from '#core'
+import {addDays} from '#thai'
+import {type BriefingNews, fitted} from './briefing.ts'
+
+/** Asks every slice, and knows none of them. */
+export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
+  const from = deps.clock.today()
+  const week = {from, to: addDays(from, 6)}
+  const news = await Promise.all([
+    ownLate(deps, caller),
+    ...deps.modules.map((module) => module.briefing?.(deps, caller, week) ?? []),
+  ])
+  return {title: t('monday.title'), week: t('monday.week', week), parts: fitted(news.flat(), t)}
+}
+
+/** As a number only, because some are of dockets. */
+async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
+  const tasks = (await Promise.all(deps.modules.map((module) => module.tasks?.(deps, caller) ?? []))).flat()
+  const {length: count} = tasks.filter(({dueOn}) => dueOn !== null && dueOn < deps.clock.today())
+  const [list, href] = ['monday.list.own', '/#overdue']
+  const line = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
+  return [{part: 'late', count, list, href, lines: [line]}]
+}

@@ -1,0 +1,93 @@
+// The two jobs that tell people: soon after a change, and each morning.
+import {type Deps, inBatches, transact} from '#core'
+import {actorOn} from '#services/accounts'
+import type {JobRun, JobRunner} from '#services/jobs'
+import {hasMail, mailLink, queueMail} from '#services/mail'
+import {addDays, type Day, weekdayOf} from '#thai'
+import {pagesFirst} from '#web'
+import {changesMade, concernedBy, forgetChanges} from './concerned.store.ts'
+import {type Addressee, choicesOf, lockNotified, reachableOf, saveNotified, withoutDigest} from './notice.store.ts'
+import {type Known, type Pace, toTell, usual, type Waiting} from './notice.ts'
+import {planDigests} from './planning.ts'
+import {waitingFor} from './waiting.ts'
+import {letterOf} from './text.ts'
+
+/** So many people are told in one transaction. */
+const atOnce = 10
+
+export const tellOfChanges: JobRunner = async (deps, run) => {
+  const changes = await changesMade(deps.db)
+  const ids = hasMail(deps) && changes.length > 0 ? await concernedBy(deps, changes) : []
+  await inBatches(
+    ids,
+    async (some) => run.signal.aborted || tell(deps, run, await reachableOf(deps.db, some), null),
+    atOnce,
+  )
+  if (run.signal.aborted) return null
+  await forgetChanges(deps.db, changes)
+  return {}
+}
+
+/** After this long the digests let other jobs have their turn. */
+const turnMs = 3000
+
+export const sendDigests: JobRunner = async (deps, run) => {
+  if (!hasMail(deps)) return {}
+  await planDigests(deps)
+  const [today, until] = [deps.clock.today(), performance.now() + turnMs]
+  while (!run.signal.aborted && performance.now() < until) {
+    const people = await withoutDigest(deps.db, today, atOnce)
+    if (people.length === 0) return {}
+    await tell(deps, run, people, today)
+  }
+  return null
+}
+
+/** The week's digest goes on Monday, or on the first morning after it. */
+function pacesDue(morning: Day | null, last: Day | null): Pace[] {
+  if (morning === null) return ['now']
+  const monday = addDays(morning, -((weekdayOf(morning) + 6) % 7))
+  return (last ?? addDays(morning, -1)) < monday ? ['now', 'day', 'week'] : ['now', 'day']
+}
+
+/** What somebody knows and the mail that tells him are written together, so he is told once. */
+async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], morning: Day | null): Promise<void> {
+  if (people.length === 0) return
+  const ids = people.map(({id}) => id)
+  const found = new Map<string, Waiting[] | null>()
+  for (const person of people) found.set(person.id, await lookAt(deps, person))
+  const chosen = await choicesOf(deps.db, ids)
+  await transact(deps, caller, async (tx) => {
+    const rows = await lockNotified(tx.db, ids)
+    for (const {id, lang} of people) {
+      const [row, waiting] = [rows.find(({accountId}) => accountId === id), found.get(id)]
+      const {known: was = null, digestOn = null} = row ?? {}
+      const choices = chosen.find(({accountId}) => accountId === id) ?? usual
+      const told =
+        waiting && toTell(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
+      const known = told?.known ? JSON.stringify(told.known) : was
+      if (known !== was || morning)
+        await saveNotified(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
+      if (!told || told.news.length === 0) continue
+      const letter = letterOf(told, lang, (path) => mailLink(deps, path))
+      await queueMail(tx, deps, {to: {accountId: id}, ...letter, secret: told.secret})
+    }
+  })
+}
+
+/** For each person, so that the digests also end on a morning when pages are asked for without a break. */
+const mostWaitMs = 40
+
+/** Null where a slice failed, which must not keep the others from being told. */
+async function lookAt(deps: Deps, person: Addressee): Promise<Waiting[] | null> {
+  const between = pagesFirst(mostWaitMs)
+  try {
+    await between()
+    const actor = await actorOn(deps.db, person, deps.clock.today())
+    const caller = {actor, ability: await deps.abilityOf(actor, deps.db), address: null, requestId: null}
+    return await waitingFor(deps, caller, between)
+  } catch (error) {
+    deps.log.error({err: error}, 'notices')
+    return null
+  }
+}

@@ -1,0 +1,109 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {codeOf, password, withPassword} from '../support/mfa.ts'
+import {htmlProblems} from '../support/html.ts'
+import {axe, tooWide} from './checks.ts'
+import {heading, signIn, signOut} from './deeds.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => {}, demo: false})
+
+/** Browsers have passkeys only under a name. */
+const named = () => house().url.replace('127.0.0.1', 'localhost')
+
+const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
+const follow = (page: Page, name: string) => page.getByRole('link', {name}).click()
+
+async function problemsOf(page: Page, title: string): Promise<string[]> {
+  await heading(page, title).waitFor()
+  await page.waitForLoadState()
+  const html = await page.evaluate<string>('fetch(location.href).then((answer) => answer.text())')
+  return [...(await tooWide(page)), ...(await axe(page)), ...(await htmlProblems(html))]
+}
+
+test.serial(
+  'the office demands it; an auditor sets up an app, and comes in by its code and by a recovery code',
+  async (t) => {
+    const {deps, holding, visitor} = house()
+    const admin = await holding((await withPassword(deps, ['administrator'])).cookie)
+    await admin.goto('/settings/factor.roles')
+    await admin.getByLabel('ผู้ตรวจสอบภายใน', {exact: true}).check()
+    await admin.locator('#f-reason').fill('นโยบายความมั่นคงปลอดภัย')
+    await admin.locator('.form-actions button').click()
+    await admin.locator('.flash').waitFor()
+
+    const {accountName, accountId} = await withPassword(deps, ['auditor'])
+    const page = await visitor({viewport: {width: 375, height: 700}})
+    await page.goto('/account/password')
+    await signIn(page, accountName, password)
+    t.deepEqual(await problemsOf(page, 'ตั้งการยืนยันขั้นที่สอง'), [])
+    t.is(await page.getByText('เพิ่มพาสคีย์').count(), 0)
+    await follow(page, 'เพิ่มแอปสร้างรหัส')
+    t.deepEqual(await problemsOf(page, 'เพิ่มแอปสร้างรหัส'), [])
+    const key = await page.getByLabel('คีย์ตั้งค่า').inputValue()
+    await page.getByLabel('รหัส 6 หลักที่แอปแสดง').fill(codeOf(key, deps.clock.now()))
+    await press(page, 'ยืนยันและเริ่มใช้')
+    t.deepEqual(await problemsOf(page, 'รหัสสำรอง'), [])
+    const [recovery = ''] = (await page.getByLabel('รหัสสำรองของบัญชี').inputValue()).split('\n')
+    await follow(page, 'เก็บรหัสแล้ว')
+    await heading(page, 'เปลี่ยนรหัสผ่าน').waitFor()
+
+    for (const code of [codeOf(key, deps.clock.now(), 30), recovery]) {
+      await signOut(page)
+      await signIn(page, accountName, password)
+      await page.locator('#f-code:focus').fill(code)
+      await press(page, 'ยืนยัน')
+      await page.locator('.topbar-user').waitFor()
+    }
+    await page.getByText('เหลืออีก 9 รหัส').waitFor()
+
+    await admin.goto(`/accounts/${accountId}`)
+    await follow(admin, 'ล้างเมื่ออุปกรณ์สูญหาย')
+    await admin.getByLabel('เหตุผล').fill('โทรศัพท์หาย')
+    await press(admin, 'ล้างการยืนยันขั้นที่สอง')
+    await admin.locator('.flash').waitFor()
+    await page.reload()
+    await signIn(page, accountName, password)
+    await page.getByText('เหตุผล: โทรศัพท์หาย').waitFor()
+  },
+)
+
+test.serial('somebody adds a passkey and comes in by it; its answer counts for one session', async (t) => {
+  const {accountName} = await withPassword(house().deps)
+  const page = await house().visitor({baseURL: named(), refusals: 'expected'})
+  const browser = await page.context().newCDPSession(page)
+  await browser.send('WebAuthn.enable')
+  const options = {protocol: 'ctap2', transport: 'internal', hasUserVerification: true, isUserVerified: true} as const
+  const device = await browser.send('WebAuthn.addVirtualAuthenticator', {options})
+  await page.goto('/account')
+  await signIn(page, accountName, password)
+  await follow(page, 'การยืนยันขั้นที่สอง')
+  await follow(page, 'เพิ่มพาสคีย์')
+  t.deepEqual(await problemsOf(page, 'เพิ่มพาสคีย์'), [])
+  await page.getByLabel('ชื่ออุปกรณ์').fill('เครื่องที่ห้องทำงาน')
+  await press(page, 'สร้างพาสคีย์')
+  await follow(page, 'เก็บรหัสแล้ว')
+  await page.getByText('พาสคีย์ · เครื่องที่ห้องทำงาน').first().waitFor()
+  t.deepEqual(await problemsOf(page, 'การยืนยันขั้นที่สอง'), [])
+
+  await signOut(page)
+  await signIn(page, accountName, password)
+  t.deepEqual(await problemsOf(page, 'ยืนยันว่าเป็นท่าน'), [])
+  const sent = page.waitForRequest((request) => request.method() === 'POST')
+  await press(page, 'ใช้พาสคีย์')
+  const body = (await sent).postData()
+  await signOut(page)
+
+  await signIn(page, accountName, password)
+  await heading(page, 'ยืนยันว่าเป็นท่าน').waitFor()
+  const again = `fetch(location.href, {method: 'POST', body: new URLSearchParams(${JSON.stringify(body)})})`
+  t.is(await page.evaluate(`${again}.then(({status}) => status)`), 422)
+  await browser.send('WebAuthn.clearCredentials', device)
+  await press(page, 'ใช้พาสคีย์')
+  await page.getByText('อุปกรณ์ยังไม่ได้ยืนยัน').waitFor()
+
+  await page.addInitScript('delete window.PublicKeyCredential')
+  await page.reload()
+  t.false(await page.getByRole('button', {name: 'ใช้พาสคีย์'}).isVisible())
+  t.true(await page.getByLabel('รหัสสำรอง').isVisible())
+})

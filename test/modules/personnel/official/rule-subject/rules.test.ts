@@ -1,0 +1,62 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {loadCatalogue} from '#core/rules/engine'
+import {evaluate} from '#core/rules/engine/evaluate.ts'
+import {personnelTypes} from '#modules/personnel'
+import {official} from '#modules/personnel/official/rule-subject/rule-subject.ts'
+import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
+import {addDays, addYears, fiscalYearOf, shippedCalendar} from '#thai'
+import {subjects} from '../../../../support/subjects.ts'
+
+const catalogue = loadCatalogue(new URL('../../../../../rules', import.meta.url).pathname, subjects)
+const asOf = '2027-01-15'
+const calendar = shippedCalendar()
+
+/** A person to whom every rule applies, and who breaks them all. */
+const amiss = {
+  nationalId: '1234567890122',
+  birthDate: '1990-01-01',
+  retiresOn: null,
+  onProbationSince: '2026-01-01',
+  probationEvaluations: 0,
+  probationExtended: false,
+  absentSince: '2026-12-01',
+  absenceExcused: false,
+  disciplinaryCaseOpenedOn: null,
+}
+
+for (const rule of [...catalogue.rules.values()].filter(({subject}) => subject === official))
+  for (const personnelType of [undefined, ...personnelTypes])
+    test(`${rule.id} and ${personnelType ?? 'an unnamed kind of staff'}`, async (t) => {
+      const civil = personnelType === undefined || personnelType === 'ข้าราชการ'
+      const facts = personnelType ? {...amiss, personnelType} : amiss
+      const {outcome} = await evaluate(catalogue, rule.id, {asOf, facts, calendar})
+      t.is(outcome, civil || !rule.id.startsWith('civil-service/') ? 'breached' : 'not-applicable')
+    })
+
+test('civil-service rules do not wait for other facts of those they do not concern', async (t) => {
+  for (const rule of catalogue.rules.values()) {
+    // rules about committees do not depend on the kind of staff
+    if (!rule.id.startsWith('civil-service/') || !('personnelType' in rule.subject.facts)) continue
+    const {outcome} = await evaluate(catalogue, rule.id, {asOf, facts: {personnelType: 'ลูกจ้างประจำ'}, calendar})
+    t.is(outcome, 'not-applicable')
+  }
+})
+
+test('who is born on 1 October leaves that same day, who is born on 2 October a year later', (t) => {
+  t.is(retirementDay('1949-10-01', 60), '2009-10-01')
+  t.is(retirementDay('1949-10-02', 60), '2010-10-01')
+})
+
+test('the retirement day is the first 1 October on or after the birthday at 60', (t) => {
+  const birthDates = fc.integer({min: 0, max: 36_500}).map((days) => addDays('1930-01-01', days))
+  fc.assert(
+    fc.property(birthDates, (birthDate) => {
+      const day = retirementDay(birthDate, 60)
+      t.is(day.slice(4), '-10-01')
+      t.true(day >= addYears(birthDate, 60))
+      t.true(addYears(day, -1) < addYears(birthDate, 60))
+      t.is(fiscalYearOf(day), fiscalYearOf(addDays(addYears(birthDate, 60), -1)) + 1)
+    }),
+  )
+})

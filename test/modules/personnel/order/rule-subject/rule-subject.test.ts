@@ -1,0 +1,93 @@
+import test, {type ExecutionContext} from 'ava'
+import {transact} from '#core'
+import {clockOn} from '#lib'
+import {discardOrder, draftOrder, recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import type {RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {appointmentRuleSubject} from '#modules/personnel/order/rule-subject/rule-subject.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import type {NewLine} from '#modules/personnel/order/line/line.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {testDeps} from '../../../../support/app.ts'
+import {officialIn} from '../../../../support/official-form.ts'
+import {lineOf, orderHead} from '../../../../support/orders.ts'
+import {person} from '../../../../support/people.ts'
+import {office} from '../../../../support/personnel-file.ts'
+import {province} from '../../../../support/province.ts'
+import {countQueries} from '../../../../support/queries.ts'
+
+async function house(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const provinceId = units[0]?.provinceId ?? ''
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const officials: string[] = []
+  for (let number = 1; number <= 4; number += 1) officials.push((await officialIn(deps, number, id(office))).id)
+  const order = async (head: Partial<RecordedOrder>, lines: NewLine[]) => {
+    deps.clock = clockOn(head.effectiveOn ?? '2027-01-10')
+    return transact(deps, caller, async (tx) => {
+      const order = await recordOrder(tx, deps, provinceId, orderHead(head))
+      for (const line of lines) await addLine(tx, order, line)
+      await enforceRecorded(tx, order, {version: 1})
+      await applyOrder(tx, order)
+      return order
+    })
+  }
+  const judged = async (day: string | null = null) => appointmentRuleSubject.facts(deps, {after: null, limit: 2}, day)
+  return {deps, caller, provinceId, officials, order, judged}
+}
+
+const risen = {toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'} as const
+
+test('an order is judged on the days between its issue and the day it was taken back', async (t) => {
+  const {officials, order, judged} = await house(t)
+  const head = {kind: 'promote', orderedOn: '2027-01-05', orderedBy: 'department'} as const
+  const promoted = await order({...head, effectiveOn: '2027-01-10'}, [lineOf(officials[0] ?? '', risen)])
+  const [row] = await judged()
+  t.like(row?.facts, {orderedBy: 'department', action: 'promote', fromLevelRank: 2, toLevelRank: 3})
+  await order({kind: 'cancel', effectiveOn: '2027-01-20', orderedOn: '2027-01-19', correctsOrderId: promoted}, [])
+  t.is((await judged()).length, 0)
+  for (const [day, count] of [
+    ['2027-01-04', 0],
+    ['2027-01-05', 1],
+    ['2027-01-19', 1],
+    ['2027-01-20', 0],
+  ] as const)
+    t.is((await judged(day)).length, count, day)
+})
+
+test('a draft is judged until it is given up; what only changes pay is not', async (t) => {
+  const {deps, caller, provinceId, officials, order, judged} = await house(t)
+  await order({kind: 'salary'}, [lineOf(officials[0] ?? '', {toSalary: 3_000_000})])
+  const draft = await transact(deps, caller, async (tx) => {
+    const input = orderHead({kind: 'promote', effectiveOn: '2027-03-01'})
+    const id = await draftOrder(tx, provinceId, 'จังหวัดมุกดาหาร', input)
+    await addLine(tx, id, lineOf(officials[1] ?? '', risen))
+    return id
+  })
+  t.deepEqual(
+    (await judged()).map(({facts}) => facts.orderedBy),
+    ['governor'],
+  )
+  await transact(deps, caller, (tx) => discardOrder(tx, draft, {version: 1, reason: 'ผิดคน'}))
+  t.is((await judged()).length, 0)
+})
+
+test('many lines are judged in lots, each by the same few queries, and none is missed', async (t) => {
+  const {deps, officials, order} = await house(t)
+  await order(
+    {kind: 'promote'},
+    officials.map((id) => lineOf(id, risen)),
+  )
+  const queries = countQueries(deps)
+  const counts: number[] = []
+  const found: string[] = []
+  for (const limit of [1, 3, 10]) {
+    const before = queries.count()
+    const after: string | null = found.at(-1) ?? null
+    found.push(...(await appointmentRuleSubject.facts(deps, {after, limit})).map(({id}) => id))
+    counts.push(queries.count() - before)
+  }
+  t.is(new Set(found).size, 4)
+  t.is(counts[0], counts[1])
+})

@@ -1,0 +1,185 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {translator} from '#core'
+import {orderMatter} from '#modules/personnel/order/order.ts'
+import {asText, type BriefingNews} from '#services/briefing'
+import {briefingSections, fitted} from '#services/briefing/briefing.ts'
+import {planJob, runJobs} from '#services/jobs'
+import {serve, testDeps} from '../../support/app.ts'
+import {committeeIn} from '../../support/committees.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {linkOffice} from '../../support/links.ts'
+import {committeeOf, seat, send} from '../../support/meetings.ts'
+import {person, signedIn} from '../../support/people.ts'
+import {giveAddress, withMail} from '../../support/smtp.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {inLibreOffice, pagesOf} from '../../support/word.ts'
+
+const newsOf = (part: BriefingNews['part'], texts: string[]): BriefingNews => ({
+  part,
+  count: texts.length,
+  list: 'monday.list.papers',
+  href: '/',
+  lines: texts.map((text) => ({
+    text: asText(text),
+    note: {key: 'monday.since', values: {day: '2027-04-28'}},
+    href: '/',
+  })),
+})
+
+onceOf(test)('each thing is shown or counted among the more, and no part is crowded out', (t) => {
+  const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
+  const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
+    fitted(
+      briefingSections.map((part, at) => newsOf(part, all[at] ?? [])),
+      translator('en'),
+    ).every(({items, rest}, at) => {
+      const {length = 0} = all[at] ?? []
+      return items.length + Number(/\d+/.exec(rest ?? '') ?? 0) === length && items.length >= Math.min(length, 1)
+    }),
+  )
+  t.notThrows(() => fc.assert(property, {seed: 1, numRuns: 30}))
+})
+
+const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
+
+onceOf(test)('a part that is shown whole needs no line for the more', (t) => {
+  t.deepEqual(
+    fitted(full, translator('th')).map(({rest}) => rest),
+    [null, null, null, null],
+  )
+})
+
+inLibreOffice(test)('the Word file is one page, however much there is', async (t) => {
+  const deps = await testDeps(t)
+  const {cookie} = await person(deps, {roles: ['governor']})
+  const {url} = await serve(t, deps)
+  const {modules} = deps
+  const files: Uint8Array[] = []
+  for (const text of [
+    'สั้น',
+    'การเบิกจ่ายเงินงบประมาณของสำนักงานจังหวัดประจำปีงบ',
+    'รายงานผลการตรวจสอบ '.repeat(40),
+    'W'.repeat(900),
+  ]) {
+    const monday = async () => briefingSections.map((part) => newsOf(part, Array(500).fill(text)))
+    deps.modules = [...modules, {name: 'much', briefing: monday}]
+    files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
+  }
+  deps.modules = [...modules, {name: 'full', briefing: async () => full}]
+  files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
+  t.deepEqual(
+    pagesOf(files).map(({length}) => length),
+    [1, 1, 1, 1, 1],
+  )
+})
+
+type Part = {count: number; items: {label: string; href: string}[]}
+
+test('the governor and his deputy each get what they may open, and no title of a secret order', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const counts: number[][] = []
+  for (const name of ['governor', 'deputy-governor']) {
+    const client = await signedIn(deps, nobody, name)
+    const page: Part[] = (await client.getJson('/monday')).json().parts
+    for (const {href} of page.flatMap(({items}) => items)) t.is((await client.get(href)).status, 200, `${name} ${href}`)
+    t.is(page[0]?.count, (await client.getJson('/decisions')).json().total)
+    counts.push(page.map(({count}) => count))
+  }
+  t.true(counts[0]?.slice(0, 3).every((count) => count > 0))
+  const governor = await signedIn(deps, nobody, 'governor')
+  const [first] = (await governor.getJson('/decisions')).json().items
+  const order = await deps.db.selectFrom('personnelOrder').select('id').executeTakeFirstOrThrow()
+  const paper = {matter: orderMatter, subjectId: order.id, title: 'ไล่ออก'}
+  await deps.db.updateTable('decision').set(paper).where('id', '=', first.id).execute()
+  for (const secret of [0, 1]) {
+    await deps.db.updateTable('personnelOrder').set({secret}).where('id', '=', order.id).execute()
+    t.is((await governor.get('/monday/print')).text.includes('ไล่ออก'), secret === 0)
+  }
+})
+
+test('the page has the meetings to which the governor is called this week, an inquiry without its name', async (t) => {
+  const {deps, secretary, nobody, unitId} = await committeeOf(t, {members: 0})
+  const {accountId, cookie} = await person(deps, {roles: ['governor'], unitId})
+  async function committee(kind: string, name: string, sits = true) {
+    const committeeId = await committeeIn(deps, unitId, {kind, name})
+    const chair = {committeeId, name: 'นายประธาน ที่ประชุม', capacity: 'chair', unitId}
+    await seat(deps, nobody, chair, sits ? {accountId, cookie} : undefined)
+    return async (day: number, startsAt: string, called = true) => {
+      const meeting = await send(t, secretary, '/meetings', {
+        committeeId,
+        heldOn: `${day}/1/2570`,
+        startsAt,
+        place: 'ห้อง',
+      })
+      if (called) await send(t, secretary, `${meeting}/notice`, {letter: 'ว 1', sentOn: '5/1/2570', version: '1'})
+      return meeting
+    }
+  }
+  const ethics = await committee('ethics', 'จริยธรรม & $t(monday.none) {{time}}')
+  await ethics(21, '13:30')
+  await ethics(22, '09:00')
+  await ethics(19, '09:00', false)
+  await send(t, secretary, `${await ethics(20, '09:00')}/cancellation`, {reason: 'ไม่มีเรื่อง', version: '2'})
+  await (await committee('fact-finding', 'สืบสวนนายจำเลย'))(15, '09:30')
+  await (await committee('audit', 'ของผู้อื่น', false))(18, '09:30')
+  const governor = nobody.as(cookie)
+  t.like((await governor.getJson('/monday')).json().parts[3], {
+    count: 2,
+    items: [
+      {label: '09.30 น. การประชุม', note: '15 ม.ค. 2570'},
+      {label: '13.30 น. ประชุม จริยธรรม & $t(monday.none) {{time}} ครั้งที่ 1/2570', note: '21 ม.ค. 2570'},
+    ],
+  })
+  t.notRegex((await governor.get('/monday/print')).text, /จำเลย/)
+})
+
+test('the paper of a docket stands on the page and in print without its title', async (t) => {
+  const {reported, chief, governor, deps} = await subcommitteeOffice(t)
+  const docket = await reported()
+  await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
+  const {id, version} =
+    (await deps.db.selectFrom('decision').selectAll().where('state', '=', 'open').execute())[0] ?? {}
+  await chief.postJson(`/decisions/${id}/signature`, {outcome: 'agree', version})
+  t.regex((await governor.get('/decisions')).text, new RegExp(docket.reference))
+  for (const page of ['/monday', '/monday/print']) {
+    const {text} = await governor.get(page)
+    t.deepEqual([text.includes('เรื่องลับ'), text.includes(docket.reference)], [true, false], page)
+  }
+})
+
+test('on Monday morning who asked for it gets the numbers and a link, once', async (t) => {
+  const {deps, sorted, on, officer} = await linkOffice(t)
+  const smtp = await withMail(t, deps)
+  const {unitId} = await (await (await sorted()).sent()).row()
+  const [asks, other] = [
+    await person(deps, {roles: ['governor'], unitId}),
+    await person(deps, {roles: ['deputy-governor'], unitId}),
+  ]
+  for (const [at, {accountId, cookie}] of [asks, other].entries()) {
+    await giveAddress(deps, accountId, `g${at}@example.go.th`)
+    t.is((await officer.as(cookie).post('/monday/mail', {monday: 'on'})).status, 303)
+  }
+  await officer.as(other.cookie).post('/monday/mail', {monday: 'off'})
+  t.is((await officer.post('/monday/mail', {monday: 'on'})).status, 404)
+  on('2027-03-01')
+  t.regex((await officer.as(asks.cookie).get('/monday/print')).text, /เรื่องศูนย์ดำรงธรรม: .*ดอนตาล/)
+  async function at(day: string, instant: string, plans = true) {
+    Object.assign(on(day), {now: () => instant})
+    if (plans) await planJob(deps.db, {kind: 'monday.mail', runAt: instant})
+    await runJobs(deps)
+    return (await smtp.deliver()).filter(({subject}) => subject?.startsWith('สรุปงาน'))
+  }
+  t.deepEqual(await at('2027-02-28', '2027-02-28T03:00:00.000Z'), [], 'Sunday')
+  t.deepEqual(await at('2027-03-01', '2027-02-28T18:00:00.000Z'), [], 'at night')
+  const got = await at('2027-03-01', '2027-03-01T00:00:01.000Z', false)
+  t.deepEqual(
+    got.map(({rcpt, links}) => [rcpt, links]),
+    [['g0@example.go.th', ['https://mukda.example.go.th/monday']]],
+  )
+  t.regex(got[0]?.text ?? '', /เกินกำหนด \(1\)/)
+  t.notRegex(got[0]?.text ?? '', /ดอนตาล|ถนน/)
+  t.deepEqual(await at('2027-03-01', '2027-03-01T02:00:00.000Z'), [])
+})
