@@ -41,7 +41,7 @@ const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + tabl
 
 /** The words that the pages of a table's records have, where it has such. */
 const kindOf = (deps: Deps, it: CopiedTable) => ({
-  words: recordKinds(deps).get(wordedAs[it.table] ?? subjectOf(it))?.messages ?? it.table,
+  messages: recordKinds(deps).get(wordedAs[it.table] ?? subjectOf(it))?.messages ?? it.table,
 })
 
 const wordedAs: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
