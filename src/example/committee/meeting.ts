@@ -51,7 +51,7 @@ async function onDay<T>({deps, caller}: House, day: Day, hour: string, act: (tx:
 export async function meetingsDemo(deps: Deps): Promise<void> {
   const actor = await actorNamed(deps, 'secretary')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-  const committees = await committeesFor(deps.db, caller.ability, 'keep')
+  const committees = await committeesFor(deps.db, caller.ability, 'edit')
   const house = (kind: string): House => {
     const committeeId = committees.find((committee) => committee.kind === kind)?.id
     if (!committeeId) throw new Error(`the example has no committee of the kind ${kind}`)

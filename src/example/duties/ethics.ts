@@ -36,7 +36,7 @@ export async function ethicsDemo(all: Deps): Promise<void> {
       if (!over) return
       const forAll = 'รถราชการใช้เพื่องานราชการเท่านั้น แม้ธุระส่วนตัวจะอยู่ในเส้นทางเดียวกัน'
       await advise(tx, question, 1, {answer: `ไม่ควร ${forAll}`, forAll})
-      await breaches.add(tx, 'keep', {
+      await breaches.add(tx, 'edit', {
         ...{unitId, officialId: officialId ?? '', measure: 'warning', orderedOn: tx.today},
         standard: standardsOn(tx.today).standards[6] ?? '',
         what: 'ใช้ถ้อยคำไม่สุภาพกับผู้มาติดต่อ',

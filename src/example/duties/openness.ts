@@ -60,7 +60,7 @@ async function plan(tx: Tx, unitId: string, fiscalYear: number, today: string): 
   for (const [plan, title, goal, owner, due, baht, result] of planned) {
     const [dueOn, budget] = [dueIn(fiscalYear, due), baht * 100]
     const done = dueOn < today && {result, spent: budget * 0.9, doneOn: dueOn}
-    await measures.add(tx, 'keep', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
+    await measures.add(tx, 'edit', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
   }
 }
 

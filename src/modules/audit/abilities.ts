@@ -15,7 +15,7 @@ declare module '#core' {
     WorkingPaper: 'read' | 'work' | 'review'
     Ledger: 'read' | 'work'
     DocumentRequest: 'read' | 'ask' | 'deliver'
-    ProcedureTemplate: 'read' | 'keep'
+    ProcedureTemplate: 'read' | 'edit'
     Finding:
       | 'read'
       | 'inspect'
@@ -31,9 +31,9 @@ declare module '#core' {
     AnnualAuditReport: 'read' | 'inspect' | 'draft' | 'propose'
     AuditNotice: 'read'
     Impairment: 'read' | 'declare' | 'disclose'
-    AuditorKin: 'read' | 'keep'
-    TortCase: 'read' | 'confide' | 'keep' | 'settle' | 'reassign'
-    MatrixTemplate: 'read' | 'keep'
+    AuditorKin: 'read' | 'edit'
+    TortCase: 'read' | 'confide' | 'edit' | 'settle' | 'reassign'
+    MatrixTemplate: 'read' | 'edit'
   }
 }
 
@@ -89,7 +89,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
     allow('read', 'Decision', {...unit, matter: {$in: matters}})
     allow('correct', 'AnnualAuditPlan', unit)
     allow('read', 'SentTable', {area: 'audit', accountId: actor.accountId, ...unit})
-    allow(['read', 'keep'], 'TableAnswer', {area: 'audit', ...unit})
+    allow(['read', 'edit'], 'TableAnswer', {area: 'audit', ...unit})
   }
   const headed = {unitId: {$in: units('chief-auditor')}}
   if (has('chief-auditor')) {

@@ -3,13 +3,13 @@ import {barredItems, entrustedItems, entrustedMeetings} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {
-    AgendaItem: 'read' | 'hear' | 'keep'
-    Committee: 'read' | 'keep'
-    Meeting: 'read' | 'keep' | 'answer'
-    Resolution: 'read' | 'keep'
-    Minutes: 'read' | 'keep' | 'comment'
-    OversightProject: 'read' | 'keep'
-    OversightVisit: 'read' | 'keep'
+    AgendaItem: 'read' | 'hear' | 'edit'
+    Committee: 'read' | 'edit'
+    Meeting: 'read' | 'edit' | 'answer'
+    Resolution: 'read' | 'edit'
+    Minutes: 'read' | 'edit' | 'comment'
+    OversightProject: 'read' | 'edit'
+    OversightVisit: 'read' | 'edit'
     AgendaOffer: 'place'
   }
 }
@@ -32,7 +32,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (has(...overseers)) allow('read', 'Committee', {unitId: {$in: units(...overseers)}})
   if (has('committee-secretary')) {
     const kept = {unitId: {$in: units('committee-secretary')}}
-    for (const subject of papers) allow(['read', 'keep'], subject, kept)
+    for (const subject of papers) allow(['read', 'edit'], subject, kept)
     allow('place', 'AgendaOffer', kept)
     allow('read', 'Reading', {...kept, subject: {$in: [...papers]}})
     // people and posts to which he may give a seat; he sees only their names
@@ -52,13 +52,13 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   }
   const entrusted = tied(entrustedItems)
   if (entrusted.length > 0) {
-    allow(['read', 'keep'], 'Meeting', {id: {$in: tied(entrustedMeetings)}})
-    allow(['read', 'keep'], 'AgendaItem', {id: {$in: entrusted}})
+    allow(['read', 'edit'], 'Meeting', {id: {$in: tied(entrustedMeetings)}})
+    allow(['read', 'edit'], 'AgendaItem', {id: {$in: entrusted}})
     allow('read', 'Reading', {subject: 'AgendaItem', subjectId: {$in: entrusted}})
-    allow(['read', 'keep'], 'Resolution', {itemId: {$in: entrusted}})
+    allow(['read', 'edit'], 'Resolution', {itemId: {$in: entrusted}})
   }
   const barred = tied(barredItems)
   if (barred.length === 0) return
-  forbid(['read', 'keep', 'hear'], 'AgendaItem', {id: {$in: barred}})
-  forbid(['read', 'keep'], 'Resolution', {itemId: {$in: barred}})
+  forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: barred}})
+  forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})
 }

@@ -10,10 +10,10 @@ const most = 200
 
 /** What follows from resolutions, for the secretary who follows it up; never with its subject. */
 async function taskEntries({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
-  if (!canSome(ability, 'keep', resolutionSubject)) return []
+  if (!canSome(ability, 'edit', resolutionSubject)) return []
   const label = {key: 'calendar.resolution'}
   return (await openTasks(db, ability, most)).flatMap((task): CalendarEntry[] =>
-    task.dueOn && can(ability, 'keep', resolutionSubject, task)
+    task.dueOn && can(ability, 'edit', resolutionSubject, task)
       ? [{key: `resolution-${task.id}`, kind: 'deadline', label, href: tasksPath, day: task.dueOn}]
       : [],
   )

@@ -57,8 +57,8 @@ const letters = indexed({
   follows: {[resolutionSubject]: 'resolutionLetter.resolutionId'},
   texts: ({letter}) => [letter],
   day: ({sentOn}) => sentOn,
-  may: (ability) => canSome(ability, 'keep', resolutionSubject),
-  readable: (ability) => visible(ability, 'keep', resolutionSubject, 'resolution'),
+  may: (ability) => canSome(ability, 'edit', resolutionSubject),
+  readable: (ability) => visible(ability, 'edit', resolutionSubject, 'resolution'),
   show: (row) => ({href: `${letterPath(row)}/print`, title: row.letter ?? '', under: row.addressee}),
 })
 

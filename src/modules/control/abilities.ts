@@ -3,8 +3,8 @@ import {assessmentSubject, matters, planSubject, reportSubject, reviewSubject} f
 
 declare module '#core' {
   interface Permissions {
-    ControlReport: 'read' | 'keep'
-    RiskPlan: 'read' | 'keep'
+    ControlReport: 'read' | 'edit'
+    RiskPlan: 'read' | 'edit'
     ControlAssessment: 'read' | 'return' | 'write' | 'submit'
     ControlReview: 'read' | 'write' | 'sign'
   }
@@ -32,8 +32,8 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   })
 
   const kept = {$in: provinces('control-secretary')}
-  allow('keep', reportSubject, {unitId: kept})
-  allow('keep', planSubject, {unitId: kept})
+  allow('edit', reportSubject, {unitId: kept})
+  allow('edit', planSubject, {unitId: kept})
   allow('return', assessmentSubject, {provinceId: kept})
 
   const actedFor = mandates()
@@ -45,7 +45,7 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   allow(['read', 'write'], reviewSubject, {unitId: {$in: provinces(...auditors)}})
   allow('sign', reviewSubject, {unitId: {$in: provinces('chief-auditor')}})
   if (!has(...auditors)) return
-  forbid('keep', reportSubject)
-  forbid('keep', planSubject)
+  forbid('edit', reportSubject)
+  forbid('edit', planSubject)
   forbid(['write', 'submit', 'return'], assessmentSubject)
 }

@@ -26,7 +26,7 @@ export const control: Module = {
       label: 'control.nav',
       href: controlPath,
       icon: 'clipboard',
-      seldom: (ability) => !canSome(ability, 'keep', reportSubject),
+      seldom: (ability) => !canSome(ability, 'edit', reportSubject),
       shows: (ability) => canSome(ability, 'read', assessmentSubject),
     },
   ],

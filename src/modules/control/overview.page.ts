@@ -30,7 +30,7 @@ async function sectionsOf({db}: Deps, {ability}: Caller, t: Translate, year?: nu
           href: address(it.id),
           badge: badgeOf(it.state, t),
         }))
-      const adds = add !== undefined && canSome(ability, 'keep', reportSubject) && !(year && entries.length > 0)
+      const adds = add !== undefined && canSome(ability, 'edit', reportSubject) && !(year && entries.length > 0)
       return {
         ...{id, entries},
         title: t(`control.${id}`),

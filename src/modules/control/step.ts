@@ -98,7 +98,7 @@ export const editableProvince =
   ({db}: Deps, subject: 'ControlReport' | 'RiskPlan') =>
   async (ctx: Ctx): Promise<string> => {
     const unitId = await provinceFor(db, ctx.state.caller.ability)
-    if (!unitId || !can(ctx.state.caller.ability, 'keep', subject, {unitId})) throw notFound()
+    if (!unitId || !can(ctx.state.caller.ability, 'edit', subject, {unitId})) throw notFound()
     return unitId
   }
 

@@ -48,19 +48,19 @@ async function ofAgencies({db}: Deps, {ability}: Caller): Promise<Task[]> {
 
 async function ofReports(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const reviews = canSome(ability, 'write', reviewSubject)
-  if (!reviews && !canSome(ability, 'keep', reportSubject)) return []
+  if (!reviews && !canSome(ability, 'edit', reportSubject)) return []
   const waiting = reports
     .all(deps.db, ability)
     .where('state', 'in', reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
   const [found, lastDay] = await Promise.all([waiting.execute(), lastDays(deps)])
   return found
-    .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'keep', reportSubject, it)))
+    .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'edit', reportSubject, it)))
     .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportPath(id), lastDay(fiscalYear)))
 }
 
 async function ofPlans(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const {db, clock} = deps
-  if (!canSome(ability, 'keep', planSubject)) return []
+  if (!canSome(ability, 'edit', planSubject)) return []
   const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
   if (found.length === 0) return []
   const law = await namedNumbers(deps, db, {

@@ -11,7 +11,7 @@ export async function developmentTasks({db, clock}: Deps, {ability, actor}: Call
   if (actor.kind !== 'account') return []
   const [plans, courses] = await Promise.all([
     canSome(ability, 'approve', planSubject) ? plansWaiting(db, ability, clock.today()) : [],
-    canSome(ability, 'keep', courseSubject) ? coursesToJudge(db, ability, clock.today()) : [],
+    canSome(ability, 'edit', courseSubject) ? coursesToJudge(db, ability, clock.today()) : [],
   ])
   return [
     ...plans.map((plan) => ({

@@ -28,8 +28,8 @@ import {
 
 declare module '#core' {
   interface Permissions {
-    Duty: 'read' | 'keep' | 'answer'
-    DutyItem: 'read' | 'keep' | 'answer'
+    Duty: 'read' | 'edit' | 'answer'
+    DutyItem: 'read' | 'edit' | 'answer'
   }
 }
 
@@ -54,7 +54,7 @@ export const duties = entity('duty', {
       for (const subject of [dutySubject, itemSubject] as const) {
         allow('read', subject, {unitId: {$in: provinces(...insiders)}})
         for (const kind of dutyKinds)
-          allow(['keep', 'answer'], subject, {kind, unitId: {$in: provinces(...keepersOf[kind])}})
+          allow(['edit', 'answer'], subject, {kind, unitId: {$in: provinces(...keepersOf[kind])}})
       }
       if (actor.accountId) allow(['read', 'answer'], itemSubject, {ownerId: actor.accountId})
     },

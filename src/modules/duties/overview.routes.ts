@@ -23,7 +23,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const kinds = dutyKinds.map(async (kind) => {
     const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)
     const counts = duty && !duty.destroyedOn ? tally(await standingOfYear(db, duty.id), today) : null
-    const opens = !duty && can(ability, 'keep', dutySubject, {unitId, kind})
+    const opens = !duty && can(ability, 'edit', dutySubject, {unitId, kind})
     const [tone, state] = duty ? (duty.closedOn ? ['good', 'closed'] : ['info', 'open']) : ['neutral', 'unopened']
     return {
       kind,

@@ -18,8 +18,8 @@ export async function itemTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
 }
 
 export async function laggingTiles({db, clock}: Deps, {ability}: Caller): Promise<Tile[]> {
-  if (!canSome(ability, 'keep', itemSubject)) return []
-  const {length: count} = await lagging(db, ability, 'keep', clock.today())
+  if (!canSome(ability, 'edit', itemSubject)) return []
+  const {length: count} = await lagging(db, ability, 'edit', clock.today())
   return count > 0 ? [{label: {key: 'duty.tile'}, count, href: latePath, tone: 'due'}] : []
 }
 

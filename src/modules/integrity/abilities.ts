@@ -7,9 +7,9 @@ import {barredPapers, dutiesHeld, keptPapers, lapsedDuties} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {
-    Docket: 'read' | 'enter' | 'count' | 'inquire' | 'keep' | 'assign'
+    Docket: 'read' | 'enter' | 'count' | 'inquire' | 'edit' | 'assign'
     /** No duty gives `assign`, but every action on a docket is also asked of its duties. */
-    DocketDuty: 'read' | 'inquire' | 'keep' | 'assign'
+    DocketDuty: 'read' | 'inquire' | 'edit' | 'assign'
     /** The rules of law judge the accused, but access follows their docket. */
     Accused: never
     DocketBar: 'heed'
@@ -21,7 +21,7 @@ declare module '#core' {
 }
 
 /** `inquire`: the steps of a committee. `keep`: all others. `assign`: who works on it, and who may not know of it. */
-const ofDuty = {officer: ['read', 'inquire', 'keep'], investigator: ['read', 'inquire'], reader: ['read']} as const
+const ofDuty = {officer: ['read', 'inquire', 'edit'], investigator: ['read', 'inquire'], reader: ['read']} as const
 
 /**
  * A docket is open to the office at whose desk it lies, to those who have a duty in it and, once it is submitted, to
@@ -36,7 +36,7 @@ export const abilities: DefineAbilities = (define) => {
   allow('enter', docketSubject, {unitId: {$in: entering}})
   allow('count', docketSubject, {unitId: {$in: provinces(...desks, 'chief-auditor', 'auditor')}})
   for (const desk of desks)
-    allow(['read', 'inquire', 'keep', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
+    allow(['read', 'inquire', 'edit', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
   const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(lapsedDuties)}}
   // whoever enters a docket is its officer already in the answer to that request

@@ -5,10 +5,10 @@ declare module '#core' {
   interface Permissions {
     Agreement: 'read' | 'draft' | 'propose' | 'report' | 'reopen' | 'offer'
     Indicator: 'read' | 'report'
-    AppraisalRound: 'read' | 'keep' | 'remind'
+    AppraisalRound: 'read' | 'edit' | 'remind'
     Appraisal:
       | 'read'
-      | 'keep'
+      | 'edit'
       | 'witness'
       | 'transcribe'
       | 'review'
@@ -17,11 +17,11 @@ declare module '#core' {
       | 'grieve'
       | 'follow'
       | 'calibrate'
-    AppraisalGrievance: 'read' | 'keep'
-    UnitAssessor: 'read' | 'keep'
+    AppraisalGrievance: 'read' | 'edit'
+    UnitAssessor: 'read' | 'edit'
     AppraisalResult: 'read'
     AppraisalShare: 'read' | 'transcribe' | 'assess' | 'self-assess'
-    AppraisalScreening: 'read' | 'opine' | 'keep'
+    AppraisalScreening: 'read' | 'opine' | 'edit'
   }
 }
 
@@ -55,7 +55,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (has('agency-hr-clerk'))
     allow(['read', 'report'], 'Agreement', {unitId: {$in: units('agency-hr-clerk')}, ...ofOffices})
   const sending = {unitId: {$in: units(...keepers, ...heads, 'agency-hr-clerk')}}
-  allow(['read', 'keep'], 'TableAnswer', {area: 'performance', ...sending})
+  allow(['read', 'edit'], 'TableAnswer', {area: 'performance', ...sending})
   if (has(...keepers, ...heads, 'agency-hr-clerk') || actor.officialId !== null)
     allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId})
   const rulers = ['governor', 'deputy-governor'] as const

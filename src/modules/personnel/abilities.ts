@@ -5,15 +5,15 @@ declare module '#core' {
     Unit: 'read' | 'import' | 'open' | 'rename' | 'move' | 'merge' | 'close' | 'appraise'
     Official: 'read' | 'create' | 'correct' | 'export' | 'reveal' | 'erase' | 'certify' | 'ask' | 'seat'
     CorrectionRequest: 'read' | 'answer'
-    OfficialFamily: 'read' | 'keep'
+    OfficialFamily: 'read' | 'edit'
     Import: 'read' | 'preview' | 'apply' | 'reverse' | 'remove'
-    Position: 'read' | 'keep' | 'seat'
+    Position: 'read' | 'edit' | 'seat'
     PositionImport: 'read'
     Order: 'read' | 'draft'
     OrderLine: 'read' | 'correct'
     Certificate: 'read' | 'issue'
-    Comparison: 'read' | 'keep'
-    CommissionLetter: 'read' | 'keep'
+    Comparison: 'read' | 'edit'
+    CommissionLetter: 'read' | 'edit'
   }
 }
 
@@ -85,21 +85,21 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (actor.kind !== 'account') {
     allow(['read', 'create', 'correct', 'export', 'reveal', 'erase'], 'Official')
     allow(['open', 'rename', 'move', 'merge', 'close', 'import'], 'Unit')
-    allow(['read', 'keep'], 'OfficialFamily')
+    allow(['read', 'edit'], 'OfficialFamily')
     allow(['read', 'answer'], 'CorrectionRequest')
     return
   }
   if (has('administrator', ...registrars)) allow('read', 'SentTable', {area: 'personnel', accountId: actor.accountId})
   if (has('administrator')) {
     allow('import', 'Unit')
-    allow(['read', 'keep'], 'TableAnswer', {area: 'personnel'})
+    allow(['read', 'edit'], 'TableAnswer', {area: 'personnel'})
   }
   const arranged = {id: {$in: units('hr-head')}}
   if (has('hr-head')) allow(['open', 'rename', 'move', 'merge', 'close'], 'Unit', arranged)
   const within = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
   if (has(...registrars)) {
     allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official', within(...registrars))
-    allow(['read', 'keep'], 'TableAnswer', {area: 'personnel', ...within(...registrars)})
+    allow(['read', 'edit'], 'TableAnswer', {area: 'personnel', ...within(...registrars)})
     allow('read', 'Export', {accountId: actor.accountId, kind: exportOfficialsJob})
     allow(['read', 'answer'], 'CorrectionRequest', within(...registrars))
   }
@@ -108,7 +108,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('read', 'Reading', {subject: {$in: ['Order', 'OrderAnnex', 'Import', 'PositionImport']}})
     allow('read', 'Reading', {type: {$in: registerExports}})
   }
-  if (has('hr-head')) allow(['read', 'keep'], 'OfficialFamily', within('hr-head'))
+  if (has('hr-head')) allow(['read', 'edit'], 'OfficialFamily', within('hr-head'))
   if (has('hr-head')) allow('erase', 'Official', within('hr-head'))
   if (has('governor'))
     allow(
@@ -128,7 +128,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   allow('read', 'Reading', {subject: {$in: ownRecords}, subjectId: actor.officialId})
   forbid(['create', 'correct'], 'Official', {id: actor.officialId})
   allow('read', 'OfficialFamily', {id: actor.officialId})
-  forbid('keep', 'OfficialFamily', {id: actor.officialId})
+  forbid('edit', 'OfficialFamily', {id: actor.officialId})
   allow(['certify', 'ask'], 'Official', {id: actor.officialId})
   allow('read', 'CorrectionRequest', {id: actor.officialId})
   forbid('answer', 'CorrectionRequest', {id: actor.officialId})

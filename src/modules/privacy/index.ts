@@ -25,7 +25,7 @@ export const privacy: Module = {
       label: 'privacy.title',
       href: privacyPath,
       icon: 'lock',
-      seldom: (ability) => !canSome(ability, 'keep', 'ProcessingActivity'),
+      seldom: (ability) => !canSome(ability, 'edit', 'ProcessingActivity'),
       shows: (ability) => canSome(ability, 'know', breachSubject),
     },
   ],

@@ -10,7 +10,7 @@ import {hasCopy, requestPath, requestSubject} from './request/request.ts'
 export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const [asked, breached] = await Promise.all([
     canSome(ability, 'know', requestSubject) ? requestsUnderWay(db, ability) : [],
-    canSome(ability, 'keep', breachSubject) ? breaches.all(db, ability).where('risk', '<>', 'none').execute() : [],
+    canSome(ability, 'edit', breachSubject) ? breaches.all(db, ability).where('risk', '<>', 'none').execute() : [],
   ])
   return [
     ...asked.flatMap((row) => {

@@ -7,7 +7,7 @@ declare module '#core' {
       | 'score'
       | 'prepare'
       | 'answer'
-      | 'keep'
+      | 'edit'
       | 'propose'
       | 'conclude'
       | 'inspect'
@@ -15,7 +15,7 @@ declare module '#core' {
       | 'correct'
     ImprovementAction: 'read' | 'improve' | 'verify' | 'plan'
     StandardEvidence: 'read' | 'add' | 'inspect'
-    Assessor: 'read' | 'keep'
+    Assessor: 'read' | 'edit'
     QualityProgramme: 'read' | 'correct'
     AssessorNote: 'read' | 'write'
   }
@@ -45,7 +45,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   }
   const headed = {unitId: {$in: units('chief-auditor')}}
   if (has('chief-auditor')) {
-    allow(['keep', 'propose'], 'QualityAssessment', headed)
+    allow(['edit', 'propose'], 'QualityAssessment', headed)
     allow('conclude', 'QualityAssessment', {...headed, kind: 'self'})
     allow(['score', 'conclude'], 'QualityAssessment', {...headed, onPaper: 1})
     allow('plan', 'ImprovementAction', headed)

@@ -22,7 +22,7 @@ export {answeredBy, type QuestionView, questionViews} from './question-views.ts'
 declare module '#core' {
   interface Permissions {
     SentTable: 'read'
-    TableAnswer: 'read' | 'keep'
+    TableAnswer: 'read' | 'edit'
   }
 }
 

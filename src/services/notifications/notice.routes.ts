@@ -72,8 +72,8 @@ async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
   const accountId = ownerOf(ctx).id
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     const [there] = await choicesOf(tx.db, [accountId])
-    const row = there && (await choices.lockForUpdate(tx, there.id, 'keep', version))
-    const add = {execute: () => choices.add(tx, 'keep', {...input, accountId})}
+    const row = there && (await choices.lockForUpdate(tx, there.id, 'edit', version))
+    const add = {execute: () => choices.add(tx, 'edit', {...input, accountId})}
     if (!row) await unlessThere(add, () => conflict('refusal.changed'))
     else if (differs(row, input)) await choices.change(tx, row, input)
     return noticesPath

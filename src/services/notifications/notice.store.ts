@@ -4,7 +4,7 @@ import type {NoticeToldTable} from './tables.ts'
 
 declare module '#core' {
   interface Permissions {
-    NoticeChoice: 'read' | 'keep'
+    NoticeChoice: 'read' | 'edit'
   }
 }
 
@@ -19,7 +19,7 @@ export const choices = entity('noticeChoice', {
     messages: 'notice',
     personal: 'notice',
     abilities({actor: {accountId}, allow}) {
-      if (accountId) allow(['read', 'keep'], 'NoticeChoice', {accountId})
+      if (accountId) allow(['read', 'edit'], 'NoticeChoice', {accountId})
     },
   },
 })

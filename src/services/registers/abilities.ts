@@ -2,7 +2,7 @@ import type {DefineAbilities, Role} from '#core'
 
 declare module '#core' {
   interface Permissions {
-    Register: 'read' | 'keep'
+    Register: 'read' | 'edit'
   }
 }
 
@@ -10,6 +10,6 @@ declare module '#core' {
 export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account') return
   const keeping: Role[] = ['hr-head', 'hr-officer']
-  if (has(...keeping)) allow(['read', 'keep'], 'Register', {unitId: {$in: provinces(...keeping)}})
+  if (has(...keeping)) allow(['read', 'edit'], 'Register', {unitId: {$in: provinces(...keeping)}})
   if (has('head-of-office')) allow('read', 'Register', {unitId: {$in: provinces('head-of-office')}})
 }

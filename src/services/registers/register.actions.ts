@@ -19,7 +19,7 @@ import type {RegisterTable} from './tables.ts'
 
 /** Starts the registers of a year that do not exist yet. */
 export async function beginYear(tx: Tx, provinceId: string, year: number): Promise<void> {
-  tx.require('keep', 'Register', {unitId: provinceId})
+  tx.require('edit', 'Register', {unitId: provinceId})
   for (const {code} of firstKinds) await kindOf(tx, {provinceId, code})
   for (const kind of await kindsOf(tx.db, provinceId)) {
     if (kind.closed === 1) continue
@@ -104,7 +104,7 @@ export async function addKind(
   {nameTh, nameEn}: {nameTh: string; nameEn: string},
   year: number,
 ): Promise<string> {
-  tx.require('keep', 'Register', {unitId: provinceId})
+  tx.require('edit', 'Register', {unitId: provinceId})
   const known = await kindsOf(tx.db, provinceId)
   if (known.some((kind) => kind.nameTh === nameTh)) throw invalidField('nameTh', 'register.problem.kindThere')
   const id = newId()
@@ -119,8 +119,8 @@ async function registerFor(tx: Tx, id: string): Promise<RegisterTable> {
   if (!(await visibleRegister(tx.db, tx.ability, id))) throw notFound()
   const register = await lockedRegister(tx.db, id)
   if (!register) throw notFound()
-  tx.require('keep', 'Register', register)
+  tx.require('edit', 'Register', register)
   return register
 }
 
-export const mayKeep = (ability: Ability, unitId: string): boolean => can(ability, 'keep', 'Register', {unitId})
+export const mayKeep = (ability: Ability, unitId: string): boolean => can(ability, 'edit', 'Register', {unitId})

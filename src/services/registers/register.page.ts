@@ -39,7 +39,7 @@ export function registersPage({rows, counts, toBegin}: Listed, ability: Ability,
             },
             t,
           ),
-    addKind: canSome(ability, 'keep', 'Register') ? `${registersPath}/new` : null,
+    addKind: canSome(ability, 'edit', 'Register') ? `${registersPath}/new` : null,
     items: rows.map((row) => ({
       id: row.id,
       href: registerPath(row.id),

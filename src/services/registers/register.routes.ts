@@ -94,7 +94,7 @@ async function showRegisters(ctx: Ctx, deps: Deps): Promise<void> {
     rows.map(({id}) => id),
   )
   const isBegun = firstKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
-  const toBegin = canSome(ability, 'keep', 'Register') && !isBegun ? year : null
+  const toBegin = canSome(ability, 'edit', 'Register') && !isBegun ? year : null
   show(
     ctx,
     deps,
@@ -119,7 +119,7 @@ async function requireEditableProvince(ctx: Ctx, deps: Deps): Promise<string> {
 }
 
 async function showNewKind(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'Register')) throw forbidden()
+  if (!canSome(ctx.state.caller.ability, 'edit', 'Register')) throw forbidden()
   show(ctx, deps, 'form', kindForm(formState, translatorFor(ctx)), formState.status)
 }
 

@@ -159,7 +159,7 @@ export async function editableProvince(db: Reader, ability: Ability): Promise<st
   const found = await db
     .selectFrom(provinces)
     .select('register.unitId')
-    .where(visible(ability, 'keep', 'Register', 'register'))
+    .where(visible(ability, 'edit', 'Register', 'register'))
     .orderBy('register.unitId')
     .executeTakeFirst()
   return found?.unitId ?? null

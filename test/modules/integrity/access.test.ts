@@ -60,7 +60,7 @@ function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action:
   const needed = {
     read: ['officer', 'investigator', 'reader'],
     inquire: ['officer', 'investigator'],
-    keep: ['officer'],
+    edit: ['officer'],
     assign: [''],
   }
   return it.duties.some(
@@ -134,7 +134,7 @@ test('the filter in SQL lets through exactly whom plain code does, for any roles
     }
     const ability = await deps.abilityOf(actor)
     const known = await knownDocket(db, ability, one.id)
-    for (const action of ['read', 'inquire', 'keep', 'assign'] as const) {
+    for (const action of ['read', 'inquire', 'edit', 'assign'] as const) {
       const listed = await docketsFor(db, ability, action).select('id').orderBy('id').execute()
       t.deepEqual(
         listed.map(({id}) => id),

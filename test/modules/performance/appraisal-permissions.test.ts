@@ -10,7 +10,7 @@ import {province} from '../../support/province.ts'
 
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัดมุกดาหาร']
 const states = ['under-way', 'scored', 'forwarded', 'reviewed', 'told', 'acknowledged'] as const
-const actions = ['read', 'keep', 'review', 'transcribe', 'witness', 'develop', 'acknowledge', 'grieve'] as const
+const actions = ['read', 'edit', 'review', 'transcribe', 'witness', 'develop', 'acknowledge', 'grieve'] as const
 
 test('a list holds exactly the forms and results that each may see, over generated forms of every state', async (t) => {
   const deps = await testDeps(t)
@@ -116,7 +116,7 @@ test('a list holds exactly the forms and results that each may see, over generat
     const own = rows.filter((row) => row.officialId === reader.officialId)
     for (const row of own) {
       t.is(can(ability, 'read', 'AppraisalResult', row), row.state === 'told' || row.state === 'acknowledged')
-      for (const action of ['keep', 'review', 'transcribe', 'witness'] as const)
+      for (const action of ['edit', 'review', 'transcribe', 'witness'] as const)
         t.false(can(ability, action, 'Appraisal', row))
     }
   }

@@ -121,7 +121,7 @@ test('for every role, a list of posts holds those its ability allows one by one,
         rows.filter((row) => can(caller.ability, 'read', 'Position', row)).map(({id}) => id),
         role,
       )
-      const keeps = rows.some((row) => can(caller.ability, 'keep', 'Position', row))
+      const keeps = rows.some((row) => can(caller.ability, 'edit', 'Position', row))
       t.is(keeps, ['hr-head', 'hr-officer', 'agency-hr-clerk'].includes(role), role)
     }
 })

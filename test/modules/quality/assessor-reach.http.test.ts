@@ -114,7 +114,7 @@ const actions: Action[] = [
   'work',
   'review',
   'lead',
-  'keep',
+  'edit',
   'score',
   'sample',
   'write',

@@ -29,7 +29,7 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
     allow(['work', 'review', 'correct'], 'Engagement', unit)
     allow(['work', 'review'], 'WorkingPaper', unit)
     allow('work', 'Ledger', unit)
-    allow('keep', 'ProcedureTemplate', unit)
+    allow('edit', 'ProcedureTemplate', unit)
     allow(['draft', 'follow-up', 'verify', 'close', 'correct'], 'Finding', unit)
     allow('ask', 'DocumentRequest', unit)
     allow('draft', 'AnnualAuditReport', unit)

@@ -82,7 +82,7 @@ export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: Pag
   const fields = filterFields(filter)
   const next = rows.length > pageSize && last ? pathWith(libraryPath, [...fields, ['after', cursorOf(last)]]) : null
   const narrowed = fields.length > 0
-  const add = canSome(ability, 'keep', 'ProcedureTemplate') ? `${libraryPath}/new` : null
+  const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${libraryPath}/new` : null
   return {
     title,
     crumbs: [
@@ -92,7 +92,7 @@ export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: Pag
     sentence: t(filter.withdrawn ? 'programme.library.countWithdrawn' : 'programme.library.count', {count: total}),
     ...tools(libraryPath, found, true, t),
     items: shown.map((row) => {
-      const keeps = can(ability, 'keep', 'ProcedureTemplate', row)
+      const keeps = can(ability, 'edit', 'ProcedureTemplate', row)
       return {
         ...shownOf(row),
         edit: keeps ? `${templatePath(row.id)}/edit` : null,

@@ -70,12 +70,12 @@ async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'ProcedureTemplate')) throw forbidden()
+  if (!canSome(ctx.state.caller.ability, 'edit', 'ProcedureTemplate')) throw forbidden()
   show(ctx, deps, 'form', templatePage(null, formState, translatorFor(ctx)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'ProcedureTemplate')
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'edit', 'ProcedureTemplate')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))
     return libraryPath
@@ -93,6 +93,6 @@ async function templateOf(ctx: Ctx, deps: Deps) {
 
 async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await templateOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'keep', 'ProcedureTemplate', row)) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'edit', 'ProcedureTemplate', row)) throw forbidden()
   show(ctx, deps, 'form', templatePage(row, formState, translatorFor(ctx)), formState.status)
 }

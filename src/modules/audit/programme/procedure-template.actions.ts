@@ -9,10 +9,10 @@ import type {TemplateInput} from './procedure-template.ts'
 
 /** Adds a procedure to the library. @returns its id @throws Refusal forbidden; conflict: the library has it already */
 export async function addTemplate(tx: Tx, unitId: string, input: ProcedureTexts): Promise<string> {
-  tx.require('keep', 'ProcedureTemplate', {unitId})
+  tx.require('edit', 'ProcedureTemplate', {unitId})
   if (await sameTemplate(tx.db, unitId, input)) throw conflict('programme.problem.inLibrary')
   const labels = labelsOf(input)
-  return library.add(tx, 'keep', {unitId, sortKey: sortKey(labels.subject, ''), ...labels, withdrawn: 0})
+  return library.add(tx, 'edit', {unitId, sortKey: sortKey(labels.subject, ''), ...labels, withdrawn: 0})
 }
 
 /**
@@ -20,7 +20,7 @@ export async function addTemplate(tx: Tx, unitId: string, input: ProcedureTexts)
  * @throws Refusal conflict with `theirs`: changed meanwhile
  */
 export async function changeTemplate(tx: Tx, id: string, {version, ...input}: TemplateInput): Promise<void> {
-  const row = await library.lockForUpdate(tx, id, 'keep', version)
+  const row = await library.lockForUpdate(tx, id, 'edit', version)
   const same = await sameTemplate(tx.db, row.unitId, input)
   if (same && same.id !== id) throw conflict('programme.problem.inLibrary')
   await library.change(tx, row, {...input, sortKey: sortKey(input.subject, '')})
@@ -31,7 +31,7 @@ export async function changeTemplate(tx: Tx, id: string, {version, ...input}: Te
  * @throws Refusal conflict: done already, or the library holds the same procedure
  */
 export async function withdrawTemplate(tx: Tx, id: string, withdrawn: boolean): Promise<void> {
-  const row = await library.lockForUpdate(tx, id, 'keep', null)
+  const row = await library.lockForUpdate(tx, id, 'edit', null)
   if ((row.withdrawn === 1) === withdrawn) throw conflict('programme.problem.withdrawnAlready')
   if (!withdrawn && (await sameTemplate(tx.db, row.unitId, row))) throw conflict('programme.problem.inLibrary')
   await library.change(tx, row, {withdrawn: withdrawn ? 1 : 0}, withdrawn ? 'withdrawn' : 'restored')

@@ -64,7 +64,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     can(ability, 'review', 'Engagement', engagement) &&
     wayOf(params, actor.accountId) !== null
   const writes = works && whyNotWritten(engagement) === null
-  const keeps = edits && can(ability, 'keep', 'ProcedureTemplate', engagement)
+  const keeps = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
     title,
     crumbs: [...above(engagement, t), {label: title, href: null}],

@@ -18,7 +18,7 @@ type NewKin = {relation: (typeof relations)[number]; name: string; agencyId: str
 
 /** Records a relative of an auditor who works at an agency. @throws Refusal invalid at `agencyId` */
 export async function recordKin(tx: Tx, officialId: string, input: NewKin): Promise<void> {
-  const {unitId} = await auditorFor(tx, officialId, 'keep')
+  const {unitId} = await auditorFor(tx, officialId, 'edit')
   if (!(await agencies(tx.db, tx.ability)).some(({id}) => id === input.agencyId))
     throw invalidField('agencyId', 'form.choiceUnknown')
   await kin.add(tx, {officialId, ...input}, 'recorded', {unitId})
@@ -31,7 +31,7 @@ export async function endKin(
   kinId: string,
   {endedOn, version}: {endedOn: Day; version: number},
 ): Promise<void> {
-  const {unitId} = await auditorFor(tx, officialId, 'keep')
+  const {unitId} = await auditorFor(tx, officialId, 'edit')
   await kin.change(tx, await kin.locked(tx, kinId, version, {officialId}), {endedOn}, 'ended', {unitId})
 }
 

@@ -16,7 +16,7 @@ const above = (auditor: AuditorRow, t: Translate) => [
 /** The relatives of an auditor who work at agencies. */
 export function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, t}: PageReader) {
   const path = kinPath(auditor.id)
-  const keeps = can(ability, 'keep', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
+  const keeps = can(ability, 'edit', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
   return {
     title: t('team.kinPage.title'),
     crumbs: [...above(auditor, t), {label: t('team.kinPage.title'), href: null}],

@@ -54,13 +54,13 @@ async function showKin(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await auditorOf(ctx, deps, 'keep')
+  const row = await auditorOf(ctx, deps, 'edit')
   const all = await agencies(deps.db, ctx.state.caller.ability)
   show(ctx, deps, 'form', newKinForm(row, all, formState, translatorFor(ctx)), formState.status)
 }
 
 async function showEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await auditorOf(ctx, deps, 'keep')
+  const row = await auditorOf(ctx, deps, 'edit')
   const one = (await kinOf(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
   if (!one) throw notFound()
   show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), formState, translatorFor(ctx)), formState.status)
@@ -72,7 +72,7 @@ async function change(
   flashKey: string,
   act: (tx: Tx, id: string) => Promise<void>,
 ): Promise<Done> {
-  const row = await auditorOf(ctx, deps, 'keep')
+  const row = await auditorOf(ctx, deps, 'edit')
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     await act(tx, row.id)
     return kinPath(row.id)

@@ -12,12 +12,12 @@ export const teamAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.officialId !== null && has('chief-auditor', 'auditor')) {
     const own = {officialId: actor.officialId, unitId: {$in: units('chief-auditor', 'auditor')}}
     allow(['read', 'declare'], 'Impairment', own)
-    allow(['read', 'keep'], 'AuditorKin', own)
+    allow(['read', 'edit'], 'AuditorKin', own)
   }
   if (!has('chief-auditor')) return
   const headed = {unitId: {$in: units('chief-auditor')}}
   allow('read', 'Impairment', headed)
-  allow(['read', 'keep'], 'AuditorKin', headed)
+  allow(['read', 'edit'], 'AuditorKin', headed)
   if (actor.officialId !== null) allow('disclose', 'Impairment', {...headed, officialId: actor.officialId})
   allow(['grant', 'revoke'], 'RoleGrant', {...headed, role: 'peer-reviewer', scopeKind: 'engagement'})
 }

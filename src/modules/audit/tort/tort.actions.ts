@@ -22,7 +22,7 @@ type LockedTort = {finding: FindingTable; row: TortCaseTable | undefined; taken:
 async function lockForUpdate(
   tx: Tx,
   findingId: string,
-  action: 'keep' | 'settle',
+  action: 'edit' | 'settle',
   version: number,
 ): Promise<LockedTort> {
   const finding = await findings.lockForUpdate(tx, findingId, 'follow-up', null)
@@ -38,7 +38,7 @@ async function lockForUpdate(
 async function open(tx: Tx, finding: FindingTable): Promise<TortCaseTable> {
   const id = await cases.add(
     tx,
-    'keep',
+    'edit',
     {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId},
     'opened',
   )
@@ -68,7 +68,7 @@ export async function recordStep(
   body: State['body'],
   files: StepFiles,
 ): Promise<Attached> {
-  const {finding, row: there, taken} = await lockForUpdate(tx, findingId, 'keep', readForm(seenVersion, body).version)
+  const {finding, row: there, taken} = await lockForUpdate(tx, findingId, 'edit', readForm(seenVersion, body).version)
   if (!possibleSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
   const early = kind === 'closed' && nextStage(finding, taken) !== 'closing'
   if (early && !can(tx.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
@@ -90,7 +90,7 @@ export async function correctStep(
   body: State['body'],
   files: StepFiles,
 ): Promise<Attached> {
-  const {row, taken} = await lockForUpdate(tx, findingId, 'keep', readForm(seenVersion, body).version)
+  const {row, taken} = await lockForUpdate(tx, findingId, 'edit', readForm(seenVersion, body).version)
   const at = taken.findIndex(({id}) => id === stepId)
   const step = taken[at]
   if (!row || !step) throw notFound()
@@ -107,7 +107,7 @@ export async function correctStep(
 
 /** Withdraws the last step, which stays to be read. Withdrawing the closing opens the case again. */
 export async function withdrawStep(tx: Tx, findingId: string, {reason, version}: z.output<typeof withReason>) {
-  const {row, taken} = await lockForUpdate(tx, findingId, 'keep', version)
+  const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.at(-1)
   if (!row || !step) throw conflict('tort.problem.noStep')
   const payload = await steps.update(tx, step, {withdrawnReason: reason})

@@ -53,7 +53,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const taken = counting(steps)
   const standing = standingOf(finding, taken, limits)
   const expected: readonly StepKind[] = standing.next === null ? [] : stages[standing.next]
-  const possible = may('keep') ? possibleSteps(finding, taken) : []
+  const possible = may('edit') ? possibleSteps(finding, taken) : []
   const link = (kind: StepKind, label: string) => ({label: t(label), href: `${path}/steps/new/${kind}`})
   const confided = may('confide')
   const groundless = groundlessText(finding, t)
@@ -80,7 +80,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
       ...possible
         .filter((kind) => !expected.includes(kind) && (kind !== 'closed' || may('settle')))
         .map((kind) => link(kind, kind === 'closed' ? 'tort.record.early' : `tort.record.${kind}`)),
-      ...(may('keep') && taken.length > 0 ? [{label: t('tort.withdrawal.title'), href: `${path}/withdrawal`}] : []),
+      ...(may('edit') && taken.length > 0 ? [{label: t('tort.withdrawal.title'), href: `${path}/withdrawal`}] : []),
       ...(row && may('settle') ? [{label: t('tort.handover.title'), href: `${path}/handover`}] : []),
     ],
     secrecy: t(confided ? 'tort.secret' : 'tort.withheld'),
@@ -100,7 +100,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
       persons: confided ? step.persons : null,
       words: confided ? step.words : null,
       files: (confided && beside.files.get(step.id)) || [],
-      correct: may('keep') && step.withdrawnReason === null ? `${path}/steps/${step.id}` : null,
+      correct: may('edit') && step.withdrawnReason === null ? `${path}/steps/${step.id}` : null,
     })),
     amount: standing.amount,
     recovered: standing.recovered,

@@ -51,7 +51,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/withdrawal`,
     show: async (ctx, formState) => {
-      const page = stepWithdrawalPage(await toChange(ctx, deps, 'keep'), formState, translatorFor(ctx))
+      const page = stepWithdrawalPage(await toChange(ctx, deps, 'edit'), formState, translatorFor(ctx))
       show(ctx, deps, 'form', page, formState.status)
     },
     submit: (ctx) =>
@@ -82,7 +82,7 @@ async function readTort(ctx: Ctx, deps: Deps): Promise<TortRead> {
   return {finding, row, of, bar: bar?.what ?? null, steps: row ? await stepsOf(deps.db, row.id) : []}
 }
 
-async function toChange(ctx: Ctx, deps: Deps, action: 'keep' | 'settle'): Promise<TortRead> {
+async function toChange(ctx: Ctx, deps: Deps, action: 'edit' | 'settle'): Promise<TortRead> {
   const read = await readTort(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'TortCase', read.of)) throw forbidden('tort.problem.notInCharge')
   return read
@@ -139,7 +139,7 @@ async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
 async function showNewStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const kind = kindOf(ctx)
   // who was second to begin a case is not in charge of it, and still gets back what he typed
-  const read = formState.values === null ? await toChange(ctx, deps, 'keep') : await readTort(ctx, deps)
+  const read = formState.values === null ? await toChange(ctx, deps, 'edit') : await readTort(ctx, deps)
   const taken = counting(read.steps)
   if (formState.values === null) {
     if (!possibleSteps(read.finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
@@ -152,7 +152,7 @@ async function showNewStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 }
 
 async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const read = await toChange(ctx, deps, 'keep')
+  const read = await toChange(ctx, deps, 'edit')
   const step = (formState.values === null ? counting(read.steps) : read.steps).find(({id}) => id === ctx.params.step)
   if (!step) throw notFound()
   await noteViewed(ctx, deps, {...read, steps: [step]})

@@ -49,13 +49,13 @@ export const cases = entity('tortCase', {
       if (actor.kind !== 'account') return
       const of = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
       if (has('governor')) allow(['read', 'confide'], 'TortCase', of('governor'))
-      if (has('chief-auditor')) allow(['read', 'confide', 'keep', 'settle'], 'TortCase', of('chief-auditor'))
+      if (has('chief-auditor')) allow(['read', 'confide', 'edit', 'settle'], 'TortCase', of('chief-auditor'))
       if (has('auditor')) allow('read', 'TortCase', of('auditor'))
       if (has('auditor') && actor.officialId !== null)
-        allow(['confide', 'keep'], 'TortCase', {...of('auditor'), auditorId: actor.officialId})
+        allow(['confide', 'edit'], 'TortCase', {...of('auditor'), auditorId: actor.officialId})
       allow('reassign', 'TortCase', {...of('chief-auditor'), findingId: {$in: tied(tortsToHandOver)}})
       if (tied(barredTorts).length > 0)
-        forbid(['read', 'confide', 'keep'], 'TortCase', {findingId: {$in: tied(barredTorts)}})
+        forbid(['read', 'confide', 'edit'], 'TortCase', {findingId: {$in: tied(barredTorts)}})
     },
   },
 })

@@ -15,14 +15,14 @@ import type {AgendaChangeTable} from './tables.ts'
 
 /** The meeting whose agenda is to change. @throws Refusal conflict: the meeting is over */
 export async function agendaOf(tx: Tx, meetingId: string): Promise<MeetingTable> {
-  const meeting = await meetings.lockForUpdate(tx, meetingId, 'keep', null)
+  const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   if (isOver(meeting)) throw conflict('meeting.problem.over')
   return meeting
 }
 
 /** The item, locked for this change. @throws Refusal not-found, forbidden; conflict: somebody else changed it */
 export async function editableItem(tx: Tx, meetingId: string, id: string, version: number | null) {
-  const row = await items.lockForUpdate(tx, id, 'keep', null)
+  const row = await items.lockForUpdate(tx, id, 'edit', null)
   if (row.meetingId !== meetingId) throw notFound()
   if (version !== null) assertUnchanged(row, version)
   return row

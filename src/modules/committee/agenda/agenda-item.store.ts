@@ -19,7 +19,7 @@ export const items = entity('agendaItem', {
     table: 'agenda_item',
     confidential: true,
     fields: (ability, {subjectId, unitId}) => {
-      const keeps = can(ability, 'keep', itemSubject, {id: subjectId, unitId})
+      const keeps = can(ability, 'edit', itemSubject, {id: subjectId, unitId})
       return (field) => keeps || !forKeepers.has(field)
     },
   },

@@ -48,7 +48,7 @@ export async function giveCopies(tx: Tx, meetingId: string, itemId: string, inpu
  * @throws Refusal invalid at `copyIds`: already returned; at `returnedOn`: in the future, or before the copy was given
  */
 export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, input: ReturnInput): Promise<void> {
-  await meetings.lockForUpdate(tx, meetingId, 'keep', null)
+  await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   const item = await editableItem(tx, meetingId, itemId, null)
   const back = (await copiesOf(tx.db, itemId)).filter(
     ({id, returnedOn}) => returnedOn === null && input.copyIds.includes(id),

@@ -21,7 +21,7 @@ export const copiesOut = (db: Reader, ability: Ability, meetingId: string) =>
     .select(['itemCopy.itemId', 'itemCopy.meetingId', 'itemCopy.number', 'itemCopy.memberName', 'agendaItem.title'])
     .where('itemCopy.meetingId', '=', meetingId)
     .where('itemCopy.returnedOn', 'is', null)
-    .where(visible(ability, 'keep', 'AgendaItem', 'agendaItem'))
+    .where(visible(ability, 'edit', 'AgendaItem', 'agendaItem'))
     .orderBy('itemCopy.itemId')
     .orderBy('itemCopy.number')
     .execute()

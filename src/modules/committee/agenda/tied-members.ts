@@ -11,7 +11,7 @@ type Asker = {ability: Ability; accountId: string | null; t: Translate}
 /** A callout, or null. A member is told of himself alone; one whose recusal was dealt with is not named again. */
 export async function tiedMembers(deps: Deps, sitting: Sitting, item: AgendaItemTable, {ability, accountId, t}: Asker) {
   if (item.state !== 'waiting' && item.state !== 'open') return null
-  const keeps = can(ability, 'keep', itemSubject, item)
+  const keeps = can(ability, 'edit', itemSubject, item)
   const seats = sitting.seats
     .filter((seat) => keeps || seat.accountId === accountId)
     .filter(

@@ -10,14 +10,14 @@ import {settleAccess} from './member-access.actions.ts'
  * @throws Refusal not-found; forbidden; conflict when it is closed
  */
 export async function editableCommittee(tx: Tx, id: string): Promise<CommitteeTable> {
-  const row = await committees.lockForUpdate(tx, id, 'keep', null)
+  const row = await committees.lockForUpdate(tx, id, 'edit', null)
   if (row.closedOn !== null) throw conflict('committee.problem.isClosed')
   return row
 }
 
 /** @returns its id @throws Refusal invalid at `unitId`: the actor does not keep the committees of this office */
 export const establishCommittee = (tx: Tx, input: NewCommittee): Promise<string> =>
-  committees.add(tx, 'keep', input, 'established')
+  committees.add(tx, 'edit', input, 'established')
 
 export async function changeCommittee(tx: Tx, id: string, {version, ...changes}: CommitteeChange): Promise<void> {
   const row = await editableCommittee(tx, id)

@@ -35,7 +35,7 @@ export function committeePage(
   const {ability, lang, today, t} = reader
   const path = committeePath(row.id)
   const isNow = params.day === today
-  const keeps = can(ability, 'keep', 'Committee', row) && row.closedOn === null && isNow
+  const keeps = can(ability, 'edit', 'Committee', row) && row.closedOn === null && isNow
   const past = seats.filter((seat) => !sitsOn(seat, params.day) && seat.fromDay <= params.day)
   const followed = new Set(seats.map(({replacesId}) => replacesId))
   const coming = seats.filter((seat) => seat.fromDay > params.day)

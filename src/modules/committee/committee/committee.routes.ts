@@ -95,7 +95,7 @@ export async function committeeOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable>
 /** The same, but only for readers who may change it. */
 export async function committeeToKeep(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
   const row = await committeeOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'keep', 'Committee', row)) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'edit', 'Committee', row)) throw forbidden()
   return row
 }
 
@@ -125,16 +125,16 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showEstablishment(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reader = readerOf(ctx, deps)
-  if (!canSome(reader.ability, 'keep', 'Committee')) throw forbidden()
+  if (!canSome(reader.ability, 'edit', 'Committee')) throw forbidden()
   const offices = [...(await directoryFor(deps.db, reader.ability)).values()]
     .filter((unit) => unit.closedOn === null && !isGroup(unit))
-    .filter(({id}) => can(reader.ability, 'keep', 'Committee', {unitId: id}))
+    .filter(({id}) => can(reader.ability, 'edit', 'Committee', {unitId: id}))
     .map(({id, label}) => ({value: id, label}))
   show(ctx, deps, 'form', establishmentForm(offices, formState, reader), formState.status)
 }
 
 async function submitEstablishment(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'Committee')) throw forbidden()
+  if (!canSome(ctx.state.caller.ability, 'edit', 'Committee')) throw forbidden()
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     committeePath(await establishCommittee(tx, readForm(newCommittee, ctx.state.body))),
   )

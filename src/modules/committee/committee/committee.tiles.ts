@@ -5,10 +5,10 @@ import {readCommittees} from './read-committee.ts'
 
 /** Tells a secretary of vacant seats and of terms about to end. */
 export const committeeTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
-  if (!canSome(ability, 'keep', 'Committee')) return []
+  if (!canSome(ability, 'edit', 'Committee')) return []
   const today = clock.today()
   const rows = await visibleCommittees(db, ability, {kind: null, closed: false, text: ''})
-  const kept = rows.filter((row) => can(ability, 'keep', 'Committee', row))
+  const kept = rows.filter((row) => can(ability, 'edit', 'Committee', row))
   const warnings = (await readCommittees(db, kept, today)).flatMap((read) => read.warnings)
   if (warnings.length === 0) return []
   const isLate = warnings.some(({dueOn}) => dueOn !== null && dueOn < today)

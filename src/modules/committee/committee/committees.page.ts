@@ -21,7 +21,7 @@ const pathOf = ({kind, closed, text}: CommitteeFilter): string => {
 export function committeesPage(read: readonly CommitteeRead[], filter: CommitteeFilter, reader: PageReader) {
   const {ability, lang, t} = reader
   const title = t('committee.many')
-  const keeps = canSome(ability, 'keep', 'Committee')
+  const keeps = canSome(ability, 'edit', 'Committee')
   const {kind, closed, text} = filter
   const isNarrowed = kind !== null || text !== ''
   return {
@@ -94,6 +94,6 @@ function itemOf(read: CommitteeRead, {ability, lang, t}: PageReader) {
     termEnds: ends[0] ?? null,
     vacant: missing,
     badge: missing > 0 ? {tone: 'attention', label: t('committee.vacantCount', {count: missing})} : null,
-    keeps: can(ability, 'keep', 'Committee', row),
+    keeps: can(ability, 'edit', 'Committee', row),
   }
 }

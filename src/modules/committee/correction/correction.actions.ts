@@ -30,7 +30,7 @@ async function endedMeeting(tx: Tx, id: string) {
  */
 export async function correctRecord(tx: Tx, id: string, input: RecordInput): Promise<void> {
   const {opened, ended, came, reason, version} = input
-  await meetings.lockForUpdate(tx, id, 'keep', version)
+  await meetings.lockForUpdate(tx, id, 'edit', version)
   const {row, room, was} = await endedMeeting(tx, id)
   if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
   const is = {from: instantOn(row.heldOn, opened), to: instantOn(row.heldOn, ended)}
@@ -90,7 +90,7 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Vot
   const item = await editableItem(tx, id, itemId, input.version)
   const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
   if (!resolution) throw notFound()
-  tx.require('keep', resolutionSubject, resolution)
+  tx.require('edit', resolutionSubject, resolution)
   const present = tookPart(room, item, await recusalsOf(tx.db, [itemId])).map((seat) => seat.id)
   if (present.length === 0) throw refused('room.problem.noQuorum', {present: 0, needed: 1})
   const counted = tallyOf({...input, choices: choicesIn(input)}, present)

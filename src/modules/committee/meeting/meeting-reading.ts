@@ -25,7 +25,7 @@ export async function meetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
 }
 
 export const mayKeep = (row: MeetingRow, {ability}: Pick<MeetingReader, 'ability'>): boolean =>
-  can(ability, 'keep', meetingSubject, row)
+  can(ability, 'edit', meetingSubject, row)
 
 /** The same, but only for whoever keeps the meeting. */
 export async function editableMeetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {

@@ -25,7 +25,7 @@ export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 
  */
 export async function planMeeting(tx: Tx, input: MeetingInput): Promise<string> {
   const committee = input.committeeId === null ? undefined : await lockedCommittee(tx.db, input.committeeId)
-  if (!committee || !can(tx.ability, 'keep', 'Committee', committee))
+  if (!committee || !can(tx.ability, 'edit', 'Committee', committee))
     throw invalidField('committeeId', 'form.choiceRequired')
   if (committee.closedOn !== null && committee.closedOn <= input.heldOn)
     throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
@@ -64,7 +64,7 @@ async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
  * Possible until the members are called. Afterwards the meeting can only be postponed or called off, and they are told.
  */
 export async function changeMeeting(tx: Tx, id: string, input: MeetingInput): Promise<void> {
-  const row = await meetings.lockForUpdate(tx, id, 'keep', input.version)
+  const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = placeProblems(input)
   if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
@@ -81,7 +81,7 @@ type MeetingValues = {reason: string; version: number}
 
 /** Calls a meeting off before it begins. Its items wait for the next one. */
 export async function cancelMeeting(tx: Tx, id: string, {reason, version}: MeetingValues): Promise<MeetingTable> {
-  const row = await meetings.lockForUpdate(tx, id, 'keep', version)
+  const row = await meetings.lockForUpdate(tx, id, 'edit', version)
   if (isOver(row)) throw conflict('meeting.problem.over')
   if (row.state === 'open') throw conflict('meeting.problem.goingOn')
   await meetings.change(tx, row, {state: 'cancelled', endedReason: reason}, 'cancelled', {reason})

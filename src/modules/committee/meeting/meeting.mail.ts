@@ -22,7 +22,7 @@ const thai = translator('th')
 export const meetingMail: Dispatching = {
   async papers(deps, {ability}, id) {
     const row = await visibleMeeting(deps.db, ability, id)
-    if (!row?.noticeSentOn || !can(ability, 'keep', meetingSubject, row)) return []
+    if (!row?.noticeSentOn || !can(ability, 'edit', meetingSubject, row)) return []
     const papers = [await invitationOf(deps, row, ability), await minutesOf(deps, row, ability)]
     const recipients = () => seatsOn(deps.db, row.committeeId, row.heldOn)
     return papers.flatMap((paper) => (paper ? {...paper, unitId: row.unitId, back: meetingPath(id), recipients} : []))
@@ -70,7 +70,7 @@ async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promi
 async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<Paper | null> {
   const {db} = deps
   const minutes = await visibleMinutes(db, sender, row.id)
-  if (!minutes?.document || minutes.state === 'draft' || !can(sender, 'keep', minutesSubject, minutes)) return null
+  if (!minutes?.document || minutes.state === 'draft' || !can(sender, 'edit', minutesSubject, minutes)) return null
   const {document, state} = minutes
   const label = thai(`dispatch.paper.minutes.${state}`)
   async function contentFor(reader: Ability | null): Promise<Content | null> {

@@ -155,8 +155,8 @@ async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reader = meetingReader(ctx, deps)
   const {ability, today} = reader
-  const committees = (await committeesFor(deps.db, ability, 'keep')).filter(({closedOn}) => closedOn === null)
-  if (!canSome(ability, 'keep', meetingSubject)) throw forbidden()
+  const committees = (await committeesFor(deps.db, ability, 'edit')).filter(({closedOn}) => closedOn === null)
+  if (!canSome(ability, 'edit', meetingSubject)) throw forbidden()
   const recallId = idIn(ctx.query.recall ?? formState.values?.recallOf)
   const recall = recallId ? ((await visibleMeeting(deps.db, ability, recallId)) ?? null) : null
   const [only] = committees
@@ -167,7 +167,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    if (!canSome(tx.ability, 'keep', meetingSubject)) throw forbidden()
+    if (!canSome(tx.ability, 'edit', meetingSubject)) throw forbidden()
     return meetingPath(await planMeeting(tx, readForm(meetingForm, ctx.state.body)))
   })
   return {location, flash: {key: 'meeting.said.planned'}, created: true}

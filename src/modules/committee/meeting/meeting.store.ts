@@ -137,7 +137,7 @@ export async function meetingYears(db: Reader, ability: Ability): Promise<number
 export type CommitteeRef = Pick<CommitteeTable, 'id' | 'unitId' | 'name' | 'kind' | 'closedOn'>
 
 /** The committees whose records this reader may read or keep. */
-export const committeesFor = (db: Reader, ability: Ability, action: 'read' | 'keep'): Promise<CommitteeRef[]> =>
+export const committeesFor = (db: Reader, ability: Ability, action: 'read' | 'edit'): Promise<CommitteeRef[]> =>
   db
     .selectFrom('committee')
     .select(['id', 'unitId', 'name', 'kind', 'closedOn'])

@@ -49,7 +49,7 @@ export function meetingsPage({asked: params, rows, more, next, committees, years
   const title = t('meeting.many')
   const {committeeId, year} = params
   const last = rows.at(-1)
-  const plans = canSome(ability, 'keep', 'Committee') && committees.length > 0
+  const plans = canSome(ability, 'edit', 'Committee') && committees.length > 0
   const tab = (label: string, href: string, current: boolean) => ({label, href, current})
   return {
     title,

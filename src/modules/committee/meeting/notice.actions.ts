@@ -26,7 +26,7 @@ import {seatsOn} from './seat.store.ts'
  * @throws Refusal invalid: dated in the future, or later than the law allows without a reason why it is urgent
  */
 export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeInput): Promise<void> {
-  const row = await meetings.lockForUpdate(tx, id, 'keep', input.version)
+  const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = await noticeProblems(tx, row, input)
   if (row.heldOn < tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.past'}})
@@ -75,7 +75,7 @@ async function noticeProblems(
  *   without a reason why it is urgent
  */
 export async function postponeMeeting(tx: Tx, deps: Deps, id: string, input: PostponementInput): Promise<void> {
-  const row = await meetings.lockForUpdate(tx, id, 'keep', input.version)
+  const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
   const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = input
@@ -112,7 +112,7 @@ export async function replyToNotice(tx: Tx, id: string, memberId: string, input:
   const seat = (await seatsOn(tx.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)
   if (!seat) throw notFound()
   const own = seat.accountId !== null && seat.accountId === tx.actor.accountId
-  const keeps = can(tx.ability, 'keep', meetingSubject, row)
+  const keeps = can(tx.ability, 'edit', meetingSubject, row)
   if (!keeps && !(own && can(tx.ability, 'answer', meetingSubject, row))) throw forbidden()
   // the reason for an absence is often known only afterwards
   if (row.state !== 'called' && !(keeps && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')

@@ -31,7 +31,7 @@ import {drawMinutes, hashOfMinutes, headOfMinutes} from './minutes-document.ts'
 
 /** @throws Refusal conflict: the meeting has not ended, or its minutes were begun already */
 export async function beginMinutes(tx: Tx, meetingId: string): Promise<void> {
-  const meeting = await meetings.lockForUpdate(tx, meetingId, 'keep', null)
+  const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
   const {committeeId, unitId} = meeting
   const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: tx.actor.name} as const
@@ -45,10 +45,10 @@ type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}
  * @throws Refusal not-found, forbidden; conflict: somebody has changed them since this `version`, or they are confirmed
  */
 async function editableMinutes(tx: Tx, meetingId: string, version: number | null): Promise<EditableMinutes> {
-  const meeting = await meetings.lockForUpdate(tx, meetingId, 'keep', null)
+  const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   const seen = await visibleMinutes(tx.db, tx.ability, meetingId)
   if (!seen) throw notFound()
-  const row = await allMinutes.lockForUpdate(tx, seen.id, 'keep', null)
+  const row = await allMinutes.lockForUpdate(tx, seen.id, 'edit', null)
   if (row.state === 'confirmed') throw conflict('minutes.problem.confirmed')
   if (version !== null) assertUnchanged(row, version)
   return {meeting, row}

@@ -43,7 +43,7 @@ export async function minutesToConfirm(
     .selectAll()
     .where('meetingId', 'in', meetings)
     .where('state', '<>', 'confirmed')
-    .where(visible(ability, 'keep', 'Minutes', 'minutes'))
+    .where(visible(ability, 'edit', 'Minutes', 'minutes'))
     .execute()
 }
 
@@ -96,7 +96,7 @@ export const minutesUnanswered = (db: Reader, ability: Ability) =>
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['minutes.meetingId', 'meeting.number', 'meeting.year', 'committee.name as committee'])
     .where('minutes.state', '=', 'sent')
-    .where(visible(ability, 'keep', 'Minutes', 'minutes'))
+    .where(visible(ability, 'edit', 'Minutes', 'minutes'))
     .where(({exists, selectFrom}) =>
       exists(
         selectFrom('minutesComment')

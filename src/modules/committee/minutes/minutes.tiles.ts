@@ -5,7 +5,7 @@ import {minutesUnanswered, minutesUnremarked} from './minutes.store.ts'
 import {minutesPath, minutesSubject} from './minutes.ts'
 
 const remarksToAnswer: NonNullable<Module['tiles']> = async ({db}, {ability}) => {
-  if (!canSome(ability, 'keep', minutesSubject)) return []
+  if (!canSome(ability, 'edit', minutesSubject)) return []
   return (await minutesUnanswered(db, ability)).map(({meetingId, ...values}) => ({
     label: {key: 'minutes.remarkTile', values},
     count: null,

@@ -85,7 +85,7 @@ function describeOffer(
 /** Shown to the secretary of a meeting that is not over. */
 async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string, t: Translate): Promise<Panel[]> {
   const meeting = await visibleMeeting(db, caller.ability, meetingId)
-  if (!meeting || isOver(meeting) || !can(caller.ability, 'keep', meetingSubject, meeting)) return []
+  if (!meeting || isOver(meeting) || !can(caller.ability, 'edit', meetingSubject, meeting)) return []
   const rows = await offersFor({db, today: clock.today()}, caller)
   const {length: count} = rows.filter(({committeeId}) => committeeId === meeting.committeeId)
   if (count === 0) return []

@@ -68,7 +68,7 @@ const recordPath = ({modules}: Deps, {subject, subjectId}: {subject: string; sub
 
 /** Only secretaries of committees may go on. @throws Refusal not-found */
 function assertKeeper(ctx: Ctx): void {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'Committee')) throw notFound()
+  if (!canSome(ctx.state.caller.ability, 'edit', 'Committee')) throw notFound()
 }
 
 const offersOfCaller = (ctx: Ctx, {db, clock}: Deps) => offersFor({db, today: clock.today()}, ctx.state.caller)

@@ -18,7 +18,7 @@ export async function chooseProject(
 ): Promise<string> {
   const committee = await editableCommittee(tx, committeeId)
   if (!oversees(committee)) throw notFound()
-  return projects.add(tx, 'keep', {...input, committeeId, unitId: committee.unitId}, 'project-chosen')
+  return projects.add(tx, 'edit', {...input, committeeId, unitId: committee.unitId}, 'project-chosen')
 }
 
 /**
@@ -26,7 +26,7 @@ export async function chooseProject(
  * @throws Refusal not-found, forbidden; conflict when its committee is closed
  */
 export async function editableProject(tx: Tx, id: string): Promise<OversightProjectTable> {
-  const row = await projects.lockForUpdate(tx, id, 'keep', null)
+  const row = await projects.lockForUpdate(tx, id, 'edit', null)
   if (row.removedOn !== null) throw notFound()
   await editableCommittee(tx, row.committeeId)
   return row

@@ -12,7 +12,7 @@ import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} f
 
 /** Whether this reader keeps the records of the committee's work. */
 export const keepsWork = ({id, unitId}: CommitteeTable, {ability}: Pick<PageReader, 'ability'>): boolean =>
-  can(ability, 'keep', projectSubject, {committeeId: id, unitId})
+  can(ability, 'edit', projectSubject, {committeeId: id, unitId})
 
 /** The same, but only while the committee is open. */
 const writesNow = (committee: CommitteeTable, reader: PageReader): boolean =>

@@ -109,7 +109,7 @@ export const untoldByCommittee = async (db: Reader, ability: Ability) =>
       .selectFrom('oversightVisit')
       .leftJoin('oversightLetter', 'oversightLetter.visitId', 'oversightVisit.id')
       .select(({fn}) => ['oversightVisit.committeeId', fn.countAll<number>().as('count')])
-      .where(visible(ability, 'keep', 'OversightVisit', 'oversightVisit'))
+      .where(visible(ability, 'edit', 'OversightVisit', 'oversightVisit'))
       .where('oversightVisit.found', '<>', 'nothing')
       .where('oversightLetter.id', 'is', null)
       .groupBy('oversightVisit.committeeId')

@@ -9,7 +9,7 @@ export const oversightTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
   if (!canSome(ability, 'read', projectSubject)) return []
   const year = fiscalYearOf(clock.today())
   const [untold, chosen] = await Promise.all([
-    canSome(ability, 'keep', projectSubject) ? untoldByCommittee(db, ability) : [],
+    canSome(ability, 'edit', projectSubject) ? untoldByCommittee(db, ability) : [],
     projectsByCommittee(db, ability, year),
   ])
   const tile = (key: string, tone: Tile['tone'], {committeeId, count}: {committeeId: string; count: number}): Tile => ({

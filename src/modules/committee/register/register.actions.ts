@@ -13,7 +13,7 @@ export async function recordDone(tx: Tx, id: string, {doneOn, outcome, version}:
   const seen = await visibleTask(tx.db, tx.ability, id)
   if (!seen) throw notFound()
   const row = await tasks.locked(tx, id, null)
-  tx.require('keep', resolutionSubject, row)
+  tx.require('edit', resolutionSubject, row)
   if (row.doneOn !== null || row.version !== version) throw conflict('resolutions.problem.changedMeanwhile')
   if (doneOn > tx.today) throw invalidField('doneOn', 'resolutions.problem.notYet')
   await tasks.change(tx, row, {doneOn, outcome}, 'carried-out')

@@ -41,7 +41,7 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
       q,
       label: t('resolutions.search'),
       placeholder: t(
-        canSome(ability, 'keep', resolutionSubject) ? 'resolutions.searchPeopleHelp' : 'resolutions.searchHelp',
+        canSome(ability, 'edit', resolutionSubject) ? 'resolutions.searchPeopleHelp' : 'resolutions.searchHelp',
       ),
       keep: keep.map(([name, value]) => ({name, value})),
     },
@@ -101,7 +101,7 @@ export function tasksPage(rows: TaskRow[], {ability, today, t}: MeetingReader) {
         committee: row.committeeName,
         dueOn: row.dueOn,
         badge: late ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
-        done: can(ability, 'keep', resolutionSubject, row) ? taskPath(row.id) : null,
+        done: can(ability, 'edit', resolutionSubject, row) ? taskPath(row.id) : null,
       }
     }),
     next: null,

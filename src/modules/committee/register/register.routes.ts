@@ -73,6 +73,6 @@ async function taskOf(ctx: Ctx, deps: Deps) {
 
 async function showDone(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const row = await taskOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'keep', resolutionSubject, row)) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'edit', resolutionSubject, row)) throw forbidden()
   show(ctx, deps, 'form', donePage(row, formState, meetingReader(ctx, deps)), formState.status)
 }

@@ -37,7 +37,7 @@ function resolutions(db: Reader, ability: Ability, question: Question) {
         has('agendaItem.title', part),
         // only whoever keeps the resolution may search by the people it concerns
         where.and([
-          visible(ability, 'keep', 'Resolution', 'resolution'),
+          visible(ability, 'edit', 'Resolution', 'resolution'),
           where.exists(
             where
               .selectFrom('itemParty')
@@ -120,7 +120,7 @@ export async function countOverdue(db: Reader, ability: Ability, today: string):
     .selectFrom('resolutionTask')
     .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
     .select(({fn}) => fn.countAll().as('count'))
-    .where(visible(ability, 'keep', 'Resolution', 'resolution'))
+    .where(visible(ability, 'edit', 'Resolution', 'resolution'))
     .where('resolutionTask.doneOn', 'is', null)
     .where('resolutionTask.dueOn', '<', today)
     .executeTakeFirst()

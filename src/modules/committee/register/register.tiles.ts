@@ -4,7 +4,7 @@ import {countOverdue} from './register.store.ts'
 import {tasksPath} from './register.ts'
 
 export const registerTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
-  if (!canSome(ability, 'keep', resolutionSubject)) return []
+  if (!canSome(ability, 'edit', resolutionSubject)) return []
   const count = await countOverdue(db, ability, clock.today())
   return count === 0 ? [] : [{label: {key: 'resolutions.tasks.tile'}, count, href: tasksPath, tone: 'due'}]
 }

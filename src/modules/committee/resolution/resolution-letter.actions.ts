@@ -11,7 +11,7 @@ import type {LetterInput} from './resolution-letter.ts'
 async function editableResolution(tx: Tx, id: string): Promise<ToldResolution> {
   const row = await resolutionToTell(tx.db, tx.ability, id)
   if (!row) throw notFound()
-  tx.require('keep', resolutionSubject, row)
+  tx.require('edit', resolutionSubject, row)
   await meetings.locked(tx, row.meetingId, null)
   return row
 }

@@ -17,7 +17,7 @@ export const resolutionMail: Dispatching = {
   async papers(deps, {ability}, id) {
     const {db} = deps
     const resolution = await resolutionToTell(db, ability, id)
-    if (!resolution || !can(ability, 'keep', resolutionSubject, resolution)) return []
+    if (!resolution || !can(ability, 'edit', resolutionSubject, resolution)) return []
     const {kind: committeeKind} = await committeeOf(db, resolution.committeeId)
     const papers = (await lettersOf(db, id)).map(async (row): Promise<Outgoing> => {
       const label = thai('dispatch.paper.resolution', {letter: row.letter ?? ''})

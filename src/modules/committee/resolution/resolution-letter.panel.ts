@@ -9,7 +9,7 @@ import {letterPath, lettersPath, untoldOf} from './resolution-letter.ts'
 /** Shows the secretary, beside a resolution, who was told of it by letter and who was not. */
 export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
   const resolution = subject === resolutionSubject ? await resolutions.one(db, ability, id) : undefined
-  if (!resolution || !can(ability, 'keep', resolutionSubject, resolution)) return []
+  if (!resolution || !can(ability, 'edit', resolutionSubject, resolution)) return []
   const t = translator(lang)
   const letters = await lettersOf(db, id)
   const parties = await partiesOf(db, [resolution.itemId])

@@ -43,7 +43,7 @@ async function letterOf(ctx: Ctx, deps: Deps) {
   const {id = '', letter: letterId} = ctx.params
   const resolution = idPattern.test(id) ? await resolutionToTell(deps.db, ability, id) : undefined
   if (!resolution) throw notFound()
-  if (!can(ability, 'keep', resolutionSubject, resolution)) throw forbidden()
+  if (!can(ability, 'edit', resolutionSubject, resolution)) throw forbidden()
   if (letterId === undefined) return {resolution, letter: null}
   const letter = (await lettersOf(deps.db, id)).find((row) => row.id === letterId)
   if (!letter) throw notFound()

@@ -55,7 +55,7 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
     ...letStay(recusals, present),
     resolvedOn: tx.today,
   }
-  const id = await resolutions.add(tx, 'keep', resolution, 'taken')
+  const id = await resolutions.add(tx, 'edit', resolution, 'taken')
   await shelveResolution(tx.db, tx.today, [text, item.title, ...parties.map(({name}) => name)])
   if (input.way === 'by-name')
     await insertBallots(
@@ -88,7 +88,7 @@ async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
   const item = await editableItem(tx, meetingId, itemId, null)
   const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
   if (!resolution) throw notFound()
-  tx.require('keep', resolutionSubject, resolution)
+  tx.require('edit', resolutionSubject, resolution)
   return {room, item, resolution}
 }
 

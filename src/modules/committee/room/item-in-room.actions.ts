@@ -67,7 +67,7 @@ export async function noteDiscussion(
   id: string,
   {discussion, version, was}: z.output<typeof discussionForm>,
 ): Promise<void> {
-  await meetings.lockForUpdate(tx, meetingId, 'keep', null)
+  await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   await assertUnconfirmed(tx, meetingId)
   const item = await editableItem(tx, meetingId, id, was === undefined ? version : null)
   if (item.discussion === discussion) return

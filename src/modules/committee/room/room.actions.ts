@@ -14,7 +14,7 @@ export const refused = (key: string, values: Record<string, string | number>) =>
 
 /** Locks the meeting and reads who is in the room, so that two secretaries acting at once take turns. */
 export async function roomOf(tx: Tx, id: string): Promise<{row: MeetingRow; room: Room}> {
-  await meetings.lockForUpdate(tx, id, 'keep', null)
+  await meetings.lockForUpdate(tx, id, 'edit', null)
   const row = await visibleMeeting(tx.db, tx.ability, id)
   if (!row) throw notFound()
   const seats = await seatsOn(tx.db, row.committeeId, row.heldOn)

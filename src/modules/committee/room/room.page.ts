@@ -75,7 +75,7 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
 }
 
 /** A chair who stands in for the secretary keeps only the item that concerns the secretary. */
-const keepsItem = (item: AgendaItemTable, {ability}: MeetingReader) => can(ability, 'keep', itemSubject, item)
+const keepsItem = (item: AgendaItemTable, {ability}: MeetingReader) => can(ability, 'edit', itemSubject, item)
 
 const chooseOf = (id: string, {id: memberId, name}: Seat, t: MeetingReader['t']) =>
   press({action: `${meetingPath(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)

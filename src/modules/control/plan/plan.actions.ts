@@ -14,7 +14,7 @@ type Proposal = {route: string | null; note: string | null}
 
 /** `copy`: it begins with last year's risks, as grave as they were found at last, and their days a year later. */
 export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
-  const execute = () => plans.add(tx, 'keep', {unitId, fiscalYear, state: 'draft'}, 'begun')
+  const execute = () => plans.add(tx, 'edit', {unitId, fiscalYear, state: 'draft'}, 'begun')
   const planId = await unlessThere({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
   const earlier = copy && (await ofYear(tx.db, 'riskPlan', unitId, fiscalYear - 1))
   const copies = (earlier ? await risksOf(tx.db, earlier.id) : []).map(
@@ -30,7 +30,7 @@ export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy
 }
 
 async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
-  const plan = await plans.lockForUpdate(tx, id, 'keep', null)
+  const plan = await plans.lockForUpdate(tx, id, 'edit', null)
   if (plan.state !== state) throw conflict(`control.problem.plan.${plan.state}`)
   return plan
 }

@@ -38,7 +38,7 @@ const riskFields = (t: Translate) => [
 
 export const planRoutes: DefinePages = (router, deps) => {
   const seen = finder(deps, plans, planSubject, 'read')
-  const editable = finder(deps, plans, planSubject, 'keep')
+  const editable = finder(deps, plans, planSubject, 'edit')
   stepRoute(router, deps, {
     path: planPath('new'),
     name: 'begin',
@@ -91,7 +91,7 @@ export const planRoutes: DefinePages = (router, deps) => {
 }
 
 const riskRoutes: DefinePages = (router, deps) => {
-  const editable = finder(deps, plans, planSubject, 'keep')
+  const editable = finder(deps, plans, planSubject, 'edit')
   async function withRisk(ctx: Ctx) {
     const plan = await editable(ctx)
     const risk = (await risksOf(deps.db, plan.id)).find(({id}) => id === ctx.params.risk)

@@ -28,7 +28,7 @@ async function call(tx: Tx, report: Pick<ReportTable, 'id' | 'unitId' | 'fiscalY
 
 export async function callAgencies(tx: Tx, unitId: string, input: Call & {fiscalYear: number}): Promise<string> {
   const {fiscalYear, dueOn} = input
-  const execute = () => reports.add(tx, 'keep', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
+  const execute = () => reports.add(tx, 'edit', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
   const id = await unlessThere({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
   await call(tx, {id, unitId, fiscalYear}, input.agencies)
   return id
@@ -40,7 +40,7 @@ export const isUntouched = (report: ReportTable, called: readonly AssessmentTabl
   mergedOf(report) === null && !called.some(isBegun)
 
 async function openReport(tx: Tx, id: string, version: number): Promise<ReportTable> {
-  const report = await reports.lockForUpdate(tx, id, 'keep', null)
+  const report = await reports.lockForUpdate(tx, id, 'edit', null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
   assertUnchanged(report, version)
   return report
@@ -125,7 +125,7 @@ export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Propo
 
 /** Also puts right a letter or a day that was mistyped. */
 export async function sendReport(tx: Tx, id: string, input: {letter: string; sentOn: Day}, version: number) {
-  const report = await reports.lockForUpdate(tx, id, 'keep', version)
+  const report = await reports.lockForUpdate(tx, id, 'edit', version)
   if (report.signedOn === null) throw conflict('control.problem.notSigned')
   await reports.change(tx, report, {...input, state: 'sent'}, 'sent')
 }

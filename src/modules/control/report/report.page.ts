@@ -52,7 +52,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
     reviewOf(deps.db, id),
     lastDays(deps),
   ])
-  const [keeps, isAuditor] = [can(ability, 'keep', reportSubject, report), can(ability, 'write', reviewSubject, report)]
+  const [keeps, isAuditor] = [can(ability, 'edit', reportSubject, report), can(ability, 'write', reviewSubject, report)]
   const link = (name: string, path: string) => stepLink(name, `${reportPath(id)}/${path}`, t)
   const [merged, open] = [state === 'collecting' ? null : mergedOf(report), isOpen(report)]
   const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)

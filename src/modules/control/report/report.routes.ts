@@ -77,7 +77,7 @@ async function mergeForm(db: Reader, report: ReportTable, t: Translate) {
 export const reportRoutes: DefinePages = (router, deps) => {
   const {db, clock} = deps
   const seen = finder(deps, reports, reportSubject, 'read')
-  const editable = finder(deps, reports, reportSubject, 'keep')
+  const editable = finder(deps, reports, reportSubject, 'edit')
   stepRoute(router, deps, {
     path: reportPath('new'),
     name: 'call',

@@ -30,12 +30,12 @@ export const barAbilities: DefineAbilities = ({allow, forbid, tied}) => {
   // where the head of the centre is shut out, its officers end the matter
   allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})
   if (among('matters').$in.length === 0) return
-  forbid(['list', 'read', 'keep', 'settle'], matterSubject, {id: among('matters')})
+  forbid(['list', 'read', 'edit', 'settle'], matterSubject, {id: among('matters')})
   forbid('manage', linkSubject, {matterId: among('matters')})
   forbid('manage', 'Decision', {id: among('papers')})
   forbid('manage', 'DecisionStep', {decisionId: among('papers')})
   if (among('offers').$in.length > 0) forbid('place', 'AgendaOffer', {id: among('offers')})
   if (among('items').$in.length === 0) return
-  forbid(['read', 'keep', 'hear'], 'AgendaItem', {id: among('items')})
-  forbid(['read', 'keep'], 'Resolution', {itemId: among('items')})
+  forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: among('items')})
+  forbid(['read', 'edit'], 'Resolution', {itemId: among('items')})
 }

@@ -65,7 +65,7 @@ export async function answerConcern(tx: Tx, matter: Matter, answer: readonly Bar
 
 /** Adds bars, and lifts others with a reason. @throws Refusal not-found; forbidden; conflict; invalid */
 export async function correctConcern(tx: Tx, id: string, body: State['body']): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', Number(body.version))
+  const matter = await matters.lockForUpdate(tx, id, 'edit', Number(body.version))
   const standing = (await barsOf(tx.db, id)).filter(isSettled)
   const ticked = standing.filter((bar) => [body.lifted].flat().includes(bar.id))
   const lifted = standing.filter((bar) => ticked.some((other) => isSameBar(other, bar)))

@@ -39,7 +39,7 @@ export async function unlessShutOut(ctx: Ctx, deps: Deps, done: Done): Promise<D
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'keep')
+  const matter = await openMatter(ctx, deps, 'edit')
   const t = translatorFor(ctx)
   const field = fieldsIn('concern')
   const bars = await barsOf(deps.db, matter.id)

@@ -32,6 +32,6 @@ export async function caseOf(deps: Deps, db: Reader, matter: MatterTable): Promi
 
 /** The matter's lock guards its dispute. @throws Refusal not-found, forbidden, conflict, invalid */
 export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: Body) {
-  const it = await caseOf(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'keep', null))
+  const it = await caseOf(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
   await takeStep(tx, deps, named(disputeSteps, name), {...it, today: tx.today}, it.dispute?.version ?? 0, body)
 }

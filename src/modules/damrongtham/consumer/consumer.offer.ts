@@ -9,7 +9,7 @@ import {disputeOf, disputesReferred} from './consumer.store.ts'
 /** The committee learns neither who the buyer is nor what was said in mediation. */
 export const offeredDisputes: OfferKind = {
   label: 'consumer.many',
-  may: (ability) => canSome(ability, 'keep', matterSubject),
+  may: (ability) => canSome(ability, 'edit', matterSubject),
   offers: async ({db}, ability, which) =>
     (await disputesReferred(db, ability, which)).map((row) => ({
       id: row.id,

@@ -18,7 +18,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${disputePath(':id')}/:step`,
     async show(ctx, formState) {
-      const matter = await openMatter(ctx, deps, 'keep')
+      const matter = await openMatter(ctx, deps, 'edit')
       const [name, t, it] = [String(ctx.params.step), translatorFor(ctx), await caseOf(deps, deps.db, matter)]
       const place = {
         words: 'consumer',
@@ -41,7 +41,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
 
 /** Papers are for the centre alone. One that names the buyer is on record. */
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id, petitionerKind} = await openMatter(ctx, deps, 'keep')
+  const {id, petitionerKind} = await openMatter(ctx, deps, 'edit')
   const [{db, keys}, paper] = [deps, String(ctx.params.paper)]
   const dispute = await numberedDispute(db, id)
   if (!dispute) throw notFound()

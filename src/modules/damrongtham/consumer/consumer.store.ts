@@ -91,7 +91,7 @@ export const disputeIds = (db: Reader, ids: readonly string[]) =>
 /** Those that were referred and wait for the sub-committee. */
 export function disputesReferred(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
   const all = withNumber(db)
-    .where(reached(ability, 'keep'))
+    .where(reached(ability, 'edit'))
     .where('referredOn', 'is not', null)
     .where('decidedOn', 'is', null)
     .orderBy('matter.id', 'desc')
@@ -104,7 +104,7 @@ export async function disputesUnderWay(db: Reader, ability: Ability) {
     .selectFrom('matter')
     .where('matter.state', '=', 'ours')
     .where('matter.nature', '=', 'consumer')
-    .where(reached(ability, 'keep'))
+    .where(reached(ability, 'edit'))
   const [matters, sheets, meetings] = await Promise.all([
     ours.select(['id', 'number', 'fiscalYear', 'receivedOn']).execute(),
     db.selectFrom('consumerDispute').selectAll().where('id', 'in', ours.select('matter.id')).execute(),

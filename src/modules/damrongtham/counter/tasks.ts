@@ -9,7 +9,7 @@ import {duesOfRequest, requestPath} from '../permission/permission.ts'
 import {type Due, firstTasks, lawOf} from './law.ts'
 
 export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'keep', matterSubject)) return []
+  if (!canSome(ability, 'edit', matterSubject)) return []
   const [{db}, today] = [deps, deps.clock.today()]
   const [disputes, requests, law] = await Promise.all([
     disputesUnderWay(db, ability),

@@ -21,7 +21,7 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
   const {counts, first} = await waiting(deps.db, ability)
   const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)
   const sum = (name: 'count' | 'unplaced' | 'unasked') => counts.reduce((all, each) => all + Number(each[name]), 0)
-  const keeps = canSome(ability, 'keep', matterSubject)
+  const keeps = canSome(ability, 'edit', matterSubject)
   show(ctx, deps, 'damrongtham/desk/index', {
     title: t('desk.title'),
     crumbs: [{label: t('desk.title'), href: null}],

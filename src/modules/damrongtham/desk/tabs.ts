@@ -9,7 +9,7 @@ const pages: Record<string, Action<'Matter'>> = {
   permissions: 'read',
   mobile: 'read',
   reports: 'read',
-  outside: 'keep',
+  outside: 'edit',
 }
 
 /** For the partial `tabs`. `current` is the address of the page. */

@@ -63,7 +63,7 @@ export async function enterMatter(
   uploads: readonly Upload[] = [],
 ): Promise<{matter: MatterTable; code: string | null}> {
   const {db, today} = tx
-  tx.require('keep', matterSubject, {unitId, state: 'new'})
+  tx.require('edit', matterSubject, {unitId, state: 'new'})
   const wrongFiles = await fileProblems(uploads, await readSetting(db, 'files.megabytes', today))
   await lockProvince(db, unitId)
   const key = typeof body.submission === 'string' && idPattern.test(body.submission) ? body.submission : null
@@ -103,7 +103,7 @@ function movedProblems({fiscalYear, toldOn, closedOn}: MatterTable, day: string 
 
 /** The trail does not hold a matter's text, so the former one is kept as a note. @throws Refusal conflict; invalid */
 export async function correctMatter(tx: Tx, keys: Keys, id: string, body: Body): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   if (Number(body.version) !== matter.version) throw conflict('refusal.changed')
   const {aboutId, problems} = await aboutIn(tx.db, tx.ability, body, id)
   const input = alsoBetween(matterInput(choicesOf(await listsOn(tx.db, tx.today), matter)), ({receivedOn}) =>

@@ -46,7 +46,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   router.post(alikePath, (ctx) => sendAlike(ctx as Ctx, deps))
   // prints the slip for whoever has the code at hand
   actionRoute(router, below(':id', 'receipt'), async (ctx) => {
-    const [matter, code] = [await openMatter(ctx, deps, 'keep'), String(ctx.state.body.code)]
+    const [matter, code] = [await openMatter(ctx, deps, 'edit'), String(ctx.state.body.code)]
     if ((await openedBy(deps.db, receiptHash(deps.keys, code))) !== matter.id) throw notFound()
     await showReceipt(ctx, deps, matter, code)
     return null
@@ -62,7 +62,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
 /** @throws Refusal not-found */
 async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await provinceUnit(db)
-  if (unitId === null || !can(ctx.state.caller.ability, 'keep', matterSubject, {unitId, state: 'new'})) throw notFound()
+  if (unitId === null || !can(ctx.state.caller.ability, 'edit', matterSubject, {unitId, state: 'new'})) throw notFound()
   return unitId
 }
 
@@ -127,7 +127,7 @@ async function sendAlike(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [matter, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
   const fields = matterFields(choicesOf(await listsOn(deps.db, deps.clock.today()), matter), t)
   const {version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
   const values = {

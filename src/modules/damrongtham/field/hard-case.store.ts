@@ -10,7 +10,7 @@ export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string
   const query = db
     .selectFrom('matter')
     .selectAll()
-    .where(visible(ability, 'keep', matterSubject, 'matter'))
+    .where(visible(ability, 'edit', matterSubject, 'matter'))
     .orderBy('id', 'desc')
   if ('most' in which)
     return query

@@ -21,7 +21,7 @@ declare module '#core' {
 
 export const offeredMatters: OfferKind = {
   label: 'matter.many',
-  may: (ability) => canSome(ability, 'keep', matterSubject),
+  may: (ability) => canSome(ability, 'edit', matterSubject),
   async offers({db}, ability, which) {
     const rows = await mattersToOffer(db, ability, which)
     const barred = await barredAmong(
@@ -72,8 +72,8 @@ export const handedOverTies: TiesOf = async (db, actor): Promise<Ties> => {
 export const handedOverAbilities: DefineAbilities = ({forbid, tied}) => {
   const items = tied(hidden)
   if (items.length === 0) return
-  forbid(['read', 'keep', 'hear'], 'AgendaItem', {id: {$in: items}})
-  forbid(['read', 'keep'], 'Resolution', {itemId: {$in: items}})
+  forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: items}})
+  forbid(['read', 'edit'], 'Resolution', {itemId: {$in: items}})
 }
 
 /** Takes what was handed over to HR from the secretary and off agendas, also when it is carried over to a later one. */

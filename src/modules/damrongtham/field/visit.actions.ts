@@ -14,7 +14,7 @@ type Sent = {body: State['body']; uploads: readonly Upload[]}
 
 /** @throws Refusal not-found; forbidden; conflict: the matter has ended; invalid */
 export async function recordVisit(tx: Tx, {keys}: Keys, matterId: string, sent: Sent): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, matterId, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, matterId, 'edit', null)
   if (!isOpen(matter)) throw conflict('siteVisit.problem.ended')
   const {unitId, receivedOn} = matter
   const input = readForm(visitInput(receivedOn, tx.today), sent.body, await pictureProblems(tx, sent))
@@ -24,7 +24,7 @@ export async function recordVisit(tx: Tx, {keys}: Keys, matterId: string, sent: 
 
 /** The trail does not hold what was found, so the former words are kept as a note. @throws Refusal as above */
 export async function correctVisit(tx: Tx, {keys}: Keys, matterId: string, id: string, sent: Sent): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, matterId, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, matterId, 'edit', null)
   const visit = await visits.locked(tx, id, Number(sent.body.version), {matterId})
   const {unitId, receivedOn} = matter
   const input = readForm(visitInput(receivedOn, tx.today), sent.body, await pictureProblems(tx, sent))

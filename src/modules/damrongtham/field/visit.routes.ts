@@ -40,7 +40,7 @@ async function visitOf(ctx: Ctx, deps: Deps, matterId: string) {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'keep')
+  const matter = await openMatter(ctx, deps, 'edit')
   const there = ctx.params.visit === undefined ? null : await visitOf(ctx, deps, matter.id)
   if (!there && !isOpen(matter) && formState.values === null) throw conflict('siteVisit.problem.ended')
   const reader = {today: deps.clock.today(), name: ctx.state.caller.actor.name, t: translatorFor(ctx)}

@@ -43,7 +43,7 @@ const emptied = {
 
 /** Moves a matter, with those joined to it, into a new docket. @throws Refusal not-found; forbidden; conflict */
 export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...input}: Handover): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', version)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   if (!mayHandOver(matter)) throw conflict('handover.problem.notNow')
   const all = [await contentOf(tx, deps, matter)]
   for (const joined of await joinedTo(tx.db, id))

@@ -36,7 +36,7 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [matter, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
   const fields: FieldDefinition[] = [
     {name: 'against', kind: 'textarea', label: 'handover.against', help: 'handover.againstHelp', max: 1000, rows: 2},
     {
@@ -61,7 +61,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 
 /** For the centre's own people: one who only reads matters may be the one it is against. */
 async function known({state: {caller}, params}: Ctx, {db}: Deps) {
-  return canSome(caller.ability, 'keep', matterSubject) ? handedOver(db, caller.ability, String(params.id)) : undefined
+  return canSome(caller.ability, 'edit', matterSubject) ? handedOver(db, caller.ability, String(params.id)) : undefined
 }
 
 /** In place of the matter's page. @returns false unless it was handed over */

@@ -76,13 +76,13 @@ async function chosenIn({db, ability}: Tx, main: MatterTable, body: Body): Promi
 /** Joins all or none. @throws Refusal forbidden; invalid; conflict */
 export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>, body: Body) {
   await lockProvince(tx.db, unitId)
-  const main = await matters.lockForUpdate(tx, id, 'keep', null)
+  const main = await matters.lockForUpdate(tx, id, 'edit', null)
   if (main.state === 'joined') throw conflict('desk.problem.isJoined')
   if (!(await takesOthers(tx.db, main))) throw conflict('desk.problem.hasEnded')
   const ids = await chosenIn(tx, main, body)
   let {urgent} = main
   for (const each of ids) {
-    const other = await matters.lockForUpdate(tx, each, 'keep', null)
+    const other = await matters.lockForUpdate(tx, each, 'edit', null)
     if (!mayBeJoined(other)) throw conflict('refusal.changed')
     urgent = Math.max(urgent, other.urgent)
     await lapseResultsOf(tx, each)
@@ -96,7 +96,7 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
 
 /** @throws Refusal forbidden; invalid; conflict */
 export async function partMatter(tx: Tx, id: string, body: Body): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   if (matter.state !== 'joined') throw conflict('desk.problem.notJoined')
   const {reason} = readForm(z.object({reason: requiredText(500)}), body)
   await standAlone(tx, matter, {reason})

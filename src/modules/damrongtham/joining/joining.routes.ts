@@ -13,14 +13,14 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
     path: below(':id', 'joining'),
     show: (ctx, formState) => showJoining(ctx, deps, formState),
     async submit(ctx) {
-      const matter = await openMatter(ctx, deps, 'keep')
+      const matter = await openMatter(ctx, deps, 'edit')
       return changeMatter(ctx, deps, 'desk.said.joined', (tx) => joinMatters(tx, matter, ctx.state.body))
     },
   })
   formRoute(router, {
     path: below(':id', 'parting'),
     show: async (ctx, formState) =>
-      showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), formState, {
+      showMatterForm(ctx, deps, await openMatter(ctx, deps, 'edit'), formState, {
         name: 'parting',
         fields: [reasonField],
       }),
@@ -30,7 +30,7 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
 
 /** Offers the same person's matters and similar ones; those that are both are ticked. */
 async function showJoining(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx), deps, ctx.state]
+  const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx), deps, ctx.state]
   const his =
     matter.petitionerKind === 'secret'
       ? []

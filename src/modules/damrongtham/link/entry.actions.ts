@@ -63,7 +63,7 @@ export async function enterAct(
   if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
   const right = name === 'not-ours' ? bodyOf(await agenciesOf(tx.db, link.unitId, tx.today), input) : null
   // only the centre's words are checked: a refusal would let an agency try names
-  const isForAgency = act.by === 'keep' && !act.inner
+  const isForAgency = act.by === 'edit' && !act.inner
   const unknown = isForAgency ? (await petitionersWith(tx.db, deps.keys, matter)).filter(isUnknown) : []
   const problems = [
     ...entryProblems(name, link, input, tx.today),

@@ -11,7 +11,7 @@ import type {ActName, LinkTable} from './tables.ts'
 
 export type Act = {
   /** What the agency does (`answer`), the centre may enter from its letter. */
-  by: 'answer' | 'keep' | 'settle'
+  by: 'answer' | 'edit' | 'settle'
   when(link: LinkTable, origin: MatterTable): boolean
   words?: 'required' | 'optional'
   /** The agency is not shown it. */
@@ -25,9 +25,9 @@ export const acts: Record<ActName, Act> = {
   answer: {by: 'answer', when: isSent, words: 'required'},
   progress: {by: 'answer', when: isSent, words: 'required'},
   'not-ours': {by: 'answer', when: isSent, words: 'required'},
-  accepted: {by: 'keep', when: ({state}) => state === 'answered', words: 'optional'},
-  more: {by: 'keep', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required'},
-  ended: {by: 'keep', when: (link) => isLive(link) && link.state !== 'answered', words: 'required'},
+  accepted: {by: 'edit', when: ({state}) => state === 'answered', words: 'optional'},
+  more: {by: 'edit', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required'},
+  ended: {by: 'edit', when: (link) => isLive(link) && link.state !== 'answered', words: 'required'},
   disclosed: {
     by: 'settle',
     when: (link, origin) => isWithAgency(link) && mayBeNamed(origin) && !namesInformant(link, origin),
@@ -35,7 +35,7 @@ export const acts: Record<ActName, Act> = {
     inner: true,
   },
   revealed: {
-    by: 'keep',
+    by: 'edit',
     when: (link, origin) => isLive(link) && namesInformant(link, origin),
     words: 'required',
     inner: true,
@@ -45,10 +45,10 @@ export const acts: Record<ActName, Act> = {
 export const actNames = Object.keys(acts) as ActName[]
 
 export const mayEnter = (ability: Ability, {by}: Act, link: LinkTable): boolean =>
-  can(ability, by, linkSubject, link) || (by === 'answer' && can(ability, 'keep', linkSubject, link))
+  can(ability, by, linkSubject, link) || (by === 'answer' && can(ability, 'edit', linkSubject, link))
 
 export const isOnPaper = (ability: Ability, {by}: Act, link: LinkTable): boolean =>
-  by === 'answer' && can(ability, 'keep', linkSubject, link)
+  by === 'answer' && can(ability, 'edit', linkSubject, link)
 
 export const mostEntered = 8000
 

@@ -84,18 +84,18 @@ const fresh = {past: 0, hidden: 0, reminders: 0}
 
 /** Writes a letter and submits it for signature. @returns the id of the link */
 export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input: Letter): Promise<string> {
-  const origin = await matters.lockForUpdate(tx, matterId, 'keep', null)
+  const origin = await matters.lockForUpdate(tx, matterId, 'edit', null)
   if (!isSendable(origin)) throw conflict('link.problem.notSendable')
   const others = await linksOf(tx.db, matterId)
   const letter = await written(tx, deps, {origin, others}, input)
   const isFirst = others.every(({sentOn}) => sentOn === null)
   const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : tx.today}
-  return submit(tx, deps, await links.add(tx, 'keep', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
+  return submit(tx, deps, await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
 }
 
 async function heldFor(tx: Tx, id: string, version: number, when: (link: LinkTable) => boolean) {
   const {link} = await lockLink(tx, id)
-  tx.require('keep', linkSubject, link)
+  tx.require('edit', linkSubject, link)
   if (!when(link)) throw conflict('link.problem.overtaken')
   assertUnchanged(link, version)
   const others = (await linksOf(tx.db, link.matterId)).filter((other) => other.id !== id)
@@ -118,7 +118,7 @@ export async function passOn(tx: Tx, deps: Deps, id: string, version: number, in
   await links.change(tx, link, {state: 'passed-on'}, 'passed-on')
   const {unitId, matterId, originId, lastNewsOn} = link
   const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? tx.today}
-  return submit(tx, deps, await links.add(tx, 'keep', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
+  return submit(tx, deps, await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
 }
 
 /** A letter gets its number when it is signed, so that none is lost to a draft. */

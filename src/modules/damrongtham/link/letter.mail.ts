@@ -14,7 +14,7 @@ export const linkMail: Dispatching = {
   async papers(deps, {ability}, id) {
     const {db, keys} = deps
     const link = await links.one(db, ability, id)
-    if (!link?.sentOn || !can(ability, 'keep', linkSubject, link)) return []
+    if (!link?.sentOn || !can(ability, 'edit', linkSubject, link)) return []
     const label = thai('dispatch.paper.link', {letter: link.letter ?? ''})
     const paper: Outgoing = {
       name: 'letter',

@@ -51,7 +51,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
 }
 
 async function first(ctx: Ctx, deps: Deps): Promise<Occasion> {
-  const origin = await openMatter(ctx, deps, 'keep')
+  const origin = await openMatter(ctx, deps, 'edit')
   // a further agency is told what the one before it was told
   const last = (await linksOf(deps.db, origin.id)).at(-1)
   return {
@@ -71,7 +71,7 @@ const bodyValues = ({agencyId, agencyName}: Pick<EntryTable, 'agencyId' | 'agenc
   agencyId === null ? {outside: agencyName} : {agencyId}
 
 async function ofLink(ctx: Ctx, deps: Deps) {
-  const link = await openLink(ctx, deps, 'keep')
+  const link = await openLink(ctx, deps, 'edit')
   return {
     link,
     origin: await originOf(deps.db, link),

@@ -20,7 +20,7 @@ export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper
     href,
     next,
   })
-  const keeps = can(ability, 'keep', linkSubject, link)
+  const keeps = can(ability, 'edit', linkSubject, link)
   const signs = paper && can(ability, 'decide', 'DecisionStep', paper)
   const records = paper && keeps && paper.proposedBy !== accountId
   const awaited: ActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']

@@ -100,7 +100,7 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const [origin, entries] = await Promise.all([originOf(deps.db, link), entriesOf(deps.db, [link.id])])
   const isRevealed =
     !actor.token &&
-    can(ability, 'keep', linkSubject, link) &&
+    can(ability, 'edit', linkSubject, link) &&
     namesInformant(link, origin) &&
     entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === deps.clock.today())
   const may = isRevealed || (await tellsAgency(ctx, deps, link, origin))

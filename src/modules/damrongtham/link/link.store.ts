@@ -16,7 +16,7 @@ import type {LinkTable} from './tables.ts'
 
 declare module '#core' {
   interface Permissions {
-    Link: 'read' | 'open' | 'keep' | 'settle' | 'answer' | 'attend'
+    Link: 'read' | 'open' | 'edit' | 'settle' | 'answer' | 'attend'
   }
 }
 
@@ -48,7 +48,7 @@ export const links = entity('link', {
         .flatMap((each) => each.provinces)
       const above = [...provinces('governor', 'deputy-governor', 'head-of-office'), ...inPlace]
       allow(['open', 'read'], linkSubject, {unitId: {$in: [...centre, ...above]}, hidden: 0})
-      allow('keep', linkSubject, {unitId: {$in: centre}, hidden: 0})
+      allow('edit', linkSubject, {unitId: {$in: centre}, hidden: 0})
       allow('settle', linkSubject, {unitId: {$in: provinces('centre-head')}, hidden: 0})
       const sentTo = (ids: string[]) => ({agencyId: {$in: ids}, sentOn: {$ne: null}, hidden: 0})
       allow(['open', 'answer'], linkSubject, sentTo(units('centre-contact', 'unit-head')))
@@ -187,7 +187,7 @@ export function linksOn(db: Reader, ability: Ability, {shelf: bucket, agencyId, 
   return ordered.limit(most).offset(skip).execute()
 }
 
-export const waitingFor = (db: Reader, ability: Ability, action: 'answer' | 'keep', most: number) =>
+export const waitingFor = (db: Reader, ability: Ability, action: 'answer' | 'edit', most: number) =>
   seen(db, ability, action)
     .select(listed)
     .where('state', 'in', action === 'answer' ? ['sent'] : centreStates)

@@ -8,9 +8,9 @@ import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
 const mostTasks = 30
 
 export const linkTasks: NonNullable<Module['tasks']> = async ({db, clock}, {ability}) => {
-  const waiting = (action: 'answer' | 'keep') =>
+  const waiting = (action: 'answer' | 'edit') =>
     canSome(ability, action, linkSubject) ? waitingFor(db, ability, action, mostTasks) : []
-  return (await Promise.all([waiting('answer'), waiting('keep')])).flat().map((link): Task => {
+  return (await Promise.all([waiting('answer'), waiting('edit')])).flat().map((link): Task => {
     const {state, title, agencyName, lastNewsOn} = link
     const href = linkPath(link.id)
     if (state !== 'sent') {
@@ -35,7 +35,7 @@ export const linkTiles: NonNullable<Module['tiles']> = async ({db, clock}, {abil
     Number(count) > 0
       ? [{label: {key: `link.tile.${bucket}`}, count: Number(count), href: `${linksPath}?show=${bucket}`, tone}]
       : []
-  const keeps = canSome(ability, 'keep', linkSubject)
+  const keeps = canSome(ability, 'edit', linkSubject)
   return [
     ...tile('overdue', sent?.overdue, keeps ? 'breached' : 'info'),
     ...(keeps ? [...tile('reminded', sent?.reminded, 'due'), ...tile('proposed', proposed?.links, 'info')] : []),
@@ -48,13 +48,13 @@ export const linkNav: NavEntry[] = [
     label: 'link.many',
     href: linksPath,
     icon: 'mail',
-    shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'keep', linkSubject),
+    shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'edit', linkSubject),
   },
   {
     label: 'link.navAgency',
     href: linksPath,
     icon: 'mail',
     seldom: (ability) => !canSome(ability, 'attend', linkSubject),
-    shows: (ability) => canSome(ability, 'answer', linkSubject) && !canSome(ability, 'keep', linkSubject),
+    shows: (ability) => canSome(ability, 'answer', linkSubject) && !canSome(ability, 'edit', linkSubject),
   },
 ]

@@ -23,7 +23,7 @@ const mostOfPerson = 200
 
 async function showList(ctx: Ctx, deps: Deps, person: string | null): Promise<void> {
   const [{caller}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
-  const keeps = canSome(caller.ability, 'keep', matterSubject)
+  const keeps = canSome(caller.ability, 'edit', matterSubject)
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : keeps)) throw notFound()
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
   const params = person === null ? parseQuery(queryOf(ctx)) : {}

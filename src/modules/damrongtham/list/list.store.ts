@@ -97,7 +97,7 @@ export function ofPerson(db: Reader, ability: Ability, {nameIndex, phoneIndex}: 
     .selectFrom('petitioner')
     .select('matterId')
     .where((where) => where.or([where('nameIndex', '=', nameIndex ?? ''), where('phoneIndex', '=', phoneIndex ?? '')]))
-  return mattersFor(db, ability, 'keep')
+  return mattersFor(db, ability, 'edit')
     .select('unitId')
     .where('id', 'in', his)
     .where('petitionerKind', '!=', 'secret')

@@ -26,7 +26,7 @@ async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
     return showDestroyed(ctx, deps, {subject: matterSubject, id, title, above, destroyedOn: matter.destroyedOn})
   }
   const allows = (action: Action<'Matter'>) => can(caller.ability, action, matterSubject, matter)
-  const reading = {deps, caller, matter, may: {keep: allows('keep'), settle: allows('settle')}, lang, t}
+  const reading = {deps, caller, matter, may: {keep: allows('edit'), settle: allows('settle')}, lang, t}
   const notes = [...(await notesOf(deps.db, id)), ...(await additionsOfJoined(deps.db, caller.ability, id))]
   const noteIds = notes.map((note) => note.id)
   const [added, files, noteFiles, panels, history] = await Promise.all([

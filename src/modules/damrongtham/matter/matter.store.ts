@@ -3,7 +3,7 @@ import {matterNumber, matterPath, matterSubject, noteSubject} from './matter.ts'
 
 declare module '#core' {
   interface Permissions {
-    Matter: 'read' | 'settle' | 'know' | 'count' | 'list' | 'keep'
+    Matter: 'read' | 'settle' | 'know' | 'count' | 'list' | 'edit'
   }
 }
 
@@ -39,7 +39,7 @@ export const matters = entity('matter', {
       allow('list', matterSubject, centre)
       allow('read', matterSubject, {...centre, ...here})
       allow(['list', 'read'], matterSubject, {...above, ...here, centreOnly: null})
-      allow('keep', matterSubject, {...centre, ...here, destroyedOn: null})
+      allow('edit', matterSubject, {...centre, ...here, destroyedOn: null})
       allow('settle', matterSubject, {...of('centre-head'), ...here, destroyedOn: null})
     },
   },

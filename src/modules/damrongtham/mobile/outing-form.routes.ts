@@ -27,7 +27,7 @@ import {outings, outingsBetween, takenAt} from './outing.store.ts'
 import {mobilePath, type OutingTable, outingPath, outingSubject, servedIn, serviceField, servicesFor} from './outing.ts'
 
 /** The outing of the address. @throws Refusal not-found; forbidden */
-export async function openOuting(ctx: Ctx, {db}: Deps, action: Action<'Outing'> = 'keep'): Promise<OutingTable> {
+export async function openOuting(ctx: Ctx, {db}: Deps, action: Action<'Outing'> = 'edit'): Promise<OutingTable> {
   const {ability} = ctx.state.caller
   const outing = await outings.one(db, ability, String(ctx.params.id))
   if (!outing) throw notFound()
@@ -37,7 +37,7 @@ export async function openOuting(ctx: Ctx, {db}: Deps, action: Action<'Outing'> 
 
 async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await provinceUnit(db)
-  if (unitId === null || !can(ctx.state.caller.ability, 'keep', outingSubject, {unitId})) throw notFound()
+  if (unitId === null || !can(ctx.state.caller.ability, 'edit', outingSubject, {unitId})) throw notFound()
   return unitId
 }
 
@@ -138,7 +138,7 @@ async function showPlanning(ctx: Ctx, deps: Deps, formState: FormState): Promise
 const daysAround = 90
 
 async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
   const [from, to] = [addDays(receivedOn, -daysAround), addDays(receivedOn, daysAround)]
   const there = await takenAt(deps.db, id)
   const near = await outingsBetween(deps.db, ctx.state.caller.ability, from, to)

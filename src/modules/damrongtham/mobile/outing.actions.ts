@@ -53,11 +53,11 @@ async function planFrom({db, today}: Tx, body: Body, own?: OutingTable) {
   return {...values, district, subdistrict}
 }
 
-const lockForUpdate = (tx: Tx, id: string, {version}: Body) => outings.lockForUpdate(tx, id, 'keep', Number(version))
+const lockForUpdate = (tx: Tx, id: string, {version}: Body) => outings.lockForUpdate(tx, id, 'edit', Number(version))
 
 /** @returns its id @throws Refusal forbidden; invalid */
 export const planOuting = async (tx: Tx, unitId: string, body: Body): Promise<string> =>
-  outings.add(tx, 'keep', {...(await planFrom(tx, body)), unitId, state: 'planned'})
+  outings.add(tx, 'edit', {...(await planFrom(tx, body)), unitId, state: 'planned'})
 
 export async function correctOuting(tx: Tx, id: string, body: Body): Promise<void> {
   const outing = await lockForUpdate(tx, id, body)
@@ -120,7 +120,7 @@ export async function tieToOuting(tx: Tx, {id, unitId}: MatterTable, {mobile}: B
 
 /** Says at which outing a matter was taken after all, or at none. @throws Refusal not-found; forbidden; invalid */
 export async function retie(tx: Tx, matterId: string, body: Body): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, matterId, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, matterId, 'edit', null)
   const {mobile} = readForm(z.object({mobile: optionalText(26)}), body)
   if (mobile && !(await outings.one(tx.db, tx.ability, mobile))) throw invalidField('mobile', 'form.choiceUnknown')
   const there = await takenAt(tx.db, matterId)

@@ -46,7 +46,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [{label: t('outing.many'), href: null}],
     tabs: centreTabs(caller.ability, mobilePath, t),
     years: [page.year - 1, page.year + 1].map((year) => ({year, href: yearPath(year)})),
-    add: canSome(caller.ability, 'keep', outingSubject) ? outingPath('new') : null,
+    add: canSome(caller.ability, 'edit', outingSubject) ? outingPath('new') : null,
     print: `${mobilePath}/print?year=${page.year}`,
     empty: {why: t('outing.none'), todo: null, action: null},
   })
@@ -56,7 +56,7 @@ async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {
   const [outing, {ability}] = [await openOuting(ctx, deps, 'read'), ctx.state.caller]
   const taken = await mattersTaken(deps.db, ability, [outing.id])
   const files = await filesFor(deps, outingSubject, outing.id, translatorFor(ctx))
-  const keeps = can(ability, 'keep', outingSubject, outing)
+  const keeps = can(ability, 'edit', outingSubject, outing)
   return outingPage(outing, taken, files, {today: deps.clock.today(), lang, keeps})
 }
 

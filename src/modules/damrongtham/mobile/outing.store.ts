@@ -5,7 +5,7 @@ import {outingPath, outingSubject, servedIn} from './outing.ts'
 
 declare module '#core' {
   interface Permissions {
-    Outing: 'read' | 'keep'
+    Outing: 'read' | 'edit'
   }
 }
 
@@ -20,7 +20,7 @@ export const outings = entity('outing', {
     href: outingPath,
     abilities({allow, provinces}) {
       const keepers = provinces('centre-head', 'centre-officer')
-      allow(['read', 'keep'], outingSubject, {unitId: {$in: keepers}})
+      allow(['read', 'edit'], outingSubject, {unitId: {$in: keepers}})
       allow('read', outingSubject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
     },
   },

@@ -33,7 +33,7 @@ export async function keepNumbers(tx: Tx, outside: Outside, all: readonly Ticked
   for (const {id, seen, reference, field, was} of all) {
     // handed over since the list was shown
     if (!(await matters.one(tx.db, tx.ability, id))) continue
-    const matter = await matters.lockForUpdate(tx, id, 'keep', null)
+    const matter = await matters.lockForUpdate(tx, id, 'edit', null)
     if (was !== undefined && was !== ((await numberIn(tx.db, id, outside.systemName))?.version ?? 0))
       throw conflict('refusal.changed')
     if (reference && owners.getOrInsert(keyOf(reference), id) !== id)
@@ -49,7 +49,7 @@ export async function keepNumbers(tx: Tx, outside: Outside, all: readonly Ticked
 
 /** @throws Refusal conflict: a colleague chose meanwhile */
 export async function chooseColumns(tx: Tx, outside: Outside, headings: Headings, version: number): Promise<void> {
-  tx.require('keep', 'OutsideLayout', outside)
+  tx.require('edit', 'OutsideLayout', outside)
   await lockProvince(tx.db, outside.unitId)
   const there = await layoutOf(tx.db, outside)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed')

@@ -108,7 +108,7 @@ const version = z.coerce.number().int().min(0).catch(0)
 const numberInput = z.object({reference: referenceField, keyed: flag(), seen: version, version})
 
 async function showNumber(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, {system}, t] = [await openMatter(ctx, deps, 'keep'), await readRequest(ctx, deps), translatorFor(ctx)]
+  const [matter, {system}, t] = [await openMatter(ctx, deps, 'edit'), await readRequest(ctx, deps), translatorFor(ctx)]
   const there = await numberIn(deps.db, matter.id, system)
   const place = {
     title: t('outside.one', {system}),
@@ -128,7 +128,7 @@ async function showNumber(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 }
 
 async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
-  await openMatter(ctx, deps, 'keep')
+  await openMatter(ctx, deps, 'edit')
   const {outside} = await readRequest(ctx, deps)
   const {reference, keyed, seen, version: was} = readForm(numberInput, ctx.state.body)
   return changeMatter(ctx, deps, 'outside.saidOne', async (tx, id) => {

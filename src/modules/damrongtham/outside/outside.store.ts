@@ -4,7 +4,7 @@ import type {Headings, Outside} from './outside.ts'
 
 declare module '#core' {
   interface Permissions {
-    OutsideLayout: 'read' | 'keep'
+    OutsideLayout: 'read' | 'edit'
   }
 }
 
@@ -28,9 +28,9 @@ export const layouts = entity('outsideLayout', {
     messages: 'outside',
     abilities({allow, provinces, actor}) {
       const centre = {unitId: {$in: provinces('centre-head', 'centre-officer')}}
-      allow(['read', 'keep'], 'OutsideLayout', centre)
+      allow(['read', 'edit'], 'OutsideLayout', centre)
       allow('read', 'SentTable', {area: 'damrongtham', accountId: actor.accountId, ...centre})
-      allow(['read', 'keep'], 'TableAnswer', {area: 'damrongtham', ...centre})
+      allow(['read', 'edit'], 'TableAnswer', {area: 'damrongtham', ...centre})
     },
   },
 })

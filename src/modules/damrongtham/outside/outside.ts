@@ -54,7 +54,7 @@ export const referenceField = optionalNumberText(longestReference)
 export function requireEditableProvince(ability: Ability): string {
   const unitId = branches(ability, 'know', matterSubject)
     ?.flatMap(({values}) => values)
-    .find((id) => can(ability, 'keep', matterSubject, {unitId: id, state: 'new'}))
+    .find((id) => can(ability, 'edit', matterSubject, {unitId: id, state: 'new'}))
   if (!unitId) throw notFound()
   return unitId
 }

@@ -25,12 +25,12 @@ const manualForm = z.object({
 export async function publishManual(tx: Tx, body: Body): Promise<string> {
   const unitId = (await provinceUnit(tx.db)) ?? ''
   const row = {...readForm(manualForm, body), unitId, edition: 1, state: 'current', publishedOn: tx.today} as const
-  return manuals.add(tx, 'keep', row, 'published')
+  return manuals.add(tx, 'edit', row, 'published')
 }
 
 /** A change is the next edition, also of one that was withdrawn. @returns its id @throws Refusal conflict */
 export async function reviseManual(tx: Tx, id: string, body: Body): Promise<string> {
-  const old = await manuals.lockForUpdate(tx, id, 'keep', null)
+  const old = await manuals.lockForUpdate(tx, id, 'edit', null)
   if (old.state === 'replaced') throw conflict('manual.replaced')
   const input = readForm(manualForm, body)
   if (old.state === 'current' && !differs(old, input)) return id
@@ -40,7 +40,7 @@ export async function reviseManual(tx: Tx, id: string, body: Body): Promise<stri
 }
 
 export async function withdrawManual(tx: Tx, id: string): Promise<void> {
-  const manual = await manuals.lockForUpdate(tx, id, 'keep', null)
+  const manual = await manuals.lockForUpdate(tx, id, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
   await manuals.change(tx, manual, {state: 'withdrawn'}, 'withdrawn')
 }

@@ -51,7 +51,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
       show: (ctx, formState) => showForm(ctx, deps, formState),
       async submit(ctx) {
         const [{id}, {body, caller}] = [ctx.params, ctx.state]
-        if (!canSome(caller.ability, 'keep', manualSubject)) throw notFound()
+        if (!canSome(caller.ability, 'edit', manualSubject)) throw notFound()
         const location = await transact(deps, callerOf(ctx), async (tx) =>
           manualPath(await (id === undefined ? publishManual(tx, body) : reviseManual(tx, id, body))),
         )
@@ -85,7 +85,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     fee: feeOf(row, t),
     badge: badgeOf(row, t),
   }))
-  const keeps = canSome(ability, 'keep', manualSubject)
+  const keeps = canSome(ability, 'edit', manualSubject)
   const place = {
     title: t('manual.many'),
     crumbs: [topCrumb(t), {label: t('manual.many'), href: null}],
@@ -109,8 +109,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
-  if (!canSome(ability, 'keep', manualSubject)) throw notFound()
-  const old = ctx.params.id === undefined ? null : await openManual(ctx, deps, 'keep')
+  if (!canSome(ability, 'edit', manualSubject)) throw notFound()
+  const old = ctx.params.id === undefined ? null : await openManual(ctx, deps, 'edit')
   const agencies = [...(await directoryFor(deps.db, ability)).values()].map(({label}) => label)
   const fields = [
     field('title', 'text', {max: 240}),
@@ -141,7 +141,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
   const [manual, t] = [await openManual(ctx, deps), translatorFor(ctx)]
-  const [path, keeps] = [manualPath(manual.id), can(ctx.state.caller.ability, 'keep', manualSubject, manual)]
+  const [path, keeps] = [manualPath(manual.id), can(ctx.state.caller.ability, 'edit', manualSubject, manual)]
   const takes = keeps && manual.state === 'current'
   const withdrawal = {action: `${path}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
   const editions = await editionsOf(deps.db, manual.firstId ?? manual.id)

@@ -15,7 +15,7 @@ import type {RequestTable} from './tables.ts'
 
 /** Takes a request, and notes at once that it is complete or what it lacks. @returns its id */
 export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, body: Body): Promise<string> {
-  const manual = await manuals.lockForUpdate(tx, manualId, 'keep', null)
+  const manual = await manuals.lockForUpdate(tx, manualId, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
   const papers = listIn(manual.papers)
   const form = z.object({
@@ -61,6 +61,6 @@ export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Pro
 
 /** @throws Refusal not-found, forbidden, conflict, invalid */
 export async function takeRequestStep(tx: Tx, deps: Deps, id: string, name: string, body: Body): Promise<void> {
-  const it = await caseOf(deps, tx.db, await requests.lockForUpdate(tx, id, 'keep', null))
+  const it = await caseOf(deps, tx.db, await requests.lockForUpdate(tx, id, 'edit', null))
   await takeStep(tx, deps, named(requestSteps, name), {...it, today: tx.today}, it.request.version, body)
 }

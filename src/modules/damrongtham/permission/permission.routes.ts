@@ -59,7 +59,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/:step`,
     async show(ctx, formState) {
-      const request = await openRequest(ctx, deps, 'keep')
+      const request = await openRequest(ctx, deps, 'edit')
       const [name, t, back] = [String(ctx.params.step), translatorFor(ctx), requestPath(request.id)]
       const above = [topCrumb(t), {label: matterNumber(request), href: back}]
       const place = {words: 'permission', name, above, action: `${back}/${name}`, back, version: request.version}
@@ -95,7 +95,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     title: t('permission.many'),
     crumbs: [{label: t('permission.many'), href: null}],
     lead: t(`permission.lead.${tab}`),
-    add: canSome(caller.ability, 'keep', requestSubject) ? manualsPath : null,
+    add: canSome(caller.ability, 'edit', requestSubject) ? manualsPath : null,
     addLabel: t('permission.receive.title'),
     ...tabsOf(tab, t),
     pager: {more: next !== null || before !== null, first: before && first, next},
@@ -116,7 +116,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showCounter(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [manual, t] = [await openManual(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [manual, t] = [await openManual(ctx, deps, 'edit'), translatorFor(ctx)]
   if (manual.state !== 'current' && formState.values === null) throw conflict('manual.notCurrent')
   const back = manualPath(manual.id)
   const place = {
@@ -155,7 +155,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
     panelsOf(deps, caller, {subject: requestSubject, id: request.id}, lang),
     timelineFor(deps, caller, requestSubject, request.id, lang, 20),
   ])
-  const keeps = can(caller.ability, 'keep', requestSubject, request)
+  const keeps = can(caller.ability, 'edit', requestSubject, request)
   const page = requestPage(it, {keys: caller.actor.token ? null : deps.keys, keeps, lang, t: translatorFor(ctx)})
   show(ctx, deps, 'damrongtham/permission/show', {...page, panels, history: history.events})
 }

@@ -5,8 +5,8 @@ import type {} from './tables.ts'
 
 declare module '#core' {
   interface Permissions {
-    PermissionManual: 'read' | 'keep'
-    PermissionRequest: 'read' | 'keep'
+    PermissionManual: 'read' | 'edit'
+    PermissionRequest: 'read' | 'edit'
   }
 }
 
@@ -14,7 +14,7 @@ const atTheCentre =
   (subject: 'PermissionManual' | 'PermissionRequest') =>
   ({allow, provinces}: Abilities) => {
     allow('read', subject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
-    allow(['read', 'keep'], subject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
+    allow(['read', 'edit'], subject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
   }
 
 export const manuals = entity('permissionManual', {
@@ -103,7 +103,7 @@ export async function requestsUnderWay(db: Reader, ability: Ability) {
   const open = db
     .selectFrom('permissionRequest')
     .where('state', 'in', openStates)
-    .where(visible(ability, 'keep', requestSubject, 'permissionRequest'))
+    .where(visible(ability, 'edit', requestSubject, 'permissionRequest'))
   const [rows, explained] = await Promise.all([
     open.selectAll().execute(),
     db.selectFrom('permissionDelay').selectAll().where('requestId', 'in', open.select('id')).orderBy('id').execute(),

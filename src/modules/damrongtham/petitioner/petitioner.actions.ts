@@ -24,7 +24,7 @@ export const revealedSince = (now: string): string => new Date(Date.parse(now) -
 
 /** The head also gets the sealed files. @throws Refusal forbidden; invalid; conflict: nothing is known of him */
 export async function revealPetitioner(tx: Tx, keys: Keys, id: string, body: Body) {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   const {reason} = readForm(reasonInput, body)
   const identity = identityOf(keys, await petitionerOf(tx.db, id))
   const opensFiles = can(tx.ability, 'settle', matterSubject, matter)
@@ -36,7 +36,7 @@ export async function revealPetitioner(tx: Tx, keys: Keys, id: string, body: Bod
 
 /** The old code ends. Who left nothing by which to know him cannot show that the matter is his. */
 export async function replaceCode(tx: Tx, keys: Keys, id: string, body: Body): Promise<string> {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   const {reason} = readForm(reasonInput, body)
   const [row, code] = [await petitionerOf(tx.db, id), newReceiptCode()]
   if (row.identitySealed === null) throw conflict('desk.problem.nobody')
@@ -51,7 +51,7 @@ const contactInput = petitionerInput.extend({...reasonInput.shape, erase: choice
 
 /** What is not typed stays, so nobody has to see it in order to correct it. Only the head ends a secrecy. */
 export async function correctPetitioner(tx: Tx, keys: Keys, id: string, body: Body): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', Number(body.version))
+  const matter = await matters.lockForUpdate(tx, id, 'edit', Number(body.version))
   const row = await petitionerOf(tx.db, id)
   const was = identityOf(keys, row)
   const merged = (read: Partial<z.output<typeof contactInput>>) =>

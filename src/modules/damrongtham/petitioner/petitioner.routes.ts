@@ -30,9 +30,9 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: below(':id', name),
       show: async (ctx, formState) =>
-        showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), formState, {name, fields: [reasonField]}),
+        showMatterForm(ctx, deps, await openMatter(ctx, deps, 'edit'), formState, {name, fields: [reasonField]}),
       async submit(ctx) {
-        const matter = await openMatter(ctx, deps, 'keep')
+        const matter = await openMatter(ctx, deps, 'edit')
         let result!: T
         await transact(deps, callerOf(ctx), async (tx) => {
           result = await act(tx, deps.keys, matter.id, ctx.state.body)
@@ -90,7 +90,7 @@ async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity
 }
 
 async function showContact(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [matter, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
   const {name, phone, address, email, ...rest} = petitionerFields(t)
   const options = identityParts.map((value) => ({value, label: t(`desk.field.${value}`)}))
   const erase = {name: 'erase', kind: 'checkboxes', label: 'desk.field.erase', optional: true, options} as const

@@ -37,7 +37,7 @@ async function readReport(ctx: Ctx, {db, clock}: Deps, t = translatorFor(ctx)) {
   const period = periodOf(queryOf(ctx), today)
   const isEnded = hasEnded(period, today)
   const unrecorded = await unrecordedIn(db, period, today, t)
-  const sends = canSome(ability, 'keep', sentReportSubject) && !unrecorded?.isWhole
+  const sends = canSome(ability, 'edit', sentReportSubject) && !unrecorded?.isWhole
   const [lists, report] = await Promise.all([listsOn(db, today), isEnded ? sentReportOf(db, ability, period) : null])
   const isToday = !report || (sends && queryOf(ctx).view === 'today')
   const counts = isToday ? tableOf(await countMatters(db, ability, period), lists.topics) : countsSent(report)

@@ -21,7 +21,7 @@ type Sending = {seen: string | null; version: number; reason: string | null}
 
 /** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
 export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Period, input: Sending) {
-  tx.require('keep', sentReportSubject, {unitId})
+  tx.require('edit', sentReportSubject, {unitId})
   if (!hasEnded(period, tx.today)) throw conflict('centreReport.problem.notEnded')
   if ((await unrecordedIn(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
   await lockProvince(tx.db, unitId)

@@ -39,7 +39,7 @@ const reasonField: FieldDefinition = {
 /** @throws Refusal not-found; forbidden */
 function sendingOf(ctx: Ctx, {clock}: Deps) {
   const {ability} = ctx.state.caller
-  const unitId = branches(ability, 'keep', sentReportSubject)?.flatMap(({values}) => values)[0]
+  const unitId = branches(ability, 'edit', sentReportSubject)?.flatMap(({values}) => values)[0]
   if (!unitId) throw canSome(ability, 'read', sentReportSubject) ? forbidden() : notFound()
   return {unitId, period: periodOf(queryOf(ctx), clock.today())}
 }

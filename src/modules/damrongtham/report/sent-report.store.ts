@@ -4,7 +4,7 @@ import {periodKey, sentReportSubject} from './sent-report.ts'
 
 declare module '#core' {
   interface Permissions {
-    CentreReport: 'read' | 'keep'
+    CentreReport: 'read' | 'edit'
   }
 }
 
@@ -19,7 +19,7 @@ export const sentReports = entity('centreReport', {
     messages: 'centreReport',
     href: () => reportsPath,
     abilities({allow, provinces}) {
-      allow(['read', 'keep'], sentReportSubject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
+      allow(['read', 'edit'], sentReportSubject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
       allow('read', sentReportSubject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
     },
   },

@@ -15,7 +15,7 @@ const unanswered: Concern = {bars: null, problems: []}
 /** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
 export async function sortMatter(tx: Tx, deps: Deps, id: string, input: Sorting, concern = unanswered) {
   const {end, nature, topic, importance, urgent, words: text, elsewhere, version} = input
-  const matter = await matters.lockForUpdate(tx, id, 'keep', version)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const ending = end === 'advised' || end === 'referred' ? {outcome: end, words: text, elsewhere} : null
   if (!maySort(matter) || (ending && matter.state !== 'new')) throw conflict('sorting.problem.sorted')
   const way = input.way === 'later' ? null : input.way

@@ -32,7 +32,7 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
     path: sortingPath(':id'),
     show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
-      const matter = await openMatter(ctx, deps, 'keep')
+      const matter = await openMatter(ctx, deps, 'edit')
       const concern = await concernIn(ctx, deps, matter)
       const input = sortingInput(await listsOn(deps.db, deps.clock.today()), matter)
       const values = readForm(
@@ -63,7 +63,7 @@ async function concernIn({state: {body}}: Ctx, {db, clock}: Deps, matter: Matter
 const asTheyAre = (values: string[]) => values.map((value) => ({value, label: value}))
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t, {db}, today] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx), deps, deps.clock.today()]
+  const [matter, t, {db}, today] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx), deps, deps.clock.today()]
   if (!maySort(matter) && !formState.values) return ctx.redirect(matterPath(matter.id))
   const [lists, forHr, ways] = await Promise.all([
     listsOn(db, today),

@@ -31,7 +31,7 @@ export const endingProblems = ({outcome, words: text, elsewhere}: Ending, hasRes
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
 export async function closeMatter(tx: Tx, deps: Deps, id: string, input: z.output<typeof closingInput>) {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', input.version)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', input.version)
   tx.require(closedBy(matter), matterSubject, matter)
   const ends = endsOf(matter)
   if (!ends.includes(input.outcome))

@@ -23,7 +23,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     path: copyPath(':id', ':telling'),
     show: (ctx, formState) => showCopy(ctx, deps, formState),
     async submit(ctx) {
-      const {matter, id} = await letterAt(ctx, deps, 'keep')
+      const {matter, id} = await letterAt(ctx, deps, 'edit')
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await revealPetitioner(tx, deps.keys, matter.id, ctx.state.body)
         return copyPath(matter.id, id)
@@ -42,7 +42,7 @@ async function letterAt(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
 
 async function showCopy(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db, keys, clock} = deps
-  const [{matter, id}, t] = [await letterAt(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [{matter, id}, t] = [await letterAt(ctx, deps, 'edit'), translatorFor(ctx)]
   const since = revealedSince(clock.now())
   const isRevealed = !formState.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
   const identity = isRevealed ? identityOf(keys, await petitionerOf(db, matter.id)) : null

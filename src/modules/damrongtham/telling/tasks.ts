@@ -23,7 +23,7 @@ const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day; cameOn?: Day}
 })
 
 export async function tellingTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'keep', matterSubject)) return []
+  if (!canSome(ability, 'edit', matterSubject)) return []
   const {db, clock} = deps
   const [inForce, waiting, joined, recent] = await Promise.all([
     numbersInForce(deps, db),

@@ -41,7 +41,7 @@ export const problemIf = (field: string, key: string, isSo: boolean): Problem[] 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
 export async function tell(tx: Tx, deps: Deps, id: string, input: z.output<typeof tellingInput>): Promise<void> {
   const {what, way, letter, alone = false, version} = input
-  const matter = await matters.lockForUpdate(tx, id, 'keep', version)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const hasResult = (await resultOf(tx.db, id)) !== undefined
   if (!tellable(matter, hasResult).includes(what))
     throw conflict(`telling.problem.${matter.state === 'joined' ? 'joined' : hasResult ? 'hasResult' : 'unchecked'}`)
@@ -104,13 +104,13 @@ export async function writeHelped(tx: Tx, matter: MatterTable, helped: Helped): 
 }
 
 export async function noteHelped(tx: Tx, deps: Deps, id: string, input: {helped: Helped; words: string | null}) {
-  const matter = await matters.lockForUpdate(tx, id, 'keep', null)
+  const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   await writeHelped(tx, matter, input.helped)
   if (input.words !== null) await addNote(tx, deps, matter, {kind: 'note', words: input.words})
 }
 
 export async function note(tx: Tx, deps: Deps, id: string, text: string, uploads: readonly Upload[]) {
-  await addNote(tx, deps, await matters.lockForUpdate(tx, id, 'keep', null), {kind: 'note', words: text, uploads})
+  await addNote(tx, deps, await matters.lockForUpdate(tx, id, 'edit', null), {kind: 'note', words: text, uploads})
 }
 
 /** The result of a matter no longer stands, nor that of those joined to it. */

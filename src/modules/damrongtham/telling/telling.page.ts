@@ -82,7 +82,7 @@ function waysOn(
   const all: [string, boolean, boolean][] = [
     ['telling', tellable(matter, result !== undefined).length > 0, owesWord],
     ['asking', isUnasked, result?.helped === null && result.way !== 'page'],
-    ['closing', endsOf(matter).length > 0 && (settles || closedBy(matter) === 'keep'), isDone],
+    ['closing', endsOf(matter).length > 0 && (settles || closedBy(matter) === 'edit'), isDone],
     ['reopening', state === 'closed' && settles, false],
     ['noting', true, false],
   ]

@@ -43,7 +43,7 @@ function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): vo
   formRoute(router, {
     path: below(':id', area),
     async show(ctx, formState) {
-      const [matter, t] = [await openMatter(ctx, deps, 'keep'), translatorFor(ctx)]
+      const [matter, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
       if (by && !can(ctx.state.caller.ability, by(matter), matterSubject, matter)) throw forbidden()
       const place = placeAt(matter, area, below(matter.id, area), t)
       const params = await asks(matter, t)

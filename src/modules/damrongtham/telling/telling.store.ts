@@ -84,7 +84,7 @@ const editableMatters = (db: Reader, ability: Ability) =>
     .select(['matter.id', 'number', 'fiscalYear', 'receivedOn', 'title', 'state', 'nature', 'replyWay', 'toldOn'])
     .select(['unitId', 'firstReceivedOn', 'firstToldOn'])
     .select((select) => hasResult(select).as('hasResult'))
-    .where(visible(ability, 'keep', matterSubject, 'matter'))
+    .where(visible(ability, 'edit', matterSubject, 'matter'))
 
 /** Open matters that wait to be sorted, told or closed; the oldest first. */
 export const waitingMatters = (db: Reader, ability: Ability, most: number) =>

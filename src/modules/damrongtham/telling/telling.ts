@@ -61,7 +61,7 @@ export const whyOnlyWithdrawn = ({state}: Pick<MatterTable, 'state'>) => (state 
 
 /** The action that closes it. */
 export const closedBy = ({nature}: Pick<MatterTable, 'nature'>) =>
-  nature === 'advice' || nature === 'information' ? 'keep' : 'settle'
+  nature === 'advice' || nature === 'information' ? 'edit' : 'settle'
 
 export const version = z.coerce.number().int().catch(0)
 

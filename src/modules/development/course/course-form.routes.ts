@@ -115,7 +115,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: it.coursePath('new'),
     async show(ctx, formState) {
-      const [year, t] = [await requestedYear(ctx, deps, 'keep'), translatorFor(ctx)]
+      const [year, t] = [await requestedYear(ctx, deps, 'edit'), translatorFor(ctx)]
       const place = {
         title: t('course.add'),
         above: yearCrumbs(year.fiscalYear, t),
@@ -134,7 +134,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
       )
     },
     async submit(ctx) {
-      const {unitId} = await requestedYear(ctx, deps, 'keep')
+      const {unitId} = await requestedYear(ctx, deps, 'edit')
       const plan = async (tx: Tx) => it.coursePath(await act.planCourse(tx, unitId, ctx.state.body))
       return {location: await transact(deps, callerOf(ctx), plan), flash: {key: 'course.said.edit'}, created: true}
     },
@@ -145,7 +145,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
       async show(ctx, formState) {
         const [course, t, {ability}] = [await openCourse(ctx, deps), translatorFor(ctx), ctx.state.caller]
         const names = name === 'participants'
-        if (!(names ? canSome(ability, 'name', it.participantSubject) : can(ability, 'keep', it.courseSubject, course)))
+        if (!(names ? canSome(ability, 'name', it.participantSubject) : can(ability, 'edit', it.courseSubject, course)))
           throw forbidden()
         const {fields, values} = await form.shown(course, ctx, deps)
         const [title, back] = [t(`course.way.${name}`), it.coursePath(course.id)]

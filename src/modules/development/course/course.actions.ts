@@ -48,7 +48,7 @@ async function readCourse(tx: Tx, unitId: string, body: Body, named = 0) {
 
 /** @returns its id @throws Refusal forbidden, invalid */
 export const planCourse = async (tx: Tx, unitId: string, body: Body): Promise<string> =>
-  courses.add(tx, 'keep', {...(await readCourse(tx, unitId, body)), state: 'planned'})
+  courses.add(tx, 'edit', {...(await readCourse(tx, unitId, body)), state: 'planned'})
 
 /** Locks a course that was not cancelled. @throws Refusal not-found, forbidden, conflict */
 export async function lockCourse(tx: Tx, id: string, action: Action<'Course'>, seen: unknown): Promise<Course> {
@@ -59,7 +59,7 @@ export async function lockCourse(tx: Tx, id: string, action: Action<'Course'>, s
 
 /** The files of those who passed follow. */
 export async function correctCourse(tx: Tx, id: string, body: Body): Promise<void> {
-  const course = await lockCourse(tx, id, 'keep', body.version ?? 0)
+  const course = await lockCourse(tx, id, 'edit', body.version ?? 0)
   await assertOpen(tx.db, course)
   const named = await participantsOf(tx.db, id)
   const input = await readCourse(tx, course.unitId, body, named.filter(takesPlace).length)
@@ -72,7 +72,7 @@ export async function correctCourse(tx: Tx, id: string, body: Body): Promise<voi
 export const takesPlace = ({result}: Participant): boolean => result !== 'absent'
 
 export async function cancelCourse(tx: Tx, id: string, body: Body): Promise<void> {
-  const course = await lockCourse(tx, id, 'keep', body.version ?? 0)
+  const course = await lockCourse(tx, id, 'edit', body.version ?? 0)
   const {reason} = readForm(z.object({reason: field.requiredText(2000)}), body)
   await assertOpen(tx.db, course)
   if (course.state === 'held') throw conflict('course.problem.hasResults')
@@ -89,7 +89,7 @@ type Judged = Pick<Participant, 'result' | 'certificate'>
  * in it, and stays as he is.
  */
 export async function recordResults(tx: Tx, id: string, body: Body): Promise<void> {
-  const course = await lockCourse(tx, id, 'keep', body.version ?? 0)
+  const course = await lockCourse(tx, id, 'edit', body.version ?? 0)
   if (course.endsOn > tx.today) throw conflict('course.problem.notOver')
   const people = (await participantsFor(tx.db, tx.ability, 'judge', id)).filter((it) => resultField(it) in body)
   const own = people.flatMap((it) => [

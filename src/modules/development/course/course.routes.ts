@@ -41,7 +41,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
   const [course, t, today] = [await openCourse(ctx, deps), translatorFor(ctx), deps.clock.today()]
   const {caller, lang} = ctx.state
   const {ability} = caller
-  const keeps = can(ability, 'keep', courseSubject, course)
+  const keeps = can(ability, 'edit', courseSubject, course)
   const [all, people, closed, history] = await Promise.all([
     participantsOf(deps.db, course.id),
     participantsFor(deps.db, ability, 'read', course.id),

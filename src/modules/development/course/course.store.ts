@@ -51,7 +51,7 @@ export const coursesToJudge = (db: Reader, ability: Ability, today: Day) =>
     .select(['id', 'title', 'endsOn'])
     .where('state', '!=', 'cancelled')
     .where('endsOn', '<', today)
-    .where(visible(ability, 'keep', courseSubject, 'course'))
+    .where(visible(ability, 'edit', courseSubject, 'course'))
     .where('id', 'in', (of) =>
       of
         .selectFrom('courseParticipant')

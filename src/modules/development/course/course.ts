@@ -71,7 +71,7 @@ export const courses = entity('course', {
     label: 'course.one',
     messages: 'course',
     href: coursePath,
-    fields: (ability) => (field) => field !== 'participant' || canSome(ability, 'keep', courseSubject),
+    fields: (ability) => (field) => field !== 'participant' || canSome(ability, 'edit', courseSubject),
   },
 })
 

@@ -11,7 +11,7 @@ import {holds, usualName} from './reach.ts'
 
 /** Nobody acts on his own. */
 export const mayActOn = ({ability, actor}: Pick<Caller, 'ability' | 'actor'>, {career}: Listed): boolean =>
-  career.id !== actor.officialId && can(ability, 'keep', 'DecorationProposal', career)
+  career.id !== actor.officialId && can(ability, 'edit', 'DecorationProposal', career)
 
 type Body = Ctx['state']['body']
 
@@ -35,7 +35,7 @@ const announcing = (year: number, today: Day) =>
 
 /** Takes the ticked rows of one view a step further, all or none. @returns how many @throws Refusal */
 export async function advance(tx: Tx, {year, view, within = () => true}: Which, body: Body): Promise<number> {
-  if (!canSome(tx.ability, 'keep', 'DecorationProposal')) throw forbidden()
+  if (!canSome(tx.ability, 'edit', 'DecorationProposal')) throw forbidden()
   let count = 0
   async function ticked<S extends z.ZodType>(schema: S) {
     const {ticks, ...input} = readTicks(schema, body)

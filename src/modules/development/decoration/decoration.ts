@@ -5,7 +5,7 @@ import type {NavEntry} from '#web'
 
 declare module '#core' {
   interface Permissions {
-    DecorationProposal: 'read' | 'keep'
+    DecorationProposal: 'read' | 'edit'
   }
 }
 
@@ -53,7 +53,7 @@ export const proposals = entity('decorationProposal', {
     // the reasons name pay and penalties, so only those read them who keep whole files
     abilities({allow, has, units}) {
       const hr = ['hr-head', 'hr-officer'] as const
-      if (has(...hr)) allow(['read', 'keep'], 'DecorationProposal', {unitId: {$in: units(...hr)}})
+      if (has(...hr)) allow(['read', 'edit'], 'DecorationProposal', {unitId: {$in: units(...hr)}})
       if (has(...hr)) allow('read', 'Reading', {type: 'development.decoration.exported'})
       if (has('agency-hr-clerk')) allow('read', 'DecorationProposal', {unitId: {$in: units('agency-hr-clerk')}})
     },

@@ -10,7 +10,7 @@ const form = z.object({aims: requiredText(8000), budget: baht({zero: true}), sta
 
 /** Writes the aims and the budget of a year. @throws Refusal forbidden, invalid, conflict */
 export async function planYear(tx: Tx, year: Year, body: Body): Promise<void> {
-  tx.require('keep', yearSubject, year)
+  tx.require('edit', yearSubject, year)
   const {version: seen, ...input} = readForm(form, body)
   await assertOpen(tx.db, year)
   const there = await yearPlanOf(tx.db, year)

@@ -34,7 +34,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
     path: `${developmentPath}/edit`,
     show: (ctx, formState) => showForm(ctx, deps, formState),
     submit: async (ctx) => {
-      const year = await requestedYear(ctx, deps, 'keep')
+      const year = await requestedYear(ctx, deps, 'edit')
       await transact(deps, callerOf(ctx), (tx) => planYear(tx, year, ctx.state.body))
       return {location: yearPath(year.fiscalYear), flash: {key: 'development.said'}}
     },
@@ -82,7 +82,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const year = await requestedYear(ctx, deps)
   const {caller, lang} = ctx.state
   const [{db}, {unitId, fiscalYear}, t, today] = [deps, year, translatorFor(ctx), deps.clock.today()]
-  const keeps = can(caller.ability, 'keep', yearSubject, year)
+  const keeps = can(caller.ability, 'edit', yearSubject, year)
   const [figures, duty, needs] = await Promise.all([
     figuresOf(db, year, today),
     dutyOfYear(db, unitId, 'development', fiscalYear),
@@ -154,7 +154,7 @@ const fields: FieldDefinition[] = [
 ]
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [year, t] = [await requestedYear(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [year, t] = [await requestedYear(ctx, deps, 'edit'), translatorFor(ctx)]
   const {fiscalYear} = year
   const plan = await yearPlanOf(deps.db, year)
   const from = plan ?? (await yearPlanOf(deps.db, {...year, fiscalYear: fiscalYear - 1}))

@@ -6,8 +6,8 @@ import {dutyOfYear, insiders} from '#modules/duties'
 
 declare module '#core' {
   interface Permissions {
-    DevelopmentYear: 'read' | 'keep'
-    Course: 'read' | 'keep'
+    DevelopmentYear: 'read' | 'edit'
+    Course: 'read' | 'edit'
   }
 }
 
@@ -42,7 +42,7 @@ export const years = entity('developmentYear', {
       for (const subject of [yearSubject, 'Course'] as const) {
         if (actor.officialId !== null) allow('read', subject)
         allow('read', subject, {unitId: {$in: provinces(...insiders)}})
-        allow('keep', subject, {unitId: {$in: provinces(...keepers)}})
+        allow('edit', subject, {unitId: {$in: provinces(...keepers)}})
       }
     },
   },

@@ -30,7 +30,7 @@ async function opened(ctx: Ctx, {db, clock}: Deps) {
   const officialId = row?.officialId ?? official ?? ''
   const who = (await officialsNamed(db, [officialId])).get(officialId)
   const of = {officialId, unitId: row?.unitId ?? who?.unitId ?? ''}
-  if (!who || !can(ability, 'keep', breachSubject, of)) throw row ? forbidden() : notFound()
+  if (!who || !can(ability, 'edit', breachSubject, of)) throw row ? forbidden() : notFound()
   return {
     row,
     of,
@@ -70,9 +70,9 @@ async function submit(ctx: Ctx, deps: Deps) {
   const {version, reason, ...values} = readForm(input, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
     if (row) {
-      const held = await breaches.lockForUpdate(tx, row.id, 'keep', version)
+      const held = await breaches.lockForUpdate(tx, row.id, 'edit', version)
       await breaches.change(tx, held, {...values, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
-    } else await breaches.add(tx, 'keep', {...values, ...of})
+    } else await breaches.add(tx, 'edit', {...values, ...of})
     return breachesPath
   })
   return {location, flash: {key: 'dutyItem.said'}}
@@ -111,7 +111,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     deps.db,
     rows.map(({officialId}) => officialId),
   )
-  const keeps = canSome(caller.ability, 'keep', breachSubject)
+  const keeps = canSome(caller.ability, 'edit', breachSubject)
   const find = {label: t('misconduct.find'), href: '/personnel/officials'}
   const place = {
     title: t('misconduct.many'),

@@ -8,7 +8,7 @@ import {breachesPath, breachPath, breachSubject, questionPath, questionSubject} 
 export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang) => {
   if (!canSome(ability, 'read', breachSubject)) return []
   const rows = await breaches.all(db, ability).where('officialId', '=', id).orderBy('orderedOn', 'desc').execute()
-  const [t, keeps] = [translator(lang), canSome(ability, 'keep', breachSubject) && actor.officialId !== id]
+  const [t, keeps] = [translator(lang), canSome(ability, 'edit', breachSubject) && actor.officialId !== id]
   if (rows.length === 0 && !keeps) return []
   const model = {
     add: keeps ? `${breachesPath}/of/${id}` : null,
@@ -16,7 +16,7 @@ export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang)
       ...{standard: row.standard, what: row.what, result: row.result, reason: row.reason},
       measure: t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
       ...{orderedOn: row.orderedOn, orderedBy: row.orderedBy},
-      edit: can(ability, 'keep', breachSubject, row) ? `${breachPath(row.id)}/edit` : null,
+      edit: can(ability, 'edit', breachSubject, row) ? `${breachPath(row.id)}/edit` : null,
     })),
   }
   return [{view: 'duties/ethics/breaches', model}]

@@ -8,7 +8,7 @@ import {activities, ethicsYearOf, ethicsYears, questions} from './ethics.store.t
 import type {ActivityTable, YearTable} from './ethics.ts'
 import {reportPaper} from './report.ts'
 
-const lockYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'keep', null))
+const lockYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
 
 type Named = Pick<YearTable, 'responsible' | 'namedBy' | 'remarks'>
 

@@ -6,7 +6,7 @@ import {breachPath, breachSubject, questionPath, questionSubject} from './ethics
 declare module '#core' {
   interface Permissions {
     EthicsQuestion: 'read' | 'answer'
-    EthicsBreach: 'read' | 'keep'
+    EthicsBreach: 'read' | 'edit'
   }
 }
 
@@ -47,11 +47,11 @@ export const breaches = entity('ethicsBreach', {
     href: breachPath,
     confidential: true,
     abilities({allow, forbid, provinces, actor: {officialId}}) {
-      allow(['read', 'keep'], breachSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})
+      allow(['read', 'edit'], breachSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})
       allow('read', breachSubject, {unitId: {$in: provinces('governor')}})
       if (!officialId) return
       allow('read', breachSubject, {officialId})
-      forbid('keep', breachSubject, {officialId})
+      forbid('edit', breachSubject, {officialId})
     },
   },
 })

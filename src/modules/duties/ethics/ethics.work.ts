@@ -36,7 +36,7 @@ export const ethicsWork: WorkOfKind = {
         ...link(year !== undefined, 'report'),
         ...link(may.keep && year !== undefined, 'sending', over && !year?.sentOn && (await reportsItself(db, duty))),
         ...link(true, 'advice', false, ethicsPath),
-        ...link(canSome(caller.ability, 'keep', breachSubject), 'breaches', false, breachesPath),
+        ...link(canSome(caller.ability, 'edit', breachSubject), 'breaches', false, breachesPath),
       ],
     }
   },

@@ -62,14 +62,14 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${ethicsYearPath(':id')}/${path}`,
       async show(ctx, formState) {
-        const opened = await openedYear(ctx, deps, 'keep', 'ethics')
+        const opened = await openedYear(ctx, deps, 'edit', 'ethics')
         const [{t, above, duty}, {fields, values, ...seen}] = [opened, await form(opened, ctx)]
         const payload = {title: t(`ethics.way.${name}`), lead: t(`ethics.lead.${name}`), verb: t('dutyItem.save')}
         const place = {...payload, ...seen, above, action: ctx.path, back: dutyPath(duty.id)}
         show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
       },
       async submit(ctx) {
-        const {duty} = await openedYear(ctx, deps, 'keep', 'ethics')
+        const {duty} = await openedYear(ctx, deps, 'edit', 'ethics')
         const location = dutyPath(duty.id)
         await transact(deps, callerOf(ctx), (tx) => act(tx, duty, ctx).then(() => location))
         return {location, flash: {key: 'dutyItem.said'}}

@@ -68,7 +68,7 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${dutyPath(':id')}/item`,
     async show(ctx, formState) {
-      const opened = await openedYear(ctx, deps, 'keep')
+      const opened = await openedYear(ctx, deps, 'edit')
       const {duty, t, above} = opened
       const [title, back] = [t('duty.way.item'), dutyPath(duty.id)]
       const place = {title, above, lead: t('duty.lead.item'), verb: t('dutyItem.save'), action: ctx.path, back}
@@ -76,14 +76,14 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'form', formPage(place, await itemFields(opened, true), formState, t, values), formState.status)
     },
     async submit(ctx) {
-      const [{duty}, input] = [await openedYear(ctx, deps, 'keep'), readForm(ownItem, ctx.state.body)]
+      const [{duty}, input] = [await openedYear(ctx, deps, 'edit'), readForm(ownItem, ctx.state.body)]
       const location = await transact(deps, callerOf(ctx), async (tx) => itemPath(await addItem(tx, duty.id, input)))
       return {location, flash: {key: 'dutyItem.said'}, created: true}
     },
   })
   route({
     name: 'edit',
-    by: 'keep',
+    by: 'edit',
     async form(opened) {
       const {title, ownerId, dueOn, listed} = opened.item
       const values = {
@@ -114,7 +114,7 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
   })
   route({
     name: 'waiver',
-    by: 'keep',
+    by: 'edit',
     form: async () => ({fields: [{...reasonField, help: 'dutyItem.waiverHelp'}]}),
     act: (tx, {item}, ctx) =>
       waiveItem(tx, item.id, versionIn(ctx), readForm(z.object({reason: requiredText(2000)}), ctx.state.body).reason),

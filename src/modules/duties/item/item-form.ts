@@ -13,7 +13,7 @@ type ItemForm = {
   /** The end of its address, and the name of its words. */
   name: string
   below?: string
-  by: 'answer' | 'keep'
+  by: 'answer' | 'edit'
   form(opened: Opened, ctx: Ctx): Promise<{fields: FieldDefinition[]; values?: FormValues}>
   act(tx: Tx, opened: Opened, ctx: Ctx): Promise<unknown>
 }

@@ -13,7 +13,7 @@ export function whileOpen(duty: DutyTable): DutyTable {
 }
 
 /** Locks an item and, first, its year, so that nothing changes while the year closes. @throws Refusal */
-export async function lockItem(tx: Tx, id: string, action: 'answer' | 'keep', version: number | null = null) {
+export async function lockItem(tx: Tx, id: string, action: 'answer' | 'edit', version: number | null = null) {
   const seen = await items.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
   const duty = await duties.locked(tx, seen.dutyId, null)
@@ -31,7 +31,7 @@ async function ownerNamed(tx: Tx, provinceId: string, id: string): Promise<Owner
 
 /** Hands items of one year to somebody. Without `dueOn` they keep their days. */
 export async function assignItems(tx: Tx, dutyId: string, ids: string[], ownerId: string, dueOn: Day | null = null) {
-  const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'keep', null))
+  const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   const {name} = await ownerNamed(tx, duty.unitId, ownerId)
   const those = (await itemsOf(tx.db, dutyId)).filter(({id}) => ids.includes(id))
   if (those.length < ids.length) throw invalidField('items', 'form.choiceUnknown')
@@ -40,14 +40,14 @@ export async function assignItems(tx: Tx, dutyId: string, ids: string[], ownerId
 }
 
 export async function assignItem(tx: Tx, id: string, ownerId: string, dueOn: Day | null = null) {
-  await assignItems(tx, (await lockItem(tx, id, 'keep')).dutyId, [id], ownerId, dueOn)
+  await assignItems(tx, (await lockItem(tx, id, 'edit')).dutyId, [id], ownerId, dueOn)
 }
 
 type Own = {title: string; demands: string[]; ownerId: string; dueOn: Day}
 
 /** An item that no list has. Such codes begin with `+`, which those of a list cannot. */
 export async function addItem(tx: Tx, dutyId: string, {demands, ...input}: Own): Promise<string> {
-  const {unitId, kind} = whileOpen(await duties.lockForUpdate(tx, dutyId, 'keep', null))
+  const {unitId, kind} = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   const {name} = await ownerNamed(tx, unitId, input.ownerId)
   const all = await itemsOf(tx.db, dutyId)
   if (all.length >= mostItems) throw invalidField('title', 'dutyItem.tooMany', {most: mostItems})
@@ -59,7 +59,7 @@ export async function addItem(tx: Tx, dutyId: string, {demands, ...input}: Own):
 
 /** Of a listed item only the owner and the day are the office's to change. */
 export async function changeItem(tx: Tx, id: string, version: number, {title, demands, ...input}: Own) {
-  const item = await lockItem(tx, id, 'keep', version)
+  const item = await lockItem(tx, id, 'edit', version)
   const {name} = await ownerNamed(tx, item.unitId, input.ownerId)
   const own = item.listed ? {} : reworded(item, {title, demands: JSON.stringify(demands)})
   await items.change(tx, item, {...input, ...own}, 'changed', {after: {owner: name}})
@@ -116,7 +116,7 @@ function whileByHand(item: ItemTable): ItemTable {
 }
 
 export async function waiveItem(tx: Tx, id: string, version: number | null, reason: string): Promise<void> {
-  const item = whileByHand(await lockItem(tx, id, 'keep', version))
+  const item = whileByHand(await lockItem(tx, id, 'edit', version))
   await items.change(tx, item, {state: 'waived', doneOn: null, reason}, 'waived')
 }
 

@@ -36,7 +36,7 @@ const open = (db: Reader) => standing(db).where('dutyItem.state', '=', 'open').o
 export const openItemsOf = (db: Reader, accountId: string) => open(db).where('ownerId', '=', accountId).execute()
 
 /** Open items that are late or have nobody to do them. */
-export const lagging = (db: Reader, ability: Ability, action: 'read' | 'keep', today: Day) =>
+export const lagging = (db: Reader, ability: Ability, action: 'read' | 'edit', today: Day) =>
   open(db)
     .where(visible(ability, action, itemSubject, 'dutyItem'))
     .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), hasLeft]))

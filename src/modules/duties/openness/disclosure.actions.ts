@@ -35,7 +35,7 @@ type Checked = {version: number | null; met: string[]}
 type Seen = {seen?: string | null}
 
 async function lockOwnItem(tx: Tx, id: string, version: number | null): Promise<ItemTable> {
-  const item = await lockItem(tx, id, 'keep', version)
+  const item = await lockItem(tx, id, 'edit', version)
   if (item.kind !== 'openness') throw notFound()
   if (item.state === 'waived') throw conflict('openness.problem.waived')
   return item
@@ -99,7 +99,7 @@ export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason
   const seen = await items.one(tx.db, tx.ability, itemId)
   if (!seen) throw notFound()
   const duty = await duties.locked(tx, seen.dutyId, null)
-  const item = await items.lockForUpdate(tx, itemId, 'keep', null)
+  const item = await items.lockForUpdate(tx, itemId, 'edit', null)
   const row = await disclosures.locked(tx, id, null, {itemId})
   if (row.state !== 'standing') throw conflict('openness.problem.notStanding')
   await disclosures.change(tx, row, {state: 'withdrawn', withdrawnOn: tx.today, reason}, 'unpublished')
@@ -112,7 +112,7 @@ type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
 /** `version` is 0 for who saw none. @throws Refusal */
 export async function recordScore(tx: Tx, itemId: string, version: number, input: Score): Promise<void> {
-  const {dutyId, kind} = await lockItem(tx, itemId, 'keep')
+  const {dutyId, kind} = await lockItem(tx, itemId, 'edit')
   if (kind !== 'openness') throw notFound()
   const [there] = await scoresOf(tx.db, 'itemId', itemId)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})

@@ -41,7 +41,7 @@ function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form):
   formRoute(router, {
     path: disclosurePath(':id', name + below),
     async show(ctx, formState) {
-      const opened = await openedItem(ctx, deps, 'keep', 'openness')
+      const opened = await openedItem(ctx, deps, 'edit', 'openness')
       const {item, duty, above, t} = opened
       const {fields, values, version = item.version, preview} = await form(opened)
       const place = {
@@ -59,7 +59,7 @@ function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form):
       else show(ctx, deps, 'form', name === 'link' ? doubted(page, duty, t) : page, formState.status)
     },
     async submit(ctx) {
-      const opened = await openedItem(ctx, deps, 'keep', 'openness')
+      const opened = await openedItem(ctx, deps, 'edit', 'openness')
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await act(tx, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
         return itemPath(opened.item.id)

@@ -86,7 +86,7 @@ export const opennessWork: WorkOfKind = {
     const scored = (['score', 'remark', 'explanation', 'finalScore'] as const).flatMap((name) =>
       fact(t(`dutyItem.field.${name}`), score?.[name]?.toString() ?? null),
     )
-    const withdraws = standing !== undefined && can(caller.ability, 'keep', itemSubject, item)
+    const withdraws = standing !== undefined && can(caller.ability, 'edit', itemSubject, item)
     return {
       leads: publishes && !standing,
       main: [

@@ -29,7 +29,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
     path: publicationPath(':id'),
     show: (ctx, formState) => showReady(ctx, deps, formState),
     async submit(ctx) {
-      const {duty} = await openedYear(ctx, deps, 'keep', 'openness')
+      const {duty} = await openedYear(ctx, deps, 'edit', 'openness')
       const some = choices((await itemsOf(deps.db, duty.id)).map(({code}) => code))
       const input = z.object({
         items: some.refine((codes) => codes.length > 0, 'openness.problem.none'),
@@ -50,7 +50,7 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
 const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
 
 async function showReady(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {duty, above, t} = await openedYear(ctx, deps, 'keep', 'openness')
+  const {duty, above, t} = await openedYear(ctx, deps, 'edit', 'openness')
   const waiting = (await standingOf(deps.db, duty.id)).filter(
     ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',
   )

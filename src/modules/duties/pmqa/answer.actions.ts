@@ -74,7 +74,7 @@ export type Gap = {opportunity: string; action: string; ownerId: string; dueOn: 
 
 /** The action is an item of the year, and is followed up as any other. @returns its id. @throws Refusal */
 export async function planGap(tx: Tx, itemId: string, {opportunity, action, ownerId, dueOn}: Gap): Promise<string> {
-  const {dutyId, code} = await lockItem(tx, itemId, 'keep')
+  const {dutyId, code} = await lockItem(tx, itemId, 'edit')
   askedIn(await standingById(tx.db, dutyId), itemId)
   const demands = [thai('pmqa.closes', {code, opportunity: opportunity.replaceAll('\n', ' ')})]
   const id = await addItem(tx, dutyId, {title: action, demands, ownerId, dueOn})

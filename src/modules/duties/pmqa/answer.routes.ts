@@ -40,7 +40,7 @@ const answerInput = z.object({
 /** By its words, so that a form sent after the list has changed ticks no other check point. */
 const fieldOf = (point: string): string => `point-${hash('sha256', point).slice(0, 8)}`
 
-async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'answer' | 'keep') {
+async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'answer' | 'edit') {
   const reading = await openedItem(ctx, deps, action)
   const standing = await standingNow(deps.db, reading.duty)
   return {...reading, standing, asked: askedIn(standing, reading.item.id)}
@@ -67,9 +67,9 @@ export function answerRoutes(router: Routes, deps: Deps): void {
   })
   formRoute(router, {
     path: itemWay(':id', 'gap'),
-    show: async (ctx, formState) => showGap(ctx, await opened(ctx, deps, 'keep'), formState),
+    show: async (ctx, formState) => showGap(ctx, await opened(ctx, deps, 'edit'), formState),
     async submit(ctx) {
-      await opened(ctx, deps, 'keep')
+      await opened(ctx, deps, 'edit')
       const dueOn = thaiDate().refine((day) => day >= deps.clock.today(), 'pmqa.problem.dayPast')
       const input = z.object({
         opportunity: requiredText(800),

@@ -31,7 +31,7 @@ export const canTake = (step: Step, stage: Stage): boolean => (takenAt[step] as 
 
 /** The year's lock stands for its assessment too. @throws Refusal */
 async function lockForUpdate(tx: Tx, dutyId: string, step: Step, version: number | null) {
-  const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'keep', null))
+  const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   if (duty.kind !== 'pmqa') throw notFound()
   const standing = await standingNow(tx.db, duty)
   if (!canTake(step, standing.stage)) throw conflict('pmqa.problem.otherStage')

@@ -37,7 +37,7 @@ import {staffOf, standingNow} from './pmqa.store.ts'
 import {hasReached, type Profile, profileParts, yearWay} from './pmqa.ts'
 import {formatScore, highestScore} from './score.ts'
 
-async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'keep') {
+async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'edit') {
   const reading = await openedYear(ctx, deps, action, 'pmqa')
   return {...reading, ...(await standingNow(deps.db, reading.duty))}
 }
@@ -195,7 +195,7 @@ const change = changing(async (ctx) => ({id: String(ctx.params.id)}), dutyPath, 
 const stepRoute = (deps: Deps, step: Step): FormRoute => ({
   path: yearWay(':id', step),
   async show(ctx, formState) {
-    const year = await opened(ctx, deps, 'keep')
+    const year = await opened(ctx, deps, 'edit')
     const [{duty, above, assessment, t}, {fields, values, lead, told = []}] = [year, await forms[step](year)]
     const title = t(`pmqa.way.${step}`)
     const place = {title, above, verb: title, action: yearWay(duty.id, step), back: dutyPath(duty.id)}
@@ -210,7 +210,7 @@ const stepRoute = (deps: Deps, step: Step): FormRoute => ({
     )
   },
   async submit(ctx) {
-    const [{act}, {body}] = [await forms[step](await opened(ctx, deps, 'keep')), ctx.state]
+    const [{act}, {body}] = [await forms[step](await opened(ctx, deps, 'edit')), ctx.state]
     return change(ctx, deps, step, (tx) => act(tx, body, Number(body.version ?? 0)))
   },
 })

@@ -91,7 +91,7 @@ async function year(reading: Reading): Promise<Section> {
   const {head, rows} = scoreTable(now, last, t)
   const indicator = asIndicator(marks.levels, final.overall)
   const closes = new Map(plan.map((item) => [item.id, gapOf(item)]))
-  const readsAgreement = can(caller.ability, 'keep', dutySubject, duty)
+  const readsAgreement = can(caller.ability, 'edit', dutySubject, duty)
   const model = {
     stage,
     overall: formatScore(final.overall),

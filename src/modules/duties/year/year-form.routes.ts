@@ -29,7 +29,7 @@ import {openedYear} from './opened.ts'
 import {closeDuty, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
 
 const version = z.coerce.number().int().catch(0)
-const change = changing(async (ctx, deps) => (await openedYear(ctx, deps, 'keep')).duty, dutyPath, 'duty.said.')
+const change = changing(async (ctx, deps) => (await openedYear(ctx, deps, 'edit')).duty, dutyPath, 'duty.said.')
 
 type Opened = Awaited<ReturnType<typeof openedYear>>
 type Form = {fields?: FieldDefinition[]; values?: FormValues; place?: Partial<FormPlace>; told?: string[]}
@@ -38,7 +38,7 @@ type Form = {fields?: FieldDefinition[]; values?: FormValues; place?: Partial<Fo
 const shown = (deps: Deps, name: string, of: (opened: Opened) => Promise<Form>) => ({
   path: `${dutyPath(':id')}/${name}`,
   async show(ctx: Ctx, formState: FormState) {
-    const opened = await openedYear(ctx, deps, 'keep')
+    const opened = await openedYear(ctx, deps, 'edit')
     const [{duty, t, above}, {fields = [], values, place, told = []}] = [opened, await of(opened)]
     const [title, back] = [t(`duty.way.${name}`), dutyPath(duty.id)]
     const usual = {title, above, lead: t(`duty.lead.${name}`), verb: title, action: `${back}/${name}`, back}
@@ -98,7 +98,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
 async function editableYearOf(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   const unitId = (await provinceFor(db, ability)) ?? ''
-  const kinds = dutyKinds.filter((kind) => can(ability, 'keep', dutySubject, {unitId, kind}))
+  const kinds = dutyKinds.filter((kind) => can(ability, 'edit', dutySubject, {unitId, kind}))
   if (kinds.length === 0) throw notFound()
   return {unitId, kinds, latest: fiscalYearOf(clock.today()) + 1}
 }

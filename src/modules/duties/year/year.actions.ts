@@ -20,7 +20,7 @@ export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?
 /** @returns its id. @throws Refusal */
 export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): Promise<string> {
   const {unitId, kind, fiscalYear} = input
-  tx.require('keep', dutySubject, input)
+  tx.require('edit', dutySubject, input)
   await lockProvince(tx.db, unitId)
   if (await dutyOfYear(tx.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
   const list = listFor(deps, kind, fiscalYear)
@@ -51,7 +51,7 @@ export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): P
 
 /** Brings an open year up to a list that has changed. Nothing is deleted. `seen`: the hash of the list that was shown. */
 export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string): Promise<void> {
-  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'keep', null))
+  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
   const list: List = listFor(deps, duty.kind, duty.fiscalYear)
   if (list.head.listHash !== seen) throw conflict('duty.listChangedAgain')
   const {added, kept, gone} = differences(await itemsOf(tx.db, id), list)
@@ -91,7 +91,7 @@ export async function hindrancesOf(deps: Deps, db: Reader, duty: DutyTable): Pro
 
 /** Its live pages and its summary are kept as they are today. @throws Refusal invalid with all hindrances */
 export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number | null = null): Promise<void> {
-  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'keep', version))
+  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
   const hindrances = await hindrancesOf(deps, tx.db, duty)
   if (hindrances.length > 0) throw invalid(hindrances.map((message) => ({field: '', message})))
   await duties.change(tx, duty, {closedOn: tx.today}, 'closed')
@@ -103,7 +103,7 @@ export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number 
 
 /** What was kept stays as an earlier edition. */
 export async function reopenDuty(tx: Tx, id: string, version: number | null, reason: string): Promise<void> {
-  const duty = await duties.lockForUpdate(tx, id, 'keep', version)
+  const duty = await duties.lockForUpdate(tx, id, 'edit', version)
   if (duty.destroyedOn) throw notFound()
   if (!duty.closedOn) throw conflict('duty.isOpen')
   await duties.change(tx, duty, {closedOn: null}, 'reopened', {after: {reason}})

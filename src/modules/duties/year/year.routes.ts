@@ -71,7 +71,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     ...link(may.keep, 'owners', counts.orphans > 0),
     ...link(may.keep, 'item'),
     ...link(may.keep, 'closing', counts.settled === counts.all),
-    ...link(closedOn !== null && can(caller.ability, 'keep', dutySubject, duty), 'reopening'),
+    ...link(closedOn !== null && can(caller.ability, 'edit', dutySubject, duty), 'reopening'),
     ...link(true, 'print'),
   ]
   const fact = (name: string, value: string, note: string | null = null) => ({

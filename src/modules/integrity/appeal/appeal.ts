@@ -11,7 +11,7 @@ import {rulable} from '../penalty/report.ts'
 import * as ask from '../step/ask.ts'
 import {type At, type Now, possible, stepKind} from '../step/step.ts'
 
-const own = {area: 'appeal', about: 'accused', by: 'keep', files: 'optional', own: ['onDay']} as const
+const own = {area: 'appeal', about: 'accused', by: 'edit', files: 'optional', own: ['onDay']} as const
 
 /** A person's last day moves to the next working day (DY-03). Without a table of that year's holidays it is not known. */
 export type InTime = {lastOn: Day | null; late?: boolean}

@@ -10,7 +10,7 @@ import * as say from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {next, stepKind} from '../step/step.ts'
 
-const own = {area: 'appeal', about: 'accused', by: 'keep', words: 'optional'} as const
+const own = {area: 'appeal', about: 'accused', by: 'edit', words: 'optional'} as const
 
 export const penaltyCancelled = stepKind({
   ...own,

@@ -55,7 +55,7 @@ export const registerSection: Section = async (reading) => {
     const isOrdered = ever(whose, 'suspended', 'penalty-ordered').length > 0
     return who.officialId && isPending(whose) && !isOrdered && leftOn(whose) === null && !hasMovedAway(whose)
   })
-  if (!opened.allowed.keep || watched.length === 0) return null
+  if (!opened.allowed.edit || watched.length === 0) return null
   const ids = watched.map(({officialId}) => officialId ?? '')
   const [held, leavings] = await Promise.all([postsHeldOn(deps.db, ids, today), leavingOf(deps.db, ids, today)])
   const notices = []

@@ -19,7 +19,7 @@ export function isPending(now: Omit<Now, 'today'>): boolean {
 const change = {
   area: 'branch',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   letter: 'optional',
   words: 'optional',
   files: 'optional',

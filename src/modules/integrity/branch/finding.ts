@@ -21,7 +21,7 @@ export const findingReceived = stepKind({
   kind: 'finding-received',
   area: 'branch',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   when(now) {
     const state = stateOf(now)
     if (now.docket.kind !== 'complaint' || !now.who || isOutside(now.who)) return false
@@ -66,7 +66,7 @@ export const reviewAsked = stepKind({
   kind: 'review-asked',
   area: 'branch',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when: (now) =>
     possible(
@@ -105,7 +105,7 @@ export const reviewAnswered = stepKind({
   kind: 'review-answered',
   area: 'branch',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   when: (now) => next(awaitsReview(now) && !isEnd(stateOf(now))),
   letter: 'required',
   words: 'optional',

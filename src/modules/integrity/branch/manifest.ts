@@ -17,7 +17,7 @@ export const manifest = stepKind({
   kind: 'manifest',
   area: 'branch',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when(now) {
     const state = stateOf(now)

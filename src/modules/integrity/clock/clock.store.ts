@@ -16,7 +16,7 @@ export function docketsUnderWay(db: Reader, ability: Ability, since: Day) {
       where duty = ${duty} and ${visible(ability, 'read', 'DocketDuty', 'docketDuty')}) then 1 else 0 end`
   return docketsFor(db, ability)
     .select(['docket.id', 'docket.reference', 'docket.state', 'docket.closedOn'])
-    .select([can('assign').as('assign'), can('keep').as('keep'), can('inquire').as('inquire')])
+    .select([can('assign').as('assign'), can('edit').as('edit'), can('inquire').as('inquire')])
     .select([has('officer').as('officer'), has('investigator').as('investigator')])
     .select(
       sql<number | string>`(select count(*) from event where subject = ${docketSubject} and subject_id = docket.id)

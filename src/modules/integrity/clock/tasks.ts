@@ -25,7 +25,7 @@ const isOwed = (clock: Clock, today: Day) =>
   clock.name !== 'askReview' &&
   isOpen(clockState(clock, clock.dueOn, today))
 
-const isHis = ({keep, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : keep) === 1
+const isHis = ({edit, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : keep) === 1
 
 export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const today = deps.clock.today()
@@ -48,7 +48,7 @@ export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
 }
 
 const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
-  (docket.keep === 1 ? payerUntold : []).map((accusedId) => ({
+  (docket.edit === 1 ? payerUntold : []).map((accusedId) => ({
     label: {key: 'docket.step.payer-told'},
     about: {key: 'deadline.about', values: {reference: docket.reference}},
     href: newStepPath(docket.id, 'payer-told', accusedId),
@@ -60,7 +60,7 @@ export async function clockTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
   const [all, today] = [await watched(deps, caller), deps.clock.today()]
   // whoever only inquires does not answer for the office's days
   const owed = all.flatMap(({docket, clocks}) =>
-    clocks.filter(({clock}) => isOwed(clock, today) && (docket.keep === docket.inquire || isHis(docket, clock))),
+    clocks.filter(({clock}) => isOwed(clock, today) && (docket.edit === docket.inquire || isHis(docket, clock))),
   )
   const overdue = owed.filter(({clock}) => clock.dueOn < today).length
   const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received').length

@@ -95,7 +95,7 @@ export async function noteUnsealings(tx: Tx, docketId: string, latestId: string)
 
 /** The code of a complaint that an officer entered. @throws Refusal conflict: it has one */
 export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
-  const {unitId} = (await lockDocketFor(tx, docketId, 'keep')).docket
+  const {unitId} = (await lockDocketFor(tx, docketId, 'edit')).docket
   const [row, code] = [await complainants.locked(tx, id, null, {docketId}), newReceiptCode()]
   if (row.receiptHash !== null) throw conflict('complainant.problem.hasCode')
   await complainants.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'receipt-given', {unitId})

@@ -34,8 +34,8 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
   ])
   const isSigned = rows.some(({identitySealed}) => identitySealed !== null)
   const holdsAny = isSigned || files.length > 0
-  const owed = (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.keep ? owedWord(opened) : null
-  const uncoded = allowed.keep ? rows.findLast(({receiptHash}) => receiptHash === null) : undefined
+  const owed = (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.edit ? owedWord(opened) : null
+  const uncoded = allowed.edit ? rows.findLast(({receiptHash}) => receiptHash === null) : undefined
   const isUnnoted = allowed.assign && openings.some(({notedByName}) => notedByName === null)
   const model = {
     lines: [
@@ -48,7 +48,7 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
     sentAt: docket.channel === 'web' ? (rows[0]?.recordedAt ?? null) : null,
     tell: owed && {label: t(`complainant.owed.${owed}`), href: newStepPath(docket.id, 'told')},
     receipt: uncoded ? sealedPath(docket.id, `${uncoded.id}/receipt`) : null,
-    mask: allowed.keep ? sealedPath(docket.id, 'masking') : null,
+    mask: allowed.edit ? sealedPath(docket.id, 'masking') : null,
     name: holdsAny && allowed.assign ? sealedPath(docket.id, 'custodian') : null,
     open: holdsAny && custodian?.accountId === caller.actor.accountId ? sealedPath(docket.id, 'opening') : null,
     openings: openings.map(({recordedByName: by, recordedAt: at, reason, notedByName}) => ({

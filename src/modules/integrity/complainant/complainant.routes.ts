@@ -69,7 +69,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: at('masking'),
     show: async (ctx, formState) =>
-      showForm(ctx, deps, await openDocket(ctx, deps, 'keep'), 'masking', maskingFields, formState),
+      showForm(ctx, deps, await openDocket(ctx, deps, 'edit'), 'masking', maskingFields, formState),
     submit: (ctx) => change(ctx, deps, 'masked', (tx, id) => maskInDocket(tx, deps.keys, id, ctx.state.body)),
   })
   actionRoute(router, at('noted'), (ctx) =>

@@ -36,7 +36,7 @@ export const complainantByReceipt = (db: Reader, receiptHash: string) =>
 
 /** The open docket that began with this very letter; with an ability, only one that it keeps. */
 export async function docketOfLetter(db: Reader, letterHash: string, ability?: Ability): Promise<string | null> {
-  const row = await (ability ? docketsFor(db, ability, 'keep') : db.selectFrom('docket'))
+  const row = await (ability ? docketsFor(db, ability, 'edit') : db.selectFrom('docket'))
     .select('docket.id')
     .where('docket.id', 'in', db.selectFrom('complainant').select('docketId').where('letterHash', '=', letterHash))
     .where('docket.closedOn', 'is', null)

@@ -17,7 +17,7 @@ const input = z.object({phrases: requiredText(longestPhrases), reason: requiredT
 
 /** Other steps and their papers stay as they were signed. @throws Refusal not-found; forbidden; invalid */
 export async function maskInDocket(tx: Tx, keys: Keys, id: string, body: State['body']): Promise<void> {
-  const {docket} = await lockDocketFor(tx, id, 'keep')
+  const {docket} = await lockDocketFor(tx, id, 'edit')
   const [complainant] = await complainantsOf(tx.db, id)
   if (!complainant) throw notFound()
   const rows = (await stepRowsOf(tx.db, id)).filter(({kind}) => kind === 'added' || kind === 'note')

@@ -29,7 +29,7 @@ export const told = stepKind({
   kind: 'told',
   area: 'complainant',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   when: (now) =>
     possible(now.docket.kind === 'complaint' && !(isEnd(now.docket.state) && toldIn(now).includes('result'))),
   letter: 'optional',
@@ -63,7 +63,7 @@ export const added = stepKind({
   kind: 'added',
   area: 'complainant',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   when: ({docket}) => possible(docket.kind === 'complaint' && !isEnd(docket.state)),
   words: 'required',
   files: 'optional',

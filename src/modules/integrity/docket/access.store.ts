@@ -3,7 +3,7 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, always, amongFew, canSome, type Reader, visible} from '#core'
 import {docketSubject} from './docket.ts'
 
-export type Action = 'read' | 'inquire' | 'keep' | 'assign'
+export type Action = 'read' | 'inquire' | 'edit' | 'assign'
 
 /** Whether he may do this in any docket at all: for navigation, never for data. */
 export const maySome = (ability: Ability, action: Action = 'read'): boolean =>
@@ -61,10 +61,10 @@ export async function knownDocket(db: Reader, ability: Ability, id: string) {
     .selectFrom('docket')
     .where(may(ability, 'read', {few: true}))
     .selectAll()
-    .select([flag('inquire'), flag('keep'), flag('assign')])
+    .select([flag('inquire'), flag('edit'), flag('assign')])
     .where('docket.id', '=', id)
     .executeTakeFirst()
   if (!row) return undefined
-  const {inquire, keep, assign, ...docket} = row as typeof row & Record<keyof Allowed, number>
-  return {docket, allowed: {inquire: inquire === 1, keep: keep === 1, assign: assign === 1} satisfies Allowed}
+  const {inquire, edit, assign, ...docket} = row as typeof row & Record<keyof Allowed, number>
+  return {docket, allowed: {inquire: inquire === 1, edit: keep === 1, assign: assign === 1} satisfies Allowed}
 }

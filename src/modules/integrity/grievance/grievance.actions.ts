@@ -80,7 +80,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
   const dossier = await guard(tx, docket.id)
   const {accountId, officialId, name} = tx.actor
   const isFree = !isBarred(dossier, {accountId, officialId, name})
-  if (isFree && !can(tx.ability, 'keep', docketSubject, dossier.docket))
+  if (isFree && !can(tx.ability, 'edit', docketSubject, dossier.docket))
     await giveDuty(tx, dossier, {accountId, officialId, name}, 'officer')
 
   const timely = await inTime(

@@ -41,7 +41,7 @@ function factsOf(now: Now) {
   })
 }
 
-const own = {area: 'grievance', about: 'docket', by: 'keep', letter: 'optional'} as const
+const own = {area: 'grievance', about: 'docket', by: 'edit', letter: 'optional'} as const
 
 export const grievanceSent = stepKind({
   ...own,

@@ -56,7 +56,7 @@ export const inquiryOrdered = stepKind({
   kind: 'inquiry-ordered',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when(now) {
     const candidates = candidatesOf(now)
@@ -140,7 +140,7 @@ export const membersChanged = stepKind({
   kind: 'members-changed',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   handed: true,
   when(now) {

@@ -64,7 +64,7 @@ function committeeModel(opened: Opened, committee: Sitting, today: Day, t: Trans
     text: t(`inquiry.problem.fault.${fault}`, {fewest}),
     href: null,
   }))
-  const unserved = opened.allowed.keep ? committee.accused.filter((who) => !servedSince(committee, who)) : []
+  const unserved = opened.allowed.edit ? committee.accused.filter((who) => !servedSince(committee, who)) : []
   return {
     title: t(`inquiry.panel.${serious ? 'serious' : 'minor'}`),
     faults: items.length > 0 ? {tone: 'attention', title: t('inquiry.panel.waits'), text: null, items} : null,

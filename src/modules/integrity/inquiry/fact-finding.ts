@@ -21,7 +21,7 @@ export const factFindingOrdered = stepKind({
   kind: 'fact-finding-ordered',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when(now) {
     if (!isInvestigating(now)) return false

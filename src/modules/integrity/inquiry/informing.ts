@@ -78,7 +78,7 @@ export const orderServed = stepKind({
   kind: 'order-served',
   area: 'inquiry',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   when(now) {
     const committee = sittingOf(now)
     return next(committee && !servedSince(committee, now.who))

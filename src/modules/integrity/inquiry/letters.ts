@@ -34,7 +34,7 @@ export const extended = stepKind({
   kind: 'extended',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when: (now) => possible(now.docket.kind === 'complaint' && kindsOfTime(now).length > 0),
   letter: 'optional',
@@ -75,7 +75,7 @@ export const delayReported = stepKind({
   kind: 'delay-reported',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when(now) {
     const inquiry = untold(now, 'delay-reported')
@@ -119,7 +119,7 @@ export const naccTold = stepKind({
   kind: 'nacc-told',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when: (now) =>
     untold(now, 'nacc-told') ? next(accusedIn(now).some((who) => isCorruption({...now, who}))) || 'possible' : false,

@@ -24,7 +24,7 @@ export const objection = stepKind({
   kind: 'objection',
   area: 'inquiry',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   when(now) {
     const committee = sittingOf(now)
     return possible(committee && committee.members.length > 0 && servedSince(committee, now.who, committee.order))
@@ -105,7 +105,7 @@ export const objectionAnswered = stepKind({
   kind: 'objection-answered',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   when: (now) => next(openObjections(now).some((each) => !isAnswered(now, each))),
   words: 'required',
   files: 'optional',
@@ -133,7 +133,7 @@ export const objectionDecided = stepKind({
   kind: 'objection-decided',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   handed: true,
   when: (now) => next(openObjections(now).length > 0),
@@ -186,7 +186,7 @@ export const memberOut = stepKind({
   kind: 'member-out',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   when: (now) => next(hasBarred(now, atWork(now))) || possible(atWork(now).length > 0),
   words: 'required',
   files: 'optional',

@@ -19,7 +19,7 @@ export const inquiryResumed = stepKind({
   kind: 'inquiry-resumed',
   area: 'inquiry',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when: (now) => possible(!sittingOf(now) && reportedOn(now).length > 0),
   letter: 'optional',

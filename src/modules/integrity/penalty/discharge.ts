@@ -32,7 +32,7 @@ export const discharged = stepKind({
   kind: 'discharged',
   area: 'penalty',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   handed: true,
   when(now) {

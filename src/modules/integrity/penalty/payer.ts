@@ -11,7 +11,7 @@ export const payerTold = stepKind({
   kind: 'payer-told',
   area: 'penalty',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   // a docket that was closed before there was this step is not opened for it
   when: (now) => orderForPayer(now) !== undefined && (stateOf(now) === 'final' ? 'possible' : 'next'),
   earliest: (now) => orderForPayer(now)?.onDay,

@@ -7,7 +7,7 @@ import {suspensionOf} from './course.ts'
 import {mustReturn} from './suspension.ts'
 
 export const fileSection: Section = async ({deps, opened, t}) => {
-  if (!opened.allowed.keep) return null
+  if (!opened.allowed.edit) return null
   const {id, category} = opened.docket
   // before he is served, the day in his file would tell him of the docket
   const served = opened.accused.flatMap((who) =>

@@ -157,7 +157,7 @@ export const penaltyOrdered = stepKind({
   kind: 'penalty-ordered',
   area: 'penalty',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   handed: true,
   when(now) {

@@ -10,7 +10,7 @@ export const penaltyServed = stepKind({
   kind: 'penalty-served',
   area: 'penalty',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   when: (now) => next(penaltyOf(now) && !servingOf(now) && !owedToRuling(now) && !isGone(now)),
   earliest: (now) => penaltyOf(now)?.onDay,
   files: 'optional',

@@ -25,7 +25,7 @@ import {
 import {citedAs} from './filing.ts'
 import * as say from './wording.ts'
 
-const own = {area: 'penalty', about: 'accused', by: 'keep'} as const
+const own = {area: 'penalty', about: 'accused', by: 'edit'} as const
 const superiors = ask.worded('penalty.superior', ['ministry-subcommittee', 'ocsc'])
 const addresseeOf = (now: Now) => superiorOf(now, last(now, 'resolved')?.details.by ?? null)
 

@@ -10,7 +10,7 @@ import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
 import * as say from './wording.ts'
 
-const own = {area: 'penalty', about: 'accused', by: 'keep', own: ['words']} as const
+const own = {area: 'penalty', about: 'accused', by: 'edit', own: ['words']} as const
 
 const isRunning = (now: Whose) => isUndecided(stateOf(now))
 const titleOf = (removed: boolean | undefined) => (removed ? 'ให้ออกจากราชการไว้ก่อน' : 'ให้พักราชการ')

@@ -71,7 +71,7 @@ export const postStated = stepKind({
   kind: 'post-stated',
   area: 'power',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   when(now) {
     const state = stateOf(now)
     if (now.docket.kind !== 'complaint' || !now.who) return false

@@ -27,7 +27,7 @@ function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
       fact(t('power.commander'), commanderOf(who, t), note),
       ...(subcommittee ? [fact(t('power.decides'), t(`power.subcommittee.${subcommittee}`))] : []),
     ],
-    state: wanted && isOpen && opened.allowed.keep ? newStepPath(opened.docket.id, 'post-stated', who.id) : null,
+    state: wanted && isOpen && opened.allowed.edit ? newStepPath(opened.docket.id, 'post-stated', who.id) : null,
   }
 }
 

@@ -52,7 +52,7 @@ export const beforeCommittee: Section = async ({deps: {db, clock}, caller, opene
         text: t('verdict.toAdmit', {name}),
         href: opened.allowed.assign ? formPath(memberAdmission, opened.docket.id, id) : null,
       })),
-      place: unattended && opened.allowed.keep ? `${stepPath(opened.docket.id, step.id)}/placing` : null,
+      place: unattended && opened.allowed.edit ? `${stepPath(opened.docket.id, step.id)}/placing` : null,
     })
   }
   return rows.length === 0 ? null : {view: 'integrity/resolution/_standing', model: {rows}}

@@ -24,7 +24,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     show: (ctx, formState) => showPlacing(ctx, deps, formState),
     submit: (ctx) =>
       change(ctx, deps, 'placed', async (tx, id) => {
-        const offer = await unattendedOffer(tx, await lockDocketFor(tx, id, 'keep'), ctx.params.step)
+        const offer = await unattendedOffer(tx, await lockDocketFor(tx, id, 'edit'), ctx.params.step)
         const {meetingId} = readForm(z.object({meetingId: requiredText(26)}), ctx.state.body)
         await placePastSecretary(tx, offer.id, meetingId)
       }),
@@ -41,7 +41,7 @@ async function unattendedOffer(of: {db: Reader; today: Day}, dossier: Dossier, s
 }
 
 async function showPlacing(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [opened, t, today] = [await openDocket(ctx, deps, 'keep'), translatorFor(ctx), deps.clock.today()]
+  const [opened, t, today] = [await openDocket(ctx, deps, 'edit'), translatorFor(ctx), deps.clock.today()]
   const offer = await unattendedOffer({db: deps.db, today}, opened, ctx.params.step)
   const meetings = await meetingsAhead(deps.db, offer.committeeId, today)
   if (meetings.length === 0) throw conflict('verdict.problem.noMeeting')

@@ -20,7 +20,7 @@ export const resolved = stepKind({
   kind: 'resolved',
   area: 'verdict',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   when: (now) =>
     next(
       stateOf(now) === 'before-committee' &&

@@ -47,7 +47,7 @@ export const sentToCommittee = stepKind({
   kind: 'sent-to-committee',
   area: 'verdict',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when(now) {
     if (now.docket.kind !== 'complaint' || !awaitsDecision(now) || isUncharged(now)) return false

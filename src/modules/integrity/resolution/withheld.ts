@@ -23,6 +23,6 @@ export const matterAbilities: DefineAbilities = ({forbid, tied}) => {
   const [offers, items] = [tied(barredOffers), tied(barredItems)]
   if (offers.length > 0) forbid('place', 'AgendaOffer', {id: {$in: offers}})
   if (items.length === 0) return
-  forbid(['read', 'keep', 'hear'], 'AgendaItem', {id: {$in: items}})
-  forbid(['read', 'keep'], 'Resolution', {itemId: {$in: items}})
+  forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: items}})
+  forbid(['read', 'edit'], 'Resolution', {itemId: {$in: items}})
 }

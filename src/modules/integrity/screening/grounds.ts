@@ -26,7 +26,7 @@ export const groundsDecided = stepKind({
   kind: 'grounds-decided',
   area: 'triage',
   about: 'accused',
-  by: 'keep',
+  by: 'edit',
   signed: true,
   when(now) {
     const state = stateOf(now)

@@ -5,7 +5,7 @@ import {joinedWith, similarTo} from './joined.store.ts'
 import {mayJoin} from './joined.ts'
 
 export const similarSection: Section = async ({deps, caller, opened, t}) => {
-  if (!opened.allowed.keep || !mayJoin(opened)) return null
+  if (!opened.allowed.edit || !mayJoin(opened)) return null
   const items = (await similarTo(deps.db, caller.ability, opened)).map((row) => ({
     label: `${row.reference} ${row.title}`,
     href: docketPath(row.id),

@@ -17,7 +17,7 @@ export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedO
           where('docket.joinedToId', 'is', null),
           where('docket.receivedOn', '<=', receivedOn),
           where.or([where('docket.receivedOn', '<', receivedOn), where('docket.id', '<', id)]),
-          may(ability, 'keep', {few: true}),
+          may(ability, 'edit', {few: true}),
         ]),
       ),
     )

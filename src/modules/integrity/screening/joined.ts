@@ -25,7 +25,7 @@ export const joined = stepKind({
   kind: 'joined',
   area: 'triage',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   when: (now) => possible(mayJoin(now)),
   words: 'optional',
   own: ['words'],

@@ -82,7 +82,7 @@ export const screened = stepKind({
   kind: 'screened',
   area: 'triage',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: 'past-governor',
   when(now) {
     const {docket, accused} = now

@@ -67,7 +67,7 @@ export const sentOn = stepKind({
   kind: 'sent-on',
   area: 'triage',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   signed: 'past-governor',
   when: (now) =>
     now.docket.kind === 'complaint' &&
@@ -135,7 +135,7 @@ export const handOverReceived = stepKind({
   kind: 'hand-over-received',
   area: 'triage',
   about: 'docket',
-  by: 'keep',
+  by: 'edit',
   when: (now) => next(unanswered(now).length),
   files: 'optional',
   own: ['onDay', 'files'],

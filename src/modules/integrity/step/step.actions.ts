@@ -112,7 +112,7 @@ export function mayWithdraw({steps}: Dossier, {id, kind: name}: Pick<Step, 'id' 
 export async function withdrawStep(tx: Tx, deps: Deps, docketId: string, id: string, reason: string) {
   const row = await steps.locked(tx, id, null, {docketId})
   const kind = kindOf(row.kind)
-  const dossier = await lockDocketFor(tx, docketId, kind?.by ?? 'keep')
+  const dossier = await lockDocketFor(tx, docketId, kind?.by ?? 'edit')
   const step = dossier.steps.find((each) => each.id === id)
   if (!step || !mayWithdraw(dossier, step)) throw conflict('docket.problem.stays')
   const {unitId} = dossier.docket
@@ -123,7 +123,7 @@ export async function withdrawStep(tx: Tx, deps: Deps, docketId: string, id: str
 
 /** A paper gets its number from the register of secret papers, often after it was signed. */
 export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: string, letter: string) {
-  const at = atWork(tx, deps, await lockDocketFor(tx, docketId, 'keep'))
+  const at = atWork(tx, deps, await lockDocketFor(tx, docketId, 'edit'))
   const row = await steps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
   if (row.letter !== null) throw conflict('docket.problem.numbered')

@@ -44,7 +44,7 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
   const {id, kind, state, accusedId, onDay, letter, words: text, withdrawnReason} = row
   const {docket, allowed} = opened
   const path = stepPath(docket.id, id)
-  const mayTake = allowed[kindOf(kind)?.by ?? 'keep']
+  const mayTake = allowed[kindOf(kind)?.by ?? 'edit']
   const again = `${newStepPath(docket.id, kind, accusedId)}${accusedId === null ? '?' : '&'}from=${id}`
   return {
     id,
@@ -61,9 +61,9 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
     facts: inWords(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),
     files,
     paper: row.paper === null ? null : `${path}/paper`,
-    decision: state === 'proposed' && allowed.keep && row.decisionId ? decisionPath(row.decisionId) : null,
+    decision: state === 'proposed' && allowed.edit && row.decisionId ? decisionPath(row.decisionId) : null,
     number:
-      state === 'done' && allowed.keep && row.paper !== null && letter === null && kindOf(kind)?.letter
+      state === 'done' && allowed.edit && row.paper !== null && letter === null && kindOf(kind)?.letter
         ? `${path}/number`
         : null,
     withdraw: mayTake && mayWithdraw(opened, row) ? `${path}/withdrawal` : null,

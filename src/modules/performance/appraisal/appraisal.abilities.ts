@@ -43,7 +43,7 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   if (has(...keepers)) {
     const kept = {unitId: {$in: units(...keepers)}}
     for (const subject of ['AppraisalRound', 'Appraisal', 'AppraisalGrievance', 'UnitAssessor'] as const)
-      allow(['read', 'keep'], subject, kept)
+      allow(['read', 'edit'], subject, kept)
     for (const subject of ['AppraisalResult', 'AppraisalShare'] as const) allow('read', subject, kept)
     allow('witness', 'Appraisal', {...kept, state: 'told'})
     allow('transcribe', 'Appraisal', {...kept, state: {$in: underReview}})
@@ -64,8 +64,8 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   allowSuperior(allow, (place) => ({[`${place}Id`]: officialId}))
   const own = {officialId}
   forbid(['assess', 'transcribe'], 'AppraisalShare', own)
-  forbid(['review', 'transcribe', 'witness', 'keep'], 'Appraisal', own)
-  forbid('keep', 'AppraisalGrievance', own)
+  forbid(['review', 'transcribe', 'witness', 'edit'], 'Appraisal', own)
+  forbid('edit', 'AppraisalGrievance', own)
   forbid('read', 'AppraisalResult', {...own, state: {$in: untold}})
   allow('read', 'AppraisalResult', {...own, state: {$in: told}})
   allow('read', 'Appraisal', own)

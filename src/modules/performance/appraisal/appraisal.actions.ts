@@ -140,7 +140,7 @@ export async function fileGrievance(tx: Tx, id: string, input: GrievanceTyped): 
 /** Records how a grievance was decided. @throws Refusal invalid at `decidedOn`; conflict: already decided */
 export async function recordOutcome(tx: Tx, id: string, grievanceId: string, input: Outcome): Promise<void> {
   const {version, ...outcome} = input
-  const row = await grievances.lockForUpdate(tx, grievanceId, 'keep', version)
+  const row = await grievances.lockForUpdate(tx, grievanceId, 'edit', version)
   if (row.appraisalId !== id) throw notFound()
   if (row.decidedOn !== null) throw conflict('refusal.changed')
   if (outcome.decidedOn > tx.today) throw invalidField('decidedOn', 'appraisal.problem.notYet')

@@ -101,7 +101,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
       outcome: each.outcome,
       decidedOn: each.decidedOn && day(each.decidedOn),
       decide:
-        each.decidedOn === null && can(ability, 'keep', grievanceSubject, each)
+        each.decidedOn === null && can(ability, 'edit', grievanceSubject, each)
           ? `${path}/grievances/${each.id}`
           : null,
     })),

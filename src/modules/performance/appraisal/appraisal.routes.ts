@@ -206,7 +206,7 @@ async function showOutcome(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const rows = await grievancesOf(deps.db, reader.ability, form.id)
   const row = rows.find(({id}) => id === ctx.params.grievance)
   if (!row) throw notFound()
-  if (!can(reader.ability, 'keep', grievanceSubject, row)) throw forbidden()
+  if (!can(reader.ability, 'edit', grievanceSubject, row)) throw forbidden()
   show(ctx, deps, 'form', outcomePage(form, row, formState, reader), formState.status)
 }
 

@@ -175,7 +175,7 @@ export const resultsToTell = (db: Reader, ability: Ability) =>
     .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
     .select(({fn}) => ['appraisalRound.id as roundId', 'appraisalRound.acknowledgedBy', fn.countAll().as('count')])
     .where('appraisalRound.state', 'in', ['open', 'told'])
-    .where(visible(ability, 'keep', 'AppraisalRound', 'appraisalRound'))
+    .where(visible(ability, 'edit', 'AppraisalRound', 'appraisalRound'))
     .where(isToBeTold)
     .groupBy(['appraisalRound.id', 'appraisalRound.acknowledgedBy'])
     .orderBy('appraisalRound.acknowledgedBy')

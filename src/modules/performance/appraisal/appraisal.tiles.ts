@@ -27,7 +27,7 @@ export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
     assessed && toAssessOneself(db, ability, today).then((waiting) => tile('self', waiting, appraisalsPath)),
     assessed &&
       formsWaiting(db, ability, 'acknowledge').then((waiting) => tile('acknowledge', waiting, appraisalsPath)),
-    canSome(ability, 'keep', roundSubject) &&
+    canSome(ability, 'edit', roundSubject) &&
       resultsToTell(db, ability).then((rounds) => {
         const count = rounds.reduce((sum, round) => sum + Number(round.count), 0)
         const [first, ...others] = rounds

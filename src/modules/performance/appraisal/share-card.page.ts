@@ -70,7 +70,7 @@ export function shareShown(
       {shown: fromPaper, words: 'indicatorsOnPaper', href: 'indicators', main: false},
       {shown: fromPaper && share.state === 'under-way', words: 'scoresOnPaper', href: 'scores', main: false},
       {
-        shown: can(ability, 'keep', appraisalSubject, form) && !isScored,
+        shown: can(ability, 'edit', appraisalSubject, form) && !isScored,
         words: 'assign',
         href: 'assessor',
         main: false,

@@ -46,7 +46,7 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, inpu
   const all = await sharesOfForm(tx.db, appraisalId)
   const share = all.find(({id}) => id === shareId)
   if (!share) throw notFound()
-  tx.require('keep', appraisalSubject, form)
+  tx.require('edit', appraisalSubject, form)
   assertUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
   const officialId = await officialMeant(tx.db, form.unitId, input.assessor)
@@ -89,7 +89,7 @@ async function refuseCircle(db: Reader, roundId: string, officialId: string, ass
  */
 export async function nameUnitAssessor(tx: Tx, input: UnitAssessorTyped): Promise<void> {
   const {unitId, fromDay, reason} = input
-  tx.require('keep', unitAssessorSubject, {unitId})
+  tx.require('edit', unitAssessorSubject, {unitId})
   const officialId = await officialMeant(tx.db, unitId, input.assessor)
   const [latest] = await assessorsOfUnit(tx.db, unitId)
   if (latest && latest.fromDay >= fromDay)
@@ -98,7 +98,7 @@ export async function nameUnitAssessor(tx: Tx, input: UnitAssessorTyped): Promis
     await unitAssessors.change(tx, latest, {toDay: addDays(fromDay, -1)}, 'ended', {reason})
   const name = (await namesOf(tx.db, [officialId], [])).get(officialId) ?? ''
   const named = {unitId, officialId, fromDay, reason}
-  await unitAssessors.add(tx, 'keep', named, 'named', {after: {assessor: name}, reason})
+  await unitAssessors.add(tx, 'edit', named, 'named', {after: {assessor: name}, reason})
   const house = await houseDuring(tx.db, unitId, {startsOn: fromDay, endsOn: fromDay})
   if ((await circling(tx.db, house, fromDay)).has(officialId))
     throw invalid([{field: 'assessor', message: {key: 'appraisal.problem.circle'}}])
@@ -116,7 +116,7 @@ async function circling(db: Reader, house: AssessingHouse, day: string): Promise
 
 /** Ends the assignment; from the next day the register decides again. @throws Refusal not-found; invalid at `toDay` */
 export async function endAssessor(tx: Tx, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
-  const row = await unitAssessors.lockForUpdate(tx, id, 'keep', null)
+  const row = await unitAssessors.lockForUpdate(tx, id, 'edit', null)
   if (row.toDay !== null && row.toDay < tx.today) throw conflict('appraisal.problem.ended')
   if (toDay < row.fromDay) throw invalidField('toDay', 'appraisal.problem.beforeBeginning', {day: row.fromDay})
   await unitAssessors.change(tx, row, {toDay}, 'ended', {reason})

@@ -64,7 +64,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
 
 function keeperOf(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
-  if (!canSome(reader.ability, 'keep', unitAssessorSubject)) throw forbidden()
+  if (!canSome(reader.ability, 'edit', unitAssessorSubject)) throw forbidden()
   return reader
 }
 
@@ -79,7 +79,7 @@ async function submit(ctx: Ctx, deps: Deps, flashKey: string, act: (tx: Tx) => P
 
 async function showAssignment(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const form = await formOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'keep', appraisalSubject, form)) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'edit', appraisalSubject, form)) throw forbidden()
   const share = (await sharesOfForm(deps.db, form.id)).find(({id}) => id === ctx.params.share)
   if (!share) throw notFound()
   const page = assignmentPage({form, share, items: [], back: formPath(form.id)}, formState, readerOf(ctx, deps))

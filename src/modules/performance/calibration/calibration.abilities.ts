@@ -12,7 +12,7 @@ export const calibrationAbilities: DefineAbilities = ({actor, allow, has, units}
     const kept = {unitId: {$in: units(...keepers)}}
     allow(['follow', 'calibrate'], 'Appraisal', kept)
     allow('remind', 'AppraisalRound', kept)
-    allow(['read', 'opine', 'keep'], 'AppraisalScreening', kept)
+    allow(['read', 'opine', 'edit'], 'AppraisalScreening', kept)
   }
   const followers = ['agency-hr-clerk', 'unit-head'] as const
   if (has(...followers)) {

@@ -36,7 +36,7 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
     show: async (ctx, formState: FormState) => {
       const {agreement, office, ...of} = await importAt(ctx, deps)
       const page = uploadPage(agreement, of, formState, readerOf(ctx, deps))
-      const keepsWords = can(ctx.state.caller.ability, 'keep', 'TableAnswer', office)
+      const keepsWords = can(ctx.state.caller.ability, 'edit', 'TableAnswer', office)
       show(ctx, deps, 'performance/import/upload', {...page, keepsWords}, formState.status)
     },
     submit: (ctx) => receiveTable(ctx, deps, 'agreement', ctx.params),

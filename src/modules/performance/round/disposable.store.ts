@@ -111,7 +111,7 @@ export const disposableRounds: Disposable = {
       .selectFrom('appraisalRound')
       .selectAll()
       // everybody reads a round, but only those who keep it read its forms
-      .where(visible(ability, 'keep', roundSubject, 'appraisalRound'))
+      .where(visible(ability, 'edit', roundSubject, 'appraisalRound'))
       .where('state', '=', 'told')
       .where('acknowledgedBy', '<=', until)
       .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))

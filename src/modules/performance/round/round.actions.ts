@@ -21,7 +21,7 @@ type Made = {unitId: string; fiscalYear: number}
 export async function makeRounds(tx: Tx, {unitId, fiscalYear}: Made): Promise<number> {
   const units = await unitsToAppraise(tx.db, tx.ability)
   if (!units.some(({id}) => id === unitId)) throw invalidField('unitId', 'form.choiceUnknown')
-  tx.require('keep', roundSubject, {unitId})
+  tx.require('edit', roundSubject, {unitId})
   const there = await roundsOfUnit(tx.db, unitId)
   const rows = staffKinds.flatMap((staffKind) =>
     periodsOf(staffKind, fiscalYear)
@@ -81,7 +81,7 @@ function asUsual(staffKind: string, fiscalYear: number) {
 
 /** The round, locked, for HR. @throws Refusal not-found, forbidden; conflict: it is in another state */
 export async function editableRound(tx: Tx, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
-  const round = await rounds.lockForUpdate(tx, id, 'keep', null)
+  const round = await rounds.lockForUpdate(tx, id, 'edit', null)
   if (!states.includes(round.state)) throw conflict(`appraisalRound.problem.state.${round.state}`)
   return round
 }
@@ -160,4 +160,4 @@ export async function requireOwnNumber(
 }
 
 export const keepsRound = (ability: Tx['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
-  can(ability, 'keep', roundSubject, round)
+  can(ability, 'edit', roundSubject, round)

@@ -60,7 +60,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
   const {ability, lang, t} = reader
   const path = roundPath(round.id)
   const {state} = round
-  const keeps = can(ability, 'keep', roundSubject, round)
+  const keeps = can(ability, 'edit', roundSubject, round)
   const name = roundName(round, reader)
   const link = (form: string, action: string, ...states: string[]) =>
     keeps && states.includes(state) ? {label: t(`appraisalRound.${form}.title`), href: `${path}/${action}`} : null

@@ -114,14 +114,14 @@ async function showRounds(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const reader = readerOf(ctx, deps)
-  if (!canSome(reader.ability, 'keep', roundSubject)) throw forbidden()
+  if (!canSome(reader.ability, 'edit', roundSubject)) throw forbidden()
   const now = fiscalYearOf(reader.today)
   const units = await unitsToAppraise(deps.db, reader.ability)
   show(ctx, deps, 'form', newRoundsForm({units, years: [now, now + 1, now - 1]}, formState, reader), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'keep', roundSubject)) throw forbidden()
+  if (!canSome(ctx.state.caller.ability, 'edit', roundSubject)) throw forbidden()
   const input = readForm(newRounds, ctx.state.body)
   let count = 0
   const location = await transact(deps, callerOf(ctx), async (tx) => {
@@ -170,7 +170,7 @@ type OwnPage = (
 /** Opens a form only for HR, and only in the state in which it can be sent. */
 async function showOwn(ctx: Ctx, deps: Deps, formState: FormState, state: RoundState, page: OwnPage): Promise<void> {
   const round = await roundOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
   if (formState.values === null && round.state !== state) throw conflict(`appraisalRound.problem.state.${round.state}`)
   show(ctx, deps, 'form', page(round, formState, readerOf(ctx, deps)), formState.status)
 }

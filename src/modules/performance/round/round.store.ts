@@ -19,7 +19,7 @@ export const rounds = entity('appraisalRound', {
     table: 'appraisal_round',
     href: roundPath,
     // everybody may read an announced round, but only HR its history
-    readable: (db, ability) => (canSome(ability, 'keep', roundSubject) ? visibleRoundIds(db, ability) : null),
+    readable: (db, ability) => (canSome(ability, 'edit', roundSubject) ? visibleRoundIds(db, ability) : null),
   },
   as: {probationResultsWeight: 'probation'},
   say: {

@@ -20,7 +20,7 @@ export type RoundsRead = {
 export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageReader) {
   const {ability, t} = reader
   const title = t('appraisalRound.many')
-  const keeps = canSome(ability, 'keep', roundSubject)
+  const keeps = canSome(ability, 'edit', roundSubject)
   const menu = [
     {
       shown: canSome(ability, 'assess', 'AppraisalShare'),
@@ -30,7 +30,7 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     },
     {shown: canSome(ability, 'review', 'Appraisal'), label: 'appraisal.toReview', href: reviewsPath, icon: 'eye'},
     {
-      shown: canSome(ability, 'keep', unitAssessorSubject),
+      shown: canSome(ability, 'edit', unitAssessorSubject),
       label: 'unitAssessor.many',
       href: assessorsPath,
       icon: 'people',

@@ -26,7 +26,7 @@ export type Sent = {body: Body; uploads: readonly Upload[]; keys: Keys}
  * confidential kinds.
  */
 export const mayKeep = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
-  kind.narrow ? can(ability, 'keep', 'OfficialFamily', row) : can(ability, 'correct', 'Official', row)
+  kind.narrow ? can(ability, 'edit', 'OfficialFamily', row) : can(ability, 'correct', 'Official', row)
 
 export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
   kind.narrow ? can(ability, 'read', 'OfficialFamily', row) : can(ability, 'read', 'Official', row, kind.reads)

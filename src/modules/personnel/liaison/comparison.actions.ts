@@ -20,9 +20,9 @@ export const sealedPerson = 'difference.person'
 
 /** An export becomes a comparison; no file is changed by it. @throws Refusal forbidden */
 export async function exportIntake(deps: Deps, {actor, ability}: Caller, about: About): Promise<Intake<TableField>> {
-  if (!canSome(ability, 'keep', 'Comparison')) throw forbidden()
+  if (!canSome(ability, 'edit', 'Comparison')) throw forbidden()
   const office = await officeOfSender(deps.db, actor)
-  const units = unitsFor(await allUnits(deps.db), (unitId) => can(ability, 'keep', 'Comparison', {unitId}))
+  const units = unitsFor(await allUnits(deps.db), (unitId) => can(ability, 'edit', 'Comparison', {unitId}))
   const head = {unitId: office.unitId ?? '', system: about.system ?? '', covers: about.covers ?? ''}
   return {
     office,
@@ -97,7 +97,7 @@ function onlyHere(kept: OfficialRow[], read: {ours: OfficialRow | undefined}[], 
 
 /** Empties a comparison of which nothing is decided. @throws Refusal not-found; conflict */
 async function untouched(tx: Tx, id: string) {
-  const row = await comparisons.lockForUpdate(tx, id, 'keep', null)
+  const row = await comparisons.lockForUpdate(tx, id, 'edit', null)
   if (await isBegun(tx.db, id)) throw conflict('comparison.problem.begun')
   await dropDifferences(tx.db, id)
   return row

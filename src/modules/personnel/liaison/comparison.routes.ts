@@ -69,7 +69,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
 }
 
 function allowed(ctx: Ctx): Ctx {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'Comparison')) throw notFound()
+  if (!canSome(ctx.state.caller.ability, 'edit', 'Comparison')) throw notFound()
   return ctx
 }
 

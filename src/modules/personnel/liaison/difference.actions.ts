@@ -36,7 +36,7 @@ export const mostCorrected = 200
  * file was mistaken. @returns how many @throws Refusal not-found, conflict, invalid
  */
 export async function decide(tx: Tx, keys: Keys, id: string, about: string | null, input: Decision) {
-  const comparison = await comparisons.lockForUpdate(tx, id, 'keep', null)
+  const comparison = await comparisons.lockForUpdate(tx, id, 'edit', null)
   const which: Which = {comparisonId: id, state: 'open', ...(about && {about})}
   const open = await differencesFor(tx.db, tx.ability, which).execute()
   const others = open.filter(({officialId}) => officialId === null || officialId !== tx.actor.officialId)

@@ -60,7 +60,7 @@ export function keyingRoutes(router: Routes, deps: Deps): void {
   list(keyingOfOrder(':id'), ['draft', 'Order'], showLines, (tx, ticks, ctx) =>
     keyLines(tx, String(ctx.params.id), viewOf(ctx), ticks),
   )
-  list(keyingOfDifferences, ['keep', 'Comparison'], showDifferences, (tx, ticks, ctx) =>
+  list(keyingOfDifferences, ['edit', 'Comparison'], showDifferences, (tx, ticks, ctx) =>
     keyDifferences(tx, viewOf(ctx), ticks),
   )
 }

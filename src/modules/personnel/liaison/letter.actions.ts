@@ -48,7 +48,7 @@ export async function keepLetter(
   body: Body,
   uploads: readonly Upload[] = [],
 ): Promise<string> {
-  const row = id === null ? null : await letters.lockForUpdate(tx, id, 'keep', version.parse(body.version))
+  const row = id === null ? null : await letters.lockForUpdate(tx, id, 'edit', version.parse(body.version))
   const [kept] = editableUnits(tx.actor)
   if (!kept) throw forbidden()
   const unitId = row?.unitId ?? (await provinceOfUnit(tx.db, kept))
@@ -61,14 +61,14 @@ export async function keepLetter(
     .execute()
   const input = readForm(letterInput(row, others, tx.today), body)
   if (row) await letters.change(tx, row, input)
-  const subjectId = row?.id ?? (await letters.add(tx, 'keep', {...input, unitId}))
+  const subjectId = row?.id ?? (await letters.add(tx, 'edit', {...input, unitId}))
   await attachAll(tx, uploads, {subject: 'CommissionLetter', subjectId, unitId})
   return subjectId
 }
 
 /** Records the answer, or corrects what was recorded of it. @throws Refusal not-found, forbidden, conflict, invalid */
 export async function answerLetter(tx: Tx, id: string, body: Body, uploads: readonly Upload[] = []): Promise<string> {
-  const row = await letters.lockForUpdate(tx, id, 'keep', version.parse(body.version))
+  const row = await letters.lockForUpdate(tx, id, 'edit', version.parse(body.version))
   await letters.change(tx, row, readForm(answerInput(row, tx.today), body), 'answered')
   await attachAll(tx, uploads, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
   return id

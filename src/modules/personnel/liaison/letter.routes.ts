@@ -81,7 +81,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const place = {
     ...sectionPlace(ability, lettersPath, t),
     lead: t('commissionLetter.listLead'),
-    add: canSome(ability, 'keep', 'CommissionLetter') ? `${lettersPath}/new` : null,
+    add: canSome(ability, 'edit', 'CommissionLetter') ? `${lettersPath}/new` : null,
     addLabel: t('commissionLetter.step.new'),
     empty: {why: t('commissionLetter.none'), todo: null, action: null},
   }
@@ -122,7 +122,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...above(t), {label: row.number, href: null}],
     state: stateOf(row, deps.clock.today(), t),
     answer: {...to('answer'), ...(row.answeredOn && {label: t('commissionLetter.mendAnswer')})},
-    menu: can(caller.ability, 'keep', 'CommissionLetter', row) ? [{...to('change'), icon: 'pencil'}] : [],
+    menu: can(caller.ability, 'edit', 'CommissionLetter', row) ? [{...to('change'), icon: 'pencil'}] : [],
     facts: (['number', 'datedOn', 'dueOn', ...answered] as const).map(fact),
     files: await filesFor(deps, 'CommissionLetter', row.id, t),
     history: events,
@@ -132,7 +132,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showForm(ctx: Ctx, deps: Deps, step: Step, formState: FormState): Promise<void> {
   const [{ability, actor}, t] = [ctx.state.caller, translatorFor(ctx)]
-  if (!canSome(ability, 'keep', 'CommissionLetter')) throw notFound()
+  if (!canSome(ability, 'edit', 'CommissionLetter')) throw notFound()
   const row = step === 'new' ? null : await letterOf(ctx, deps)
   const back = row ? letterPath(row.id) : lettersPath
   const place = {

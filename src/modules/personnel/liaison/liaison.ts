@@ -18,9 +18,9 @@ export const coverings = ['named', 'all'] as const
 
 /** Whoever keeps files compares them. The letters come to the province's HR. */
 export const liaisonAbilities: DefineAbilities = ({allow, has, units, provinces}) => {
-  if (has(...registrars)) allow(['read', 'keep'], 'Comparison', {unitId: {$in: units(...registrars)}})
+  if (has(...registrars)) allow(['read', 'edit'], 'Comparison', {unitId: {$in: units(...registrars)}})
   if (has('hr-head', 'hr-officer'))
-    allow(['read', 'keep'], 'CommissionLetter', {unitId: {$in: provinces('hr-head', 'hr-officer')}})
+    allow(['read', 'edit'], 'CommissionLetter', {unitId: {$in: provinces('hr-head', 'hr-officer')}})
   if (has('head-of-office')) allow('read', 'CommissionLetter', {unitId: {$in: provinces('head-of-office')}})
 }
 

@@ -7,7 +7,7 @@ import {keyingOfDifferences, keyingPath, letterPath, letters} from './liaison.ts
 export async function keyingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
   const [orders, differences] = await Promise.all([
     canSome(ability, 'draft', 'Order') ? countOrdersToKey(db, ability) : 0,
-    canSome(ability, 'keep', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
+    canSome(ability, 'edit', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
   ])
   const tiles: Tile[] = [
     {label: {key: 'liaison.tile.orders'}, count: orders, href: keyingPath, tone: 'due'},
@@ -22,7 +22,7 @@ export async function keyingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]
 }
 
 export async function letterTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'keep', 'CommissionLetter')) return []
+  if (!canSome(ability, 'edit', 'CommissionLetter')) return []
   const rows = await letters.all(db, ability).where('dueOn', 'is not', null).where('answeredOn', 'is', null).execute()
   return rows.map(({id, number, title, dueOn}) => ({
     label: {key: 'commissionLetter.task'},

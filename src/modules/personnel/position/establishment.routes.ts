@@ -49,7 +49,7 @@ async function readTable(ctx: Ctx, deps: Deps) {
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   const today = deps.clock.today()
   const rows = await establishmentRows(deps.db, ability, {units, kind: filter.kind}, today)
-  return {rows, filter, directory, today, keeps: canSome(ability, 'keep', 'Position')}
+  return {rows, filter, directory, today, keeps: canSome(ability, 'edit', 'Position')}
 }
 
 async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {

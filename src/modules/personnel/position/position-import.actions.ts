@@ -25,8 +25,8 @@ import type {PositionImportTable} from './tables.ts'
 
 /** A table of posts becomes a preview for its sender. @throws Refusal forbidden */
 export async function positionsIntake({db, clock}: Deps, {actor, ability}: Caller): Promise<Intake<PostField>> {
-  if (!canSome(ability, 'keep', 'Position')) throw forbidden()
-  const units = unitsFor(await allUnits(db), (unitId) => can(ability, 'keep', 'Position', {unitId}))
+  if (!canSome(ability, 'edit', 'Position')) throw forbidden()
+  const units = unitsFor(await allUnits(db), (unitId) => can(ability, 'edit', 'Position', {unitId}))
   const directory = await directoryFor(db, ability)
   return {
     office: await officeOfSender(db, actor),
@@ -98,7 +98,7 @@ export const applyPositions: JobRunner = async (deps, run) => {
       const numbers = accepted.map(({post}) => post.number)
       const used = await usedNumbers(tx.db, numbers)
       const mayAdd = ({post, post: {unitId}}: ReadPost) =>
-        !used.has(postKey(post)) && open.has(unitId) && can(tx.ability, 'keep', 'Position', {unitId})
+        !used.has(postKey(post)) && open.has(unitId) && can(tx.ability, 'edit', 'Position', {unitId})
       if (!accepted.every(mayAdd)) throw conflict('positionImport.problem.changed')
       for (let done = 0; done < accepted.length; done += atOnce) {
         await addPosts(tx, accepted.slice(done, done + atOnce))

@@ -43,7 +43,7 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
 }
 
 function requireKeep(ctx: Ctx): void {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
+  if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
 }
 
 function showSend(ctx: Ctx, deps: Deps, formState: FormState): void {

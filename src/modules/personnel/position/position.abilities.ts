@@ -7,11 +7,11 @@ const readers = ['governor', 'deputy-governor', 'head-of-office', 'unit-head', '
 export const positionAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind === 'nobody') return
   if (actor.kind !== 'account') {
-    allow(['read', 'keep'], 'Position')
+    allow(['read', 'edit'], 'Position')
     return allow('read', 'PositionImport')
   }
   if (has(...registrars)) {
-    allow(['read', 'keep'], 'Position', {unitId: {$in: units(...registrars)}})
+    allow(['read', 'edit'], 'Position', {unitId: {$in: units(...registrars)}})
     if (actor.accountId) allow('read', 'PositionImport', {accountId: actor.accountId})
   }
   if (has(...readers)) allow('read', 'Position', {unitId: {$in: units(...readers)}})

@@ -56,7 +56,7 @@ async function unitProblems(tx: Tx, unitId: string, stored: string | null): Prom
   if (unitId === stored) return []
   const unit = await visibleUnit(tx.db, tx.ability, unitId)
   if (!unit) return [{field: 'unitId', message: {key: 'form.choiceUnknown'}}]
-  if (!can(tx.ability, 'keep', 'Position', {unitId}))
+  if (!can(tx.ability, 'edit', 'Position', {unitId}))
     return [{field: 'unitId', message: {key: 'official.form.outOfReach', values: {unit: unit.name}}}]
   return unit.closedOn === null ? [] : [{field: 'unitId', message: {key: 'official.form.unitClosed'}}]
 }
@@ -68,7 +68,7 @@ function throwAny(problems: readonly (Problem | null | '')[]): void {
 
 /** @throws Refusal not-found, forbidden; conflict when the post is abolished or has another version than `seen` */
 async function lockForUpdate(tx: Tx, id: string, seen: number): Promise<PositionTable> {
-  const row = await positions.lockForUpdate(tx, id, 'keep', null)
+  const row = await positions.lockForUpdate(tx, id, 'edit', null)
   if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
   assertUnchanged(row, seen)
   return row

@@ -30,7 +30,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Read
   const {row, holders, holdings, directory, states, history} = read
   const title = `${row.number} ${row.title}`
   const path = positionPath(row.id)
-  const keeps = row.abolishedOn === null && can(ability, 'keep', 'Position', row)
+  const keeps = row.abolishedOn === null && can(ability, 'edit', 'Position', row)
   const since = vacantSince(holdings, today)
   const link = (verb: string, icon: string) => ({label: t(`position.verb.${verb}`), href: `${path}/${verb}`, icon})
   return {

@@ -72,7 +72,7 @@ async function showPositions(ctx: Ctx, deps: Deps): Promise<void> {
   const from = readPlace(query.after)
   const shown = await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
   const total = await countPositions(deps.db, ability, asks)
-  const keeps = canSome(ability, 'keep', 'Position')
+  const keeps = canSome(ability, 'edit', 'Position')
   const model = positionsPage(
     {shown, filter, directory, total, onFirst: from === null, keeps},
     lang,
@@ -129,17 +129,17 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
 async function contextOf(ctx: Ctx, deps: Deps, formState: FormState): Promise<FormContext> {
   const {caller, lang} = ctx.state
   const directory = await directoryFor(deps.db, caller.ability)
-  const mayKeep = (unitId: string) => can(caller.ability, 'keep', 'Position', {unitId})
+  const mayKeep = (unitId: string) => can(caller.ability, 'edit', 'Position', {unitId})
   return {formState, directory, mayKeep, today: deps.clock.today(), lang, t: translatorFor(ctx)}
 }
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
+  if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
   show(ctx, deps, 'form', newPositionPage(await contextOf(ctx, deps, formState)), formState.status)
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
+  if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
   const input = readForm(newPosition, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => positionPath(await createPosition(tx, input)))
   return {location, flash: {key: 'position.said.created'}, created: true}
@@ -157,7 +157,7 @@ function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, {verb, sch
     path: `${one}/${verb}`,
     show: async (ctx, formState) => {
       const row = await positionOf(ctx, deps)
-      if (!can(ctx.state.caller.ability, 'keep', 'Position', row)) throw forbidden()
+      if (!can(ctx.state.caller.ability, 'edit', 'Position', row)) throw forbidden()
       if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
       show(ctx, deps, 'form', page(await contextOf(ctx, deps, formState), row), formState.status)
     },

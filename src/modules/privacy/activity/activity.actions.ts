@@ -10,7 +10,7 @@ import {activitiesOf, outsideInput, ownInput} from './activity.ts'
 /** Completes one of Mukda's own, or writes one outside it; `key` is null for a new one. @returns its key */
 export async function keepActivity(tx: Tx, key: string | null, body: State['body']): Promise<string> {
   const unitId = await ownProvince(tx.db)
-  tx.require('keep', activitySubject, {unitId})
+  tx.require('edit', activitySubject, {unitId})
   if (key === null) return activities.add(tx, null, {unitId, ...readForm(outsideInput, body)})
   await lockProvince(tx.db, unitId)
   const activity = activitiesOf(await activityRows(tx.db, unitId), translator('th')).find((it) => it.key === key)

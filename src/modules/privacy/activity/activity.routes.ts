@@ -23,7 +23,7 @@ import {activitiesPath, activityPath, activityRows, activitySubject} from './act
 import {type Activity, activitiesOf, bases, factsOf, recordBlocks} from './activity.ts'
 
 const field = fieldsIn('processing')
-const keeps = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'keep', activitySubject)
+const keeps = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', activitySubject)
 const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesPath}]
 const allOf = async ({db}: Deps, t: Translate) => activitiesOf(await activityRows(db, await ownProvince(db)), t)
 

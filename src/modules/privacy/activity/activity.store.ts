@@ -3,7 +3,7 @@ import {privacyPath} from '../privacy.ts'
 
 declare module '#core' {
   interface Permissions {
-    ProcessingActivity: 'read' | 'keep'
+    ProcessingActivity: 'read' | 'edit'
   }
 }
 
@@ -23,7 +23,7 @@ export const activities = entity('processingActivity', {
     messages: 'processing',
     href: activityPath,
     abilities({allow, provinces}) {
-      allow(['read', 'keep'], activitySubject, {unitId: {$in: provinces('privacy-officer')}})
+      allow(['read', 'edit'], activitySubject, {unitId: {$in: provinces('privacy-officer')}})
       allow('read', activitySubject, {unitId: {$in: provinces('governor', 'head-of-office')}})
     },
   },

@@ -8,7 +8,7 @@ import {breachSubject} from './breach.ts'
 /** @throws Refusal forbidden, invalid */
 export async function recordBreach(tx: Tx, deps: Deps, body: Sent['body']): Promise<string> {
   const unitId = await ownProvince(tx.db)
-  tx.require('keep', breachSubject, {unitId})
+  tx.require('edit', breachSubject, {unitId})
   return breaches.add(tx, null, {unitId, ...(await readFacts(tx, deps, null, body))})
 }
 
@@ -17,6 +17,6 @@ export async function takeStep(tx: Tx, deps: Deps, id: string, name: StepName, s
   const {action, offered, take} = steps[name]
   const row = await breaches.lockForUpdate(tx, id, action, null)
   if (row.destroyedOn || !offered(row)) throw conflict('dataBreach.problem.notNow')
-  if (action === 'keep' && sent.body.version !== undefined) assertUnchanged(row, Number(sent.body.version))
+  if (action === 'edit' && sent.body.version !== undefined) assertUnchanged(row, Number(sent.body.version))
   await take(tx, deps, row, sent)
 }

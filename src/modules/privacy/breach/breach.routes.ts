@@ -58,7 +58,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${breachesPath}/new`,
     async show(ctx, formState) {
-      if (!canSome(ctx.state.caller.ability, 'keep', breachSubject)) throw forbidden()
+      if (!canSome(ctx.state.caller.ability, 'edit', breachSubject)) throw forbidden()
       const t = translatorFor(ctx)
       const values = {knownOn: formatDay(deps.clock.today(), 'th', 'numeric'), risk: 'some'}
       show(
@@ -98,7 +98,7 @@ async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   if (!offered(row) && formState.values === null) throw conflict('dataBreach.problem.notNow')
   const back = breachPath(row.id)
   const above = [...breachCrumbs(t), {label: row.title, href: back}]
-  const place = {...placeOf(name, back, t), above, ...(action === 'keep' && {version: row.version})}
+  const place = {...placeOf(name, back, t), above, ...(action === 'edit' && {version: row.version})}
   show(
     ctx,
     deps,
@@ -123,7 +123,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     title: t('dataBreach.many'),
     crumbs: [privacyCrumb(t), {label: t('dataBreach.many'), href: null}],
     lead: t('dataBreach.lead'),
-    add: canSome(caller.ability, 'keep', breachSubject) ? `${breachesPath}/new` : null,
+    add: canSome(caller.ability, 'edit', breachSubject) ? `${breachesPath}/new` : null,
     addLabel: t('dataBreach.step.new.title'),
     empty: {why: t('dataBreach.none'), todo: null, action: null},
   }

@@ -38,7 +38,7 @@ export type Sent = {body: State['body']; uploads: readonly Upload[]}
 
 type Step = {
   /** Evidence is added by all who know of the breach, and changes nothing in it. */
-  action: 'keep' | 'know'
+  action: 'edit' | 'know'
   offered(row: BreachTable): boolean
   fields(row: BreachTable, t: Translate): FieldDefinition[]
   values(row: BreachTable, today: Day): FormValues
@@ -118,7 +118,7 @@ export async function readFacts(tx: Tx, deps: Deps, row: BreachTable | null, bod
 }
 
 const facts: Step = {
-  action: 'keep',
+  action: 'edit',
   offered: () => true,
   fields: factFields,
   values: ({version: _, persons, kinds, ...row}) => ({
@@ -138,7 +138,7 @@ async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, changes: Part
 }
 
 const notice: Step = {
-  action: 'keep',
+  action: 'edit',
   offered: ({risk, notifiedAt}) => risk !== 'none' && notifiedAt === null,
   fields: () => [...moment('notified'), letter, long('lateReason')],
   values: ({lateReason}, today) => ({notifiedOn: typed(today), lateReason}),
@@ -163,7 +163,7 @@ const notice: Step = {
 }
 
 const supplement: Step = {
-  action: 'keep',
+  action: 'edit',
   offered: ({notifiedAt}) => notifiedAt !== null,
   fields: () => [field('lastSentOn', 'date'), letter],
   values: (_row, today) => ({lastSentOn: typed(today)}),
@@ -174,7 +174,7 @@ const supplement: Step = {
 }
 
 const telling: Step = {
-  action: 'keep',
+  action: 'edit',
   offered: ({toldOn}) => toldOn === null,
   fields: () => [field('toldOn', 'date'), field('toldHow', 'text', {max: 240, help: true}), long('remedy', false)],
   values: (_row, today) => ({toldOn: typed(today)}),

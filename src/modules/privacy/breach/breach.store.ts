@@ -3,7 +3,7 @@ import {breachPath, breachSubject} from './breach.ts'
 
 declare module '#core' {
   interface Permissions {
-    DataBreach: 'read' | 'know' | 'keep'
+    DataBreach: 'read' | 'know' | 'edit'
   }
 }
 
@@ -21,7 +21,7 @@ export const breaches = entity('dataBreach', {
     href: breachPath,
     confidential: true,
     abilities({allow, has, provinces}) {
-      allow(['know', 'read', 'keep'], breachSubject, {unitId: {$in: provinces('privacy-officer', 'head-of-office')}})
+      allow(['know', 'read', 'edit'], breachSubject, {unitId: {$in: provinces('privacy-officer', 'head-of-office')}})
       allow(['know', 'read'], breachSubject, {unitId: {$in: provinces('governor')}})
       allow('know', breachSubject, {unitId: {$in: provinces('hr-head')}})
       // an extract of the trail has to show them who looked at the officials that they may read

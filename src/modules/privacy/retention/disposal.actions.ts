@@ -84,7 +84,7 @@ export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<str
 /** Makes a list and sends it up. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
 export async function listForDisposal(tx: Tx, deps: Deps, kind: string, input: z.output<typeof listInput>) {
   const unitId = await lockRetention(tx, deps)
-  tx.require('keep', disposalSubject, {unitId, kind})
+  tx.require('edit', disposalSubject, {unitId, kind})
   const {years, records} = await runOut(deps, tx, kind)
   const chosen = records.filter(({id}) => input.records.includes(id))
   if (chosen.length < input.records.length) throw invalidField('records', 'disposal.problem.notFree')
@@ -101,7 +101,7 @@ export async function listForDisposal(tx: Tx, deps: Deps, kind: string, input: z
 /** What was not destroyed yet stays, and can be listed again. */
 export async function giveUp(tx: Tx, deps: Deps, id: string, input: z.output<typeof givingUpInput>) {
   await lockRetention(tx, deps)
-  const list = await disposals.lockForUpdate(tx, id, 'keep', input.version)
+  const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
   if (!isLive(list)) throw conflict('disposal.problem.over')
   await withdrawRequest(tx, disposalSubject, id)
   await disposals.change(tx, list, {state: 'given-up'}, 'given-up', {reason: input.reason})
@@ -109,7 +109,7 @@ export async function giveUp(tx: Tx, deps: Deps, id: string, input: z.output<typ
 
 /** May be ordered again, should the job have failed. @returns the job's id */
 export async function orderDestruction(tx: Tx, id: string, {archives, version}: z.output<typeof destroyInput>) {
-  const list = await disposals.lockForUpdate(tx, id, 'keep', version)
+  const list = await disposals.lockForUpdate(tx, id, 'edit', version)
   if (list.state !== 'approved') throw conflict('disposal.problem.notApproved')
   await disposals.change(tx, list, {archives}, 'ordered')
   return planJob(tx.db, {
@@ -132,7 +132,7 @@ export const destroyListed: JobRunner = async (deps, {payload, caller, progress,
   const onList = (act: (tx: Tx, list: DisposalTable) => Promise<void>) =>
     transact(deps, caller, async (tx) => {
       await lockRetention(tx, deps)
-      const list = await disposals.lockForUpdate(tx, id, 'keep', null)
+      const list = await disposals.lockForUpdate(tx, id, 'edit', null)
       if (list.state === 'approved') await act(tx, list)
       else if (list.state !== 'destroyed') throw conflict('disposal.problem.notApproved')
     })

@@ -40,7 +40,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     path: `${one}/destroy`,
     show: (ctx, formState) => showStep(ctx, deps, formState, 'destroy', 'archives'),
     async submit(ctx) {
-      const [{id}, input] = [await openList(ctx, deps, 'keep'), readForm(act.destroyInput, ctx.state.body)]
+      const [{id}, input] = [await openList(ctx, deps, 'edit'), readForm(act.destroyInput, ctx.state.body)]
       return {
         location: await transact(
           deps,
@@ -54,7 +54,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     path: `${one}/give-up`,
     show: (ctx, formState) => showStep(ctx, deps, formState, 'give-up', 'reason'),
     async submit(ctx) {
-      const [{id}, input] = [await openList(ctx, deps, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
+      const [{id}, input] = [await openList(ctx, deps, 'edit'), readForm(act.givingUpInput, ctx.state.body)]
       await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, input))
       return {location: disposalPath(id), flash: {key: 'disposal.give-up.said'}}
     },
@@ -109,7 +109,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     timelineFor(deps, caller, disposalSubject, list.id, lang),
     disposableOf(deps, list.kind),
   ])
-  const [path, keeps] = [disposalPath(list.id), can(caller.ability, 'keep', disposalSubject, list)]
+  const [path, keeps] = [disposalPath(list.id), can(caller.ability, 'edit', disposalSubject, list)]
   const hrefOf = keeps ? deps.modules.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
   const isKnown = paper && (await knownDecision(deps.db, caller.ability, paper.id))
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
@@ -156,7 +156,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string, name: 'archives' | 'reason') {
-  const [list, t] = [await openList(ctx, deps, 'keep'), translatorFor(ctx)]
+  const [list, t] = [await openList(ctx, deps, 'edit'), translatorFor(ctx)]
   if (formState.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
     throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
   const [{going, held}, back] = [await standing(deps, list, t), disposalPath(list.id)]

@@ -19,13 +19,13 @@ export const retention: Module = {
   approvalKinds: {[disposalPaper]: async () => (await import('./disposal.paper.ts')).proposedList},
   jobs: {[destroyJob]: lazy(async () => (await import('./disposal.actions.ts')).destroyListed)},
   tiles: async (_parts, {ability}) =>
-    canSome(ability, 'keep', disposalSubject) && !canSome(ability, 'keep', periodSubject)
+    canSome(ability, 'edit', disposalSubject) && !canSome(ability, 'edit', periodSubject)
       ? [{label: {key: 'retention.many'}, count: null, href: retentionPath, tone: 'neutral', icon: 'trash'}]
       : [],
   async tasks({db}, {ability}) {
-    const lists = canSome(ability, 'keep', disposalSubject) ? await approvedLists(db, ability) : []
+    const lists = canSome(ability, 'edit', disposalSubject) ? await approvedLists(db, ability) : []
     return lists
-      .filter((list) => can(ability, 'keep', disposalSubject, list))
+      .filter((list) => can(ability, 'edit', disposalSubject, list))
       .map((list) => ({
         label: {key: 'disposal.destroy.title'},
         about: {key: 'disposal.title', values: {number: listNumber(list)}},

@@ -44,7 +44,7 @@ export function listingRoutes(router: Routes, deps: Deps): void {
 
 async function kindToList(ctx: Ctx, deps: Deps): Promise<string> {
   const [kind, unitId] = [String(ctx.params.kind), await provinceUnit(deps.db)]
-  if (!can(ctx.state.caller.ability, 'keep', disposalSubject, {kind, unitId})) throw notFound()
+  if (!can(ctx.state.caller.ability, 'edit', disposalSubject, {kind, unitId})) throw notFound()
   return kind
 }
 

@@ -46,7 +46,7 @@ export function mustKnow({state: {caller}}: Ctx): Ability {
 
 function kindToSet(ctx: Ctx) {
   const kind = kinds.find((each) => each.kind === ctx.params.kind && each.years !== null)
-  if (!kind || !canSome(ctx.state.caller.ability, 'keep', periodSubject)) throw notFound()
+  if (!kind || !canSome(ctx.state.caller.ability, 'edit', periodSubject)) throw notFound()
   return kind
 }
 
@@ -59,7 +59,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
       const [{kind}, {version, ...input}] = [kindToSet(ctx), readForm(periodInput, ctx.state.body)]
       await transact(deps, callerOf(ctx), async (tx) => {
         const unitId = await lockRetention(tx, deps)
-        tx.require('keep', periodSubject, {unitId})
+        tx.require('edit', periodSubject, {unitId})
         const own = (await ownPeriods(tx.db)).find((each) => each.kind === kind)
         if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
         await periods.put(tx, own, {unitId, kind, ...input}, 'changed')
@@ -88,7 +88,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
       ? {tone: 'attention', label: t('hold.state.held')}
       : {tone: way === 'list' || way === 'night' ? 'info' : 'neutral', label: t(`retention.way.${way}`)},
     change: null as string | null,
-    list: way === 'list' && can(ability, 'keep', disposalSubject, {kind, unitId}) ? newDisposalPath(kind) : null,
+    list: way === 'list' && can(ability, 'edit', disposalSubject, {kind, unitId}) ? newDisposalPath(kind) : null,
   })
   const papers = kinds.map(({kind, years}) => {
     if (years === null) return row(kind, 'never', t('retention.forEver'), t('retention.basis.practice'))
@@ -96,7 +96,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${law.certainty}`)
     return {
       ...row(kind, 'list', t('retention.years', {years: set?.years ?? years}), basis),
-      change: canSome(ability, 'keep', periodSubject) ? periodPath(kind) : null,
+      change: canSome(ability, 'edit', periodSubject) ? periodPath(kind) : null,
     }
   })
   const copies = Object.keys(passing).map((kind, at) =>

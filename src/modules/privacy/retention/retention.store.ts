@@ -15,8 +15,8 @@ import {
 
 declare module '#core' {
   interface Permissions {
-    RetentionPeriod: 'read' | 'keep'
-    Disposal: 'read' | 'keep'
+    RetentionPeriod: 'read' | 'edit'
+    Disposal: 'read' | 'edit'
     LegalHold: 'read' | 'place' | 'release'
   }
 }
@@ -33,7 +33,7 @@ const readByUnit = ['appraisal', 'development-plan']
 function abilities({allow, provinces, units, actor}: Abilities): void {
   const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
   allow('read', periodSubject, of(...approvers, ...kinds.flatMap(({lister}) => lister ?? [])))
-  allow('keep', periodSubject, of('privacy-officer'))
+  allow('edit', periodSubject, of('privacy-officer'))
   for (const role of approvers) {
     const theirs = {...of(role), ...(role !== 'governor' && {kind: {$nin: directKinds}})}
     allow('read', disposalSubject, theirs)
@@ -43,7 +43,7 @@ function abilities({allow, provinces, units, actor}: Abilities): void {
   for (const {kind, lister} of kinds) {
     if (!lister || provinces(lister).length === 0) continue
     const his = {kind, unitId: {$in: (readByUnit.includes(kind) ? units : provinces)(lister)}}
-    allow(['read', 'keep'], disposalSubject, his)
+    allow(['read', 'edit'], disposalSubject, his)
     allow(['read', 'place'], holdSubject, his)
     allow('release', holdSubject, {...his, placedBy: actor.accountId})
   }

@@ -99,7 +99,7 @@ async function showConclusion(ctx: Ctx, deps: Deps, formState: FormState): Promi
 }
 
 async function showGivingUp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await visibleFor(ctx, deps, 'keep')
+  const row = await visibleFor(ctx, deps, 'edit')
   if (formState.values === null && isCompleted(row)) throw conflict('assessment.problem.reported')
   show(ctx, deps, 'form', givenUpForm(row, formState, readerOf(ctx, deps)), formState.status)
 }
@@ -132,7 +132,7 @@ async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showSending(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await visibleFor(ctx, deps, 'keep')
+  const row = await visibleFor(ctx, deps, 'edit')
   if (formState.values === null && row.reportedOn === null) throw conflict('assessment.problem.notReported')
   show(ctx, deps, 'form', sendingForm(row, formState, readerOf(ctx, deps)), formState.status)
 }

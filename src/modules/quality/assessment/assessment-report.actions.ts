@@ -42,7 +42,7 @@ export async function sendAssessment(
   id: string,
   {sentOn, sentLetter, version}: Sending,
 ): Promise<void> {
-  const row = await assessments.lockForUpdate(tx, id, 'keep', version)
+  const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   if (row.reportedOn === null) throw conflict('assessment.problem.notReported')
   if (sentOn > tx.today) throw invalidField('sentOn', 'assessment.problem.future')
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})

@@ -56,7 +56,7 @@ export async function prepareExternalAssessment(
   unitId: string,
   {kind, form, year, dueOn}: NewExternalAssessment,
 ): Promise<string> {
-  tx.require('keep', 'QualityAssessment', {unitId})
+  tx.require('edit', 'QualityAssessment', {unitId})
   const over = year < fiscalYearOf(tx.today)
   if (dueOn < tx.today && !over) throw invalidField('dueOn', 'assessment.problem.past')
   if (dueOn >= tx.today && over) throw invalidField('dueOn', 'assessment.problem.yearOver')
@@ -73,7 +73,7 @@ export async function prepareExternalAssessment(
     dueOn,
     state: over ? 'scoring' : 'preparing',
   } as const
-  const id = await begin(tx, 'keep', row, 'prepared', {after: {kind: known?.name.th}})
+  const id = await begin(tx, 'edit', row, 'prepared', {after: {kind: known?.name.th}})
   if (over) await addPractices(tx, {...row, id})
   else await steps.insertAll(tx, stepsOf({...row, id}, dueOn))
   return id
@@ -99,7 +99,7 @@ async function addPractices(
  * begun already, or there is no self-assessment to validate
  */
 export async function startAssessment(tx: Tx, id: string): Promise<void> {
-  const row = await assessments.lockForUpdate(tx, id, 'keep', null)
+  const row = await assessments.lockForUpdate(tx, id, 'edit', null)
   if (row.state !== 'preparing') throw conflict('assessment.problem.state')
   const started = {edition: standardsOn(tx.today).edition, startsOn: tx.today, state: 'scoring' as const}
   const own = row.form === 'validated-self-assessment' ? await ownScores(tx, row, started.edition) : undefined
@@ -118,7 +118,7 @@ async function ownScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
  * the rest is deleted. @throws Refusal conflict when nothing is being scored, or there is no other edition
  */
 export async function adoptEdition(tx: Tx, id: string, version: number): Promise<void> {
-  const row = await assessments.lockForUpdate(tx, id, 'keep', version)
+  const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   const next = standardsOn(tx.today)
   if (!isOpen(row) || next.edition === row.edition) throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
@@ -136,7 +136,7 @@ export async function adoptEdition(tx: Tx, id: string, version: number): Promise
  * conflict when it is concluded or reported
  */
 export async function giveUpAssessment(tx: Tx, id: string, {reason, version}: GivenUp): Promise<void> {
-  const row = await assessments.lockForUpdate(tx, id, 'keep', version)
+  const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   if (!isBeforeReport(row) || isCompleted(row)) throw conflict('assessment.problem.reported')
   await forgetAssessors(tx, row, reason)
   await deleteScores(tx.db, id)

@@ -131,7 +131,7 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
       t,
     )
   return {
-    start: row.state === 'preparing' && may('keep') ? confirm('start', 'start') : null,
+    start: row.state === 'preparing' && may('edit') ? confirm('start', 'start') : null,
     score: open && may('score') ? `${pagePath}/scores` : null,
     complete,
     conclude: open && isHeard(row) && may('conclude') ? `${pagePath}/conclusion` : null,
@@ -147,10 +147,10 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
       ...(row.reportedOn !== null && !isSelf(row)
         ? [{label: t('assessment.report.letter'), icon: 'mail', href: `${pagePath}/letter`}]
         : []),
-      ...(row.reportedOn !== null && !isSelf(row) && may('keep')
+      ...(row.reportedOn !== null && !isSelf(row) && may('edit')
         ? [{label: t('assessment.sendingForm.title'), icon: 'pencil', href: `${pagePath}/sending`}]
         : []),
-      ...(isBeforeReport(row) && !isCompleted(row) && may('keep')
+      ...(isBeforeReport(row) && !isCompleted(row) && may('edit')
         ? [{label: t('assessment.giveUp.title'), icon: 'trash', href: `${pagePath}/removal`}]
         : []),
     ],
@@ -175,7 +175,7 @@ export function replaced(
       text: t('assessment.replaced.text', names),
       items: [],
     },
-    adopt: can(ability, 'keep', 'QualityAssessment', row)
+    adopt: can(ability, 'edit', 'QualityAssessment', row)
       ? confirmButton(
           {
             action: `${assessmentPath(row.id)}/edition`,

@@ -101,8 +101,8 @@ const yearsAround = 6
 
 async function showNewExternal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
-  if (!canSome(ability, 'keep', 'QualityAssessment')) throw refused(ctx)
-  const unit = await ownAuditUnit(deps.db, ability, 'keep', 'QualityAssessment')
+  if (!canSome(ability, 'edit', 'QualityAssessment')) throw refused(ctx)
+  const unit = await ownAuditUnit(deps.db, ability, 'edit', 'QualityAssessment')
   const {dueOn} = await unitCycle(deps, unit.id)
   const today = deps.clock.today()
   const ahead = dueOn !== null && dueOn > today ? dueOn : null
@@ -114,8 +114,8 @@ async function showNewExternal(ctx: Ctx, deps: Deps, formState: FormState): Prom
 }
 
 async function submitNewExternal(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'keep', 'QualityAssessment')) throw refused(ctx)
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'QualityAssessment')
+  if (!canSome(ctx.state.caller.ability, 'edit', 'QualityAssessment')) throw refused(ctx)
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'edit', 'QualityAssessment')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     assessmentPath(await prepareExternalAssessment(tx, unit.id, readForm(newExternalAssessment, ctx.state.body))),
   )

@@ -28,7 +28,7 @@ export function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {abi
     title: t('assessment.many'),
     ...qualityTabs('assessments', ability, t),
     begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsPath}/new` : null,
-    prepare: canSome(ability, 'keep', 'QualityAssessment') ? `${externalPath}/new` : null,
+    prepare: canSome(ability, 'edit', 'QualityAssessment') ? `${externalPath}/new` : null,
     comparison:
       rows.filter(({completedOn}) => completedOn !== null).length > 1 ? `${assessmentsPath}/comparison` : null,
     cycle: cycle && cyclePanel({cycle, rows}, {lang, today, t}),

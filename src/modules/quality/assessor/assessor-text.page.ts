@@ -29,7 +29,7 @@ export const qualificationWords = (row: Pick<AssessorTable, 'qualifications'>, t
 export const tieLines = (row: AssessorTable, ties: readonly Tie[], {ability, t}: PageReader) =>
   ties.map(({kind, officialId, message}) => ({
     text: t(message.key, message.values),
-    href: !can(ability, 'keep', assessorSubject, row)
+    href: !can(ability, 'edit', assessorSubject, row)
       ? null
       : kind === 'namesake' && officialId !== null
         ? `${assessorPath(row.id)}/namesakes/${officialId}`

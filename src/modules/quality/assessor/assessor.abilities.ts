@@ -17,7 +17,7 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
   }
   const headed = {unitId: {$in: units('chief-auditor')}}
   if (has('chief-auditor')) {
-    allow('keep', 'Assessor', headed)
+    allow('edit', 'Assessor', headed)
     allow('sample', 'QualityAssessment', headed)
     for (const subject of ['QualityProgramme', 'QualityAssessment'] as const) allow('correct', subject, headed)
     allow(['grant', 'revoke'], 'RoleGrant', {...headed, role: 'external-assessor', scopeKind: 'quality-assessment'})

@@ -15,12 +15,12 @@ function written(tx: Tx, {version: _, qualifications, ...input}: AssessorInput) 
 
 /** @returns the assessor's id */
 export async function registerAssessor(tx: Tx, input: AssessorInput): Promise<string> {
-  const {id: unitId} = await ownAuditUnit(tx.db, tx.ability, 'keep', assessorSubject)
-  return assessors.add(tx, 'keep', {...written(tx, input), unitId, namesakes: '[]'}, 'registered')
+  const {id: unitId} = await ownAuditUnit(tx.db, tx.ability, 'edit', assessorSubject)
+  return assessors.add(tx, 'edit', {...written(tx, input), unitId, namesakes: '[]'}, 'registered')
 }
 
 export async function changeAssessor(tx: Tx, id: string, input: AssessorInput): Promise<void> {
-  const row = await assessors.lockForUpdate(tx, id, 'keep', input.version)
+  const row = await assessors.lockForUpdate(tx, id, 'edit', input.version)
   await assessors.change(tx, row, written(tx, input))
 }
 
@@ -34,7 +34,7 @@ export async function settleNamesake(
   officialId: string,
   {isHe, reason, version}: {isHe: 'yes' | 'no'; reason: string; version: number},
 ): Promise<void> {
-  const row = await assessors.lockForUpdate(tx, id, 'keep', version)
+  const row = await assessors.lockForUpdate(tx, id, 'edit', version)
   const others = namesakesOf(row).filter((each) => each !== officialId)
   const changes =
     isHe === 'yes'

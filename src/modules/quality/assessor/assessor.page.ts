@@ -14,7 +14,7 @@ type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): rea
 
 /** `/audit/quality/assessors` */
 export function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
-  const keeps = canSome(ability, 'keep', assessorSubject)
+  const keeps = canSome(ability, 'edit', assessorSubject)
   const add = keeps ? `${assessorsPath}/new` : null
   return {
     title: t('assessor.many'),
@@ -63,7 +63,7 @@ export function assessorPage({row, ties, parts, assessments, history}: AssessorP
     crumbs: [...aboveAssessors(t), {label: row.name, href: null}],
     lead: [row.post, row.office].filter((part) => part !== null).join(' · '),
     badge: standingBadge(ties, t),
-    edit: can(ability, 'keep', assessorSubject, row) ? `${assessorPath(row.id)}/edit` : null,
+    edit: can(ability, 'edit', assessorSubject, row) ? `${assessorPath(row.id)}/edit` : null,
     ties:
       ties.length === 0
         ? null

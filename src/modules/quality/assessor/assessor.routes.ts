@@ -25,7 +25,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     path: `${assessorsPath}/new`,
     action: assessorsPath,
     show: async (ctx, formState) => {
-      if (!canSome(ctx.state.caller.ability, 'keep', assessorSubject)) throw refused(ctx)
+      if (!canSome(ctx.state.caller.ability, 'edit', assessorSubject)) throw refused(ctx)
       show(ctx, deps, 'form', assessorForm(null, formState, readerOf(ctx, deps)), formState.status)
     },
     submit: (ctx) => submitNew(ctx, deps),
@@ -64,7 +64,7 @@ async function assessorOf(ctx: Ctx, deps: Deps): Promise<AssessorTable> {
 
 async function assessorToKeep(ctx: Ctx, deps: Deps): Promise<AssessorTable> {
   const row = await assessorOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'keep', assessorSubject, row)) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'edit', assessorSubject, row)) throw forbidden()
   return row
 }
 
@@ -107,7 +107,7 @@ async function showNamesake(ctx: Ctx, deps: Deps, formState: FormState): Promise
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'keep', assessorSubject)) throw refused(ctx)
+  if (!canSome(ctx.state.caller.ability, 'edit', assessorSubject)) throw refused(ctx)
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     assessorPath(await registerAssessor(tx, readForm(assessorInput, ctx.state.body))),
   )

@@ -21,7 +21,7 @@ export const assessorTiles: NonNullable<Module['tiles']> = async ({db, clock}, {
         icon: 'clipboard',
       }
     })
-  if (!canSome(ability, 'keep', assessmentSubject)) return []
+  if (!canSome(ability, 'edit', assessmentSubject)) return []
   const open = (await visibleAssessments(db, ability)).filter((row) => row.kind !== selfKind && !isCompleted(row))
   const teams = await Promise.all(open.map((assessment) => readTeam(db, assessment, today)))
   return teams.flatMap((team, at) => {

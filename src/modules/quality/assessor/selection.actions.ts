@@ -25,7 +25,7 @@ export const assessorGrant = (assessmentId: string) =>
  * self-assessment
  */
 async function assessmentToStaff(tx: Tx, id: string): Promise<QualityAssessmentTable> {
-  const row = await assessments.lockForUpdate(tx, id, 'keep', null)
+  const row = await assessments.lockForUpdate(tx, id, 'edit', null)
   if (isSelf(row)) throw conflict('assessor.problem.selfAssessment')
   return row
 }

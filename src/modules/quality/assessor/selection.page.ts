@@ -20,7 +20,7 @@ type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly C
 export function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
   const {ability, lang, today, t} = reader
   const path = teamPath(assessment.id)
-  const keeps = can(ability, 'keep', assessmentSubject, assessment)
+  const keeps = can(ability, 'edit', assessmentSubject, assessment)
   return {
     title: t('assessor.team'),
     crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.team'), href: null}],

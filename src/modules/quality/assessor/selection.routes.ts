@@ -49,7 +49,7 @@ async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await teamOf(ctx, deps, 'keep')
+  const assessment = await teamOf(ctx, deps, 'edit')
   if (formState.values === null && isCompleted(assessment)) throw conflict('assessor.problem.completed')
   const reader = readerOf(ctx, deps)
   const rows = (await visibleAssessors(deps.db, reader.ability)).filter(({unitId}) => unitId === assessment.unitId)
@@ -58,7 +58,7 @@ async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
 }
 
 async function showEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await teamOf(ctx, deps, 'keep')
+  const assessment = await teamOf(ctx, deps, 'edit')
   const reader = readerOf(ctx, deps)
   const chosen = (await readTeam(deps.db, assessment, reader.today)).find(({part}) => part.id === ctx.params.part)
   if (!chosen) throw notFound()

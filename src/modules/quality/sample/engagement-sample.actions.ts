@@ -121,7 +121,7 @@ export async function addSampled(
   {engagementId, reason}: {engagementId: string; reason: string},
 ): Promise<void> {
   const assessment = await assessmentToSample(tx, id)
-  tx.require('keep', assessmentSubject, assessment)
+  tx.require('edit', assessmentSubject, assessment)
   const engagement = (await engagementsById(tx.db, [engagementId])).get(engagementId)
   const refused = (key: string) => invalidField('engagementId', `assessor.problem.${key}`)
   if (!engagement || engagement.destroyedOn || engagement.unitId !== assessment.unitId)

@@ -40,7 +40,7 @@ export function samplePage(
     lead: t('assessor.sample.lead', {count: kept.length, assessment: assessmentName(assessment, lang, t)}),
     draw,
     drawAgain: sample !== null,
-    add: may('keep') ? `${path}/engagements/new` : null,
+    add: may('edit') ? `${path}/engagements/new` : null,
     notice:
       cancelled.length === 0
         ? null

@@ -71,7 +71,7 @@ async function showDraw(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
  * Offers the engagements completed within a cycle that are not in the sample. Only the unit itself may see this list.
  */
 async function showAdd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await openAssessment(ctx, deps, 'keep', formState)
+  const assessment = await openAssessment(ctx, deps, 'edit', formState)
   const reader = readerOf(ctx, deps)
   const {today} = reader
   const there = new Set((await sampledOf(deps.db, assessment.id)).map(({engagementId}) => engagementId))

@@ -94,7 +94,7 @@ async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!(await tableAnswers.one(deps.db, ctx.state.caller.ability, id))) throw notFound()
   const {answer, version} = readForm(input, ctx.state.body)
   const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const row = await tableAnswers.lockForUpdate(tx, id, 'keep', version)
+    const row = await tableAnswers.lockForUpdate(tx, id, 'edit', version)
     if (!choicesOf(row).some(({value}) => value === answer)) throw invalidField('answer', 'form.choiceRequired')
     if (answer === forget) await tableAnswers.remove(tx, row)
     else await tableAnswers.change(tx, row, {answer, recordedAt: tx.now, recordedByName: tx.actor.name})

@@ -95,7 +95,7 @@ export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answer
   const waits = table && (table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
   return leading(deps, caller, async (tx) => {
     const row = await sentTables.lockForUpdate(tx, sent.id, 'read', sent.version)
-    const forOffice = can(tx.ability, 'keep', 'TableAnswer', row)
+    const forOffice = can(tx.ability, 'edit', 'TableAnswer', row)
     if (forOffice) await remember(tx, row, answered)
     // a preview that exists must not go on showing what an earlier reading gave
     const taken = waits && row.location === null ? null : await take(tx, intake, sent, table)

@@ -49,7 +49,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
   const t = translatorFor(ctx)
   const {questions, remarks, problems} = sent.reading
   const may = open && can(ctx.state.caller.ability, 'read', 'SentTable', sent)
-  const forOffice = can(ctx.state.caller.ability, 'keep', 'TableAnswer', sent)
+  const forOffice = can(ctx.state.caller.ability, 'edit', 'TableAnswer', sent)
   const answers = Object.fromEntries(questions.map((each) => [fieldName(each), each.answer]))
   const draft = may && sent.draft !== null ? JSON.parse(sent.draft) : {}
   const fields = questions.map((each) => fieldOf(each, t))

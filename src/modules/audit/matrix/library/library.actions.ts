@@ -16,21 +16,21 @@ async function assertRoom(tx: Tx, unitId: string, input: RowTexts, self: string 
 }
 
 export async function addTemplate(tx: Tx, unitId: string, input: RowTexts): Promise<string> {
-  tx.require('keep', 'MatrixTemplate', {unitId})
+  tx.require('edit', 'MatrixTemplate', {unitId})
   await assertRoom(tx, unitId, input, null)
-  return templates.add(tx, 'keep', {unitId, ...labelsOf(input), withdrawn: 0})
+  return templates.add(tx, 'edit', {unitId, ...labelsOf(input), withdrawn: 0})
 }
 
 /** Matrices that took it over earlier stay as they are. @throws Refusal conflict: changed meanwhile */
 export async function changeTemplate(tx: Tx, id: string, input: RowTexts & {version: number}): Promise<void> {
-  const row = await templates.lockForUpdate(tx, id, 'keep', input.version)
+  const row = await templates.lockForUpdate(tx, id, 'edit', input.version)
   await assertRoom(tx, row.unitId, input, id)
   await templates.change(tx, row, labelsOf(input))
 }
 
 /** Withdraws a row from use, or restores it. @throws Refusal conflict: done already */
 export async function withdrawTemplate(tx: Tx, id: string, withdrawn: boolean): Promise<void> {
-  const row = await templates.lockForUpdate(tx, id, 'keep', null)
+  const row = await templates.lockForUpdate(tx, id, 'edit', null)
   if ((row.withdrawn === 1) === withdrawn) throw conflict('programme.problem.withdrawnAlready')
   if (!withdrawn) await assertRoom(tx, row.unitId, row, id)
   await templates.change(tx, row, {withdrawn: withdrawn ? 1 : 0}, withdrawn ? 'withdrawn' : 'restored')

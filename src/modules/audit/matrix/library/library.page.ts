@@ -16,7 +16,7 @@ export function libraryPage(library: ReturnType<typeof libraryFrom>, asked: stri
   const {inUse, withdrawn} = library
   const bySubject = Map.groupBy([...inUse, ...withdrawn], ({subject}) => subject)
   const subject = asked !== undefined && bySubject.has(asked) ? asked : (inUse[0]?.subject ?? '')
-  const keeps = canSome(ability, 'keep', 'MatrixTemplate')
+  const keeps = canSome(ability, 'edit', 'MatrixTemplate')
   return {
     title: t('matrix.library.title'),
     ...workTabs('matrixLibrary', ability, t),
@@ -36,7 +36,7 @@ export function libraryPage(library: ReturnType<typeof libraryFrom>, asked: stri
 
 function itemOf(row: LibraryRow, keepsAny: boolean, {ability, t}: PageReader) {
   const {id, own} = row
-  const keeps = own ? can(ability, 'keep', 'MatrixTemplate', own) : keepsAny
+  const keeps = own ? can(ability, 'edit', 'MatrixTemplate', own) : keepsAny
   const origin = own ? (own.withdrawn === 1 ? 'withdrawn' : 'own') : 'starting'
   return {
     id,

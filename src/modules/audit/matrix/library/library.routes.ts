@@ -71,7 +71,7 @@ async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {ability} = ctx.state.caller
   const own = ctx.params.id === undefined ? undefined : await templateOf(ctx, deps)
-  if (!(own ? can(ability, 'keep', 'MatrixTemplate', own) : canSome(ability, 'keep', 'MatrixTemplate')))
+  if (!(own ? can(ability, 'edit', 'MatrixTemplate', own) : canSome(ability, 'edit', 'MatrixTemplate')))
     throw forbidden()
   const {like, subject = ''} = queryOf(ctx)
   const subjects = (await libraryOf(deps.db, ability, null)).inUse.map((row) => row.subject)
@@ -80,7 +80,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 }
 
 async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'MatrixTemplate')
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'edit', 'MatrixTemplate')
   const location = await transact(deps, callerOf(ctx), async (tx) =>
     templatePath(await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))),
   )

@@ -11,7 +11,7 @@ export const templates = entity('matrixTemplate', {
     href: templatePath,
     abilities({allow, units}) {
       allow('read', 'MatrixTemplate', {unitId: {$in: units('governor', 'chief-auditor', 'auditor')}})
-      allow('keep', 'MatrixTemplate', {unitId: {$in: units('chief-auditor', 'auditor')}})
+      allow('edit', 'MatrixTemplate', {unitId: {$in: units('chief-auditor', 'auditor')}})
     },
   },
   known: ['risk'],

@@ -5,7 +5,7 @@ import {resultOf, resultSubject, results} from './measure.ts'
 
 /** `version` is 0 for who saw none. @throws Refusal forbidden; conflict: somebody else has written meanwhile */
 export async function recordResult(tx: Tx, input: NewRow<'itaResult'>, version: number): Promise<void> {
-  tx.require('keep', resultSubject, input)
+  tx.require('edit', resultSubject, input)
   await lockProvince(tx.db, input.unitId)
   const there = await resultOf(tx.db, input.unitId, input.fiscalYear)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})

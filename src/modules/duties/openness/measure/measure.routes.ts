@@ -42,7 +42,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     path: `${measuresPath}/result`,
     show: (ctx, formState) => showResult(ctx, deps, formState),
     async submit(ctx) {
-      const {unitId, year} = await readRequest(ctx, deps, 'keep', 0)
+      const {unitId, year} = await readRequest(ctx, deps, 'edit', 0)
       const {version, ...input} = readForm(resultInput, ctx.state.body)
       await transact(deps, callerOf(ctx), (tx) => recordResult(tx, {...input, unitId, fiscalYear: year}, version))
       return {location: measuresOfYear(year + 1), flash: {key: 'measure.said.result'}}
@@ -52,10 +52,10 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     path: `${measuresPath}/new`,
     show: (ctx, formState) => showForm(ctx, deps, formState, null),
     async submit(ctx) {
-      const {unitId, year} = await readRequest(ctx, deps, 'keep')
+      const {unitId, year} = await readRequest(ctx, deps, 'edit')
       const {version: _, ...input} = readMeasure(ctx, year, deps.clock.today())
       const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await measures.add(tx, 'keep', {...input, unitId, fiscalYear: year})
+        await measures.add(tx, 'edit', {...input, unitId, fiscalYear: year})
         return measuresOfYear(year)
       })
       return {location, flash: {key: 'measure.said.saved'}, created: true}
@@ -65,7 +65,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     path: `${measuresPath}/:id`,
     async show(ctx, formState) {
       const row = await measureIn(ctx, deps)
-      if (can(ctx.state.caller.ability, 'keep', measureSubject, row)) return showForm(ctx, deps, formState, row)
+      if (can(ctx.state.caller.ability, 'edit', measureSubject, row)) return showForm(ctx, deps, formState, row)
       ctx.status = 303
       ctx.redirect(measuresOfYear(row.fiscalYear))
     },
@@ -73,7 +73,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
       const {id, fiscalYear} = await measureIn(ctx, deps)
       const {version, ...input} = readMeasure(ctx, fiscalYear, deps.clock.today())
       await transact(deps, callerOf(ctx), async (tx) =>
-        measures.change(tx, await measures.lockForUpdate(tx, id, 'keep', version), input),
+        measures.change(tx, await measures.lockForUpdate(tx, id, 'edit', version), input),
       )
       return {location: measuresOfYear(fiscalYear), flash: {key: 'measure.said.saved'}}
     },
@@ -81,7 +81,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, `${measuresPath}/:id/remove`, async (ctx) => {
     const {id, fiscalYear} = await measureIn(ctx, deps)
     await transact(deps, callerOf(ctx), async (tx) =>
-      measures.remove(tx, await measures.lockForUpdate(tx, id, 'keep', Number(ctx.state.body.version))),
+      measures.remove(tx, await measures.lockForUpdate(tx, id, 'edit', Number(ctx.state.body.version))),
     )
     return {location: measuresOfYear(fiscalYear), flash: {key: 'measure.said.removed'}}
   })
@@ -107,7 +107,7 @@ async function measureIn(ctx: Ctx, {db}: Deps): Promise<Measure> {
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {unitId, year} = await readRequest(ctx, deps, 'read')
   const [rows, result] = await Promise.all([measuresOf(deps.db, unitId, year), resultOf(deps.db, unitId, year - 1)])
-  const mayKeep = can(ctx.state.caller.ability, 'keep', measureSubject, {unitId})
+  const mayKeep = can(ctx.state.caller.ability, 'edit', measureSubject, {unitId})
   const page = measuresPage({year, rows, result, mayKeep, today: deps.clock.today()}, translatorFor(ctx))
   show(ctx, deps, 'duties/openness/measures', page)
 }
@@ -146,7 +146,7 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
 const field = fieldsIn('measure')
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState, row: Measure | null): Promise<void> {
-  const [t, year] = [translatorFor(ctx), row?.fiscalYear ?? (await readRequest(ctx, deps, 'keep')).year]
+  const [t, year] = [translatorFor(ctx), row?.fiscalYear ?? (await readRequest(ctx, deps, 'edit')).year]
   const directory = await directoryFor(deps.db, ctx.state.caller.ability)
   const suggestions = [...directory.values()]
     .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
@@ -198,7 +198,7 @@ const score = requiredText(20)
 const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
 
 async function showResult(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{unitId, year}, t] = [await readRequest(ctx, deps, 'keep', 0), translatorFor(ctx)]
+  const [{unitId, year}, t] = [await readRequest(ctx, deps, 'edit', 0), translatorFor(ctx)]
   const row = await resultOf(deps.db, unitId, year)
   const fields = [
     ...resultParts.map((part) => field(part, 'number', {width: 'short'})),

@@ -7,8 +7,8 @@ import {keepersOf} from '../../duty.ts'
 
 declare module '#core' {
   interface Permissions {
-    IntegrityMeasure: 'read' | 'keep'
-    ItaResult: 'read' | 'keep'
+    IntegrityMeasure: 'read' | 'edit'
+    ItaResult: 'read' | 'edit'
   }
 }
 
@@ -70,7 +70,7 @@ export const measures = entity('integrityMeasure', {
     abilities({allow, provinces}) {
       for (const subject of [measureSubject, resultSubject] as const) {
         allow('read', subject, {unitId: {$in: provinces(...insiders)}})
-        allow('keep', subject, {unitId: {$in: provinces(...keepersOf.openness)}})
+        allow('edit', subject, {unitId: {$in: provinces(...keepersOf.openness)}})
       }
     },
   },
@@ -101,7 +101,7 @@ const daysAhead = 14
 
 /** A measure whose day is near waits for those who write down its result. */
 export async function measureTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'keep', measureSubject)) return []
+  if (!canSome(ability, 'edit', measureSubject)) return []
   const due = await measures
     .all(db, ability)
     .where('result', 'is', null)

@@ -30,7 +30,7 @@ const ranks = Object.entries(levelsOf).flatMap(([type, levels]) => levels.map((l
 export const accusation = peopleForm({
   name: 'accusation',
   path: 'accused/new',
-  by: 'keep',
+  by: 'edit',
   asks: (at) => ({official: ask.official(inRegister(at))}),
   problems: ({accused}, {official}) =>
     official && accused.some(({officialId}) => officialId === official.officialId)
@@ -45,7 +45,7 @@ export const accusation = peopleForm({
 export const outsider = peopleForm({
   name: 'outsider',
   path: 'accused/outside',
-  by: 'keep',
+  by: 'edit',
   asks: async ({db}) => ({
     name: ask.text(240, {label: 'dockets.field.fullName'}),
     post: ask.text(240, {label: 'docket.field.post'}),
@@ -82,7 +82,7 @@ export const mayRemove = (dossier: Dossier, id: string): boolean =>
 export const removal = peopleForm({
   name: 'removal',
   path: 'accused/:row/removal',
-  by: 'keep',
+  by: 'edit',
   about: ({accused, row}) => rowAmong(accused, row).name,
   asks: () => ({reason: ask.lines(1000, {label: 'docket.field.removedReason'})}),
   async act(tx, at, {reason}) {
@@ -98,7 +98,7 @@ export const removal = peopleForm({
 export const ownAdmission = peopleForm({
   name: 'ownAdmission',
   path: 'accused/:row/admission',
-  by: 'keep',
+  by: 'edit',
   about: ({accused, row}) => rowAmong(accused, row).name,
   asks: () => ({reason: ask.text(240, {label: 'dockets.field.checked'})}),
   async act(tx, {accused, row, docket}, {reason}) {
@@ -113,7 +113,7 @@ export const ownAdmission = peopleForm({
 export const correction = peopleForm({
   name: 'correction',
   path: 'correction',
-  by: 'keep',
+  by: 'edit',
   versioned: true,
   asks: ({docket}) => ({
     title: ask.text(240, {label: 'docket.field.title', first: docket.title}),

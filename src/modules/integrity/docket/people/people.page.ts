@@ -22,7 +22,7 @@ const waysOf =
 export async function accusedWays(reading: Reading) {
   const {opened, deps} = reading
   const link = waysOf(reading)
-  const served = opened.accused.filter((who) => opened.allowed.keep && isServed({...opened, who}))
+  const served = opened.accused.filter((who) => opened.allowed.edit && isServed({...opened, who}))
   const accounts = served.length > 0 ? await accountsOf(deps.db, officialsIn(served)) : []
   const of = opened.accused.map(({id, officialId, accountId}) => {
     const awaits = accounts.some((account) => account.officialId === officialId && account.id !== accountId)

@@ -37,7 +37,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
   const {asked: params, reader, rounds} = reading
   const {ability, t} = reader
   const title = t('calibration.honours.title')
-  const keeps = can(ability, 'keep', roundSubject, round) && round.toldOn !== null
+  const keeps = can(ability, 'edit', roundSubject, round) && round.toldOn !== null
   const shown = rows.slice(0, pageSize)
   const next =
     rows.length > pageSize ? pathWith(honoursPath, {round: round.id, grade, after: shown.at(-1)?.id ?? null}) : null

@@ -40,7 +40,7 @@ async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
   if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('honours', reading.reader))
   const honours = (await honoursOf(db, round.id)) ?? null
   const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
-  const keeps = can(ability, 'keep', roundSubject, round)
+  const keeps = can(ability, 'edit', roundSubject, round)
   const after = params.after === null ? null : await placeOfName(db, round.id, params.after)
   const read = {
     round,
@@ -55,7 +55,7 @@ async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showPublication(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const round = await followedRound(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   const honours = (await honoursOf(deps.db, round.id)) ?? null
   show(ctx, deps, 'form', publicationPage(round, honours, formState, readerOf(ctx, deps)), formState.status)

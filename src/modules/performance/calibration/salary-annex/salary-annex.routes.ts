@@ -28,7 +28,7 @@ async function sendAnnex(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   const {ability} = caller
   const round = await roundOf(ctx, deps)
-  if (!can(ability, 'keep', roundSubject, round)) throw forbidden()
+  if (!can(ability, 'edit', roundSubject, round)) throw forbidden()
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   const t = translator('th')
   const directory = await directoryFor(deps.db, ability)

@@ -98,7 +98,7 @@ export async function answerOpinion(tx: Tx, roundId: string, id: string, input: 
   if (answer.answeredOn < row.heldOn)
     throw invalidField('answeredOn', 'calibration.problem.beforeMeeting', {day: row.heldOn})
   const form = row.appraisalId === null ? null : await forms.locked(tx, row.appraisalId, null)
-  if (form) tx.require('keep', 'Appraisal', form)
+  if (form) tx.require('edit', 'Appraisal', form)
   const payload = form && answer.answer === 'reconsidered' ? await sendBack(tx, form) : {}
   await opinionsAbout(form).change(tx, row, answer, 'opinion-answered', {...payload, unitId: (form ?? round).unitId})
 }

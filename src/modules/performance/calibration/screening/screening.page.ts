@@ -30,7 +30,7 @@ export function screeningShown(
   reader: PageReader,
 ) {
   const {ability, t} = reader
-  const keeps = can(ability, 'keep', roundSubject, round)
+  const keeps = can(ability, 'edit', roundSubject, round)
   return {
     committee,
     name: keeps && round.state === 'open' && opinions.length === 0 ? screeningPath(round.id) : null,

@@ -55,7 +55,7 @@ async function changing(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promi
 async function showCommittee(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const round = await followedRound(ctx, deps)
   const {ability} = ctx.state.caller
-  if (!can(ability, 'keep', roundSubject, round)) throw forbidden()
+  if (!can(ability, 'edit', roundSubject, round)) throw forbidden()
   const read = {
     committees: await committeesOfKind(deps.db, ability, screeningKind),
     screening: (await visibleScreening(deps.db, ability, round.id)) ?? null,
@@ -87,7 +87,7 @@ async function showOpinion(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 
 async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const round = await followedRound(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
   const row = (await opinionsOf(deps.db, round.id)).find(({id}) => id === ctx.params.opinion)
   if (!row || row.agrees === 1) throw notFound()
   show(ctx, deps, 'form', answerPage(round, row, formState, readerOf(ctx, deps)), formState.status)
