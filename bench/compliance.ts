@@ -129,7 +129,7 @@ const db = openDatabase(`sqlite:${file}`)
 try {
   await migrate(db)
   const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
-  // the other slices keep only what is judged, so that their listeners are not measured
+  // the other modules keep only what is judged, so that their listeners are not measured
   const judging = modules.map(({name, ruleSubjects = []}) =>
     name === compliance.name ? compliance : {name, ruleSubjects},
   )

@@ -128,7 +128,7 @@ test('only the dialect, the columns and the settings know which database it is',
   t.is(list(wrong.map(({path}) => path)), '')
 })
 
-test('only the unit of work opens transactions, and whatever fills an empty database', (t) => {
+test('only the transaction opens transactions, and whatever fills an empty database', (t) => {
   const allowed = ['src/core/transaction.ts', 'src/core/db/dialect-fill.ts']
   const wrong = sources.filter(
     ({path, text}) => !allowed.includes(path) && /\.(transaction|startTransaction)\(\)/.test(text),
@@ -137,7 +137,7 @@ test('only the unit of work opens transactions, and whatever fills an empty data
 })
 
 test('whole rows of officials are written in one place, where the search learns of them', (t) => {
-  const writes = /(insertMany|overwriteMany|changeMany|insertKept)\(\s*[\w.]+,\s*'official'|insertInto\('official'\)/
+  const writes = /(insertMany|overwriteMany|changeMany|insertCached)\(\s*[\w.]+,\s*'official'|insertInto\('official'\)/
   const wrong = sources.filter(({text}) => writes.test(text)).map(({path}) => path)
   t.is(list(wrong), 'src/modules/personnel/official/official-write.store.ts')
 })

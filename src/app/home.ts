@@ -1,4 +1,4 @@
-// My work: everybody's first page. It asks each slice for its tiles and tasks, all at once, and knows none of them.
+// My work: everybody's first page. It asks each module for its tiles and tasks, all at once, and knows none of them.
 
 import {type Actor, type Deps, type Grant, gathered, type Module, type Translate} from '#core'
 import {agencyOf} from '#modules/personnel'
@@ -37,7 +37,7 @@ async function showHome(ctx: Ctx, all: Deps): Promise<void> {
   show(ctx, deps, 'home', {...model, panels: panels.all})
 }
 
-/** When one slice fails, the page still shows what the others have, and says that something is missing. */
+/** When one module fails, the page still shows what the others have, and says that something is missing. */
 async function fromModules<T>(ctx: Ctx, deps: Deps, ask: (module: Module) => Promise<T[]> | undefined) {
   const asked = deps.modules.map(async (module) => (await ask(module)) ?? [])
   const answers = await Promise.allSettled(asked)

@@ -33,7 +33,7 @@ import {search} from '#services/search'
 import {settings} from '#services/settings'
 import {home} from './home.ts'
 
-/** All slices, lower ones first: a department may use only those before it. */
+/** All modules, lower ones first: a department may use only those before it. */
 export const modules: Module[] = [
   home,
   accounts,

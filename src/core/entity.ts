@@ -1,4 +1,4 @@
-// A noun: records that have a page and a history of their own, seen as far as the reader's ability reaches.
+// An entity: records that have a page and a history of their own, seen as far as the reader's ability reaches.
 import type {SelectQueryBuilder} from 'kysely'
 import {cacheFor, notFound} from '#lib'
 import {cachedQuery} from './db/cached-query.ts'
@@ -104,7 +104,7 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
       return rows.add(tx, input, verb, more)
     },
 
-    /** Its entry in the slice's `records`: whoever may see a record may read its history and its files. */
+    /** Its entry in the module's `records`: whoever may see a record may read its history and its files. */
     record: {[subject]: {event: about.event, readable, ...(name !== null && {names}), ...page}} as Record<
       string,
       RecordKind

@@ -1,4 +1,4 @@
-// What a module is given (`Parts`) and what it gives (`Slice`). Both are open: each service adds its own entries with
+// What a module is given (`Deps`) and what it gives (`Module`). Both are open: each service adds its own entries with
 // `declare module '#core'`, next to the code that uses them.
 
 import type {Logger} from 'pino'

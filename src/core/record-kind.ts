@@ -14,7 +14,7 @@ export interface RecordKind {
   messages?: string
   /** The beginning of its event types, `audit.finding`, where all are everyday ones and need no words of their own. */
   event?: string
-  /** Who may do what with it, where the abilities of the slice do not say so. */
+  /** Who may do what with it, where the abilities of the module do not say so. */
   abilities?: DefineAbilities
   /** The table of these records, as in the database, where each has an event of its own: one without was never told. */
   table?: string

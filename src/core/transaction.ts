@@ -1,4 +1,4 @@
-// The unit of work: one transaction, one trail. Nothing written without a trail record can be committed.
+// The transaction: one transaction, one trail. Nothing written without a trail record can be committed.
 import {
   DeleteQueryNode,
   InsertQueryNode,
@@ -39,7 +39,7 @@ export type Tx = {
   today: string
   /** @throws Refusal forbidden, unless the actor's ability allows the action on this row */
   require<S extends Subject>(action: Action<S>, subject: S, row: object, field?: string): void
-  /** Records what was done; at least one event for every unit of work that writes. */
+  /** Records what was done; at least one event for every transaction that writes. */
   record(...happenings: Happening[]): void
   /** Writes the events recorded so far, so that work on many thousands of records need not keep them all in memory. */
   flush(): Promise<void>

@@ -4,7 +4,7 @@ import {putAddress, withoutAddress} from '#services/mail'
 /** Left without an address, to try setting one, and so that the administrator's page has somebody to show. */
 const without = 'official'
 
-/** The people of the example, whichever slice made them, get addresses at a domain that cannot exist. */
+/** The people of the example, whichever module made them, get addresses at a domain that cannot exist. */
 export async function giveAddresses(deps: Deps): Promise<void> {
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   await transact(deps, caller, async (tx) => {

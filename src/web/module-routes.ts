@@ -36,7 +36,7 @@ export function publicRoutesOf(deps: Deps): Router {
   return router
 }
 
-/** The routes of these slices' pages, with their code loaded. */
+/** The routes of these modules' pages, with their code loaded. */
 export async function routesOf(deps: Deps, modules = deps.modules): Promise<Router> {
   const router = new Router()
   for (const {pages, records = {}} of modules) {
@@ -46,7 +46,7 @@ export async function routesOf(deps: Deps, modules = deps.modules): Promise<Rout
   return router
 }
 
-/** For the first word of an address, the pages below it. Words that belong to the same slices share them. */
+/** For the first word of an address, the pages below it. Words that belong to the same modules share them. */
 function pagesByWord(deps: Deps): Map<string, () => Promise<Middleware<State>>> {
   const byModules = new Map<string, () => Promise<Middleware<State>>>()
   const byWord = new Map<string, () => Promise<Middleware<State>>>()

@@ -1,8 +1,8 @@
-// What the slices add to the page of one record.
+// What the modules add to the page of one record.
 import type {Caller, Deps} from '#core'
 import type {Lang} from '#thai'
 
-/** What a higher slice adds to the page of a lower one's record: `view` is the partial that shows `model`. */
+/** What a higher module adds to the page of a lower one's record: `view` is the partial that shows `model`. */
 export type Panel = {view: string; model: object}
 
 /**
@@ -10,7 +10,7 @@ export type Panel = {view: string; model: object}
  */
 export type PanelsFor = (deps: Deps, caller: Caller, of: {subject: string; id: string}, lang: Lang) => Promise<Panel[]>
 
-/** The panels of all slices, in their order. */
+/** The panels of all modules, in their order. */
 export const panelsOf: PanelsFor = async (deps, ...args) => {
   const panels = deps.modules.map((module) => module.panels?.(deps, ...args) ?? [])
   return (await Promise.all(panels)).flat()

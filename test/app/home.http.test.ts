@@ -104,7 +104,7 @@ test('the roles one holds are named with their place, and the office by its sett
   t.is(page.office, 'สำนักงานจังหวัด')
 })
 
-test('one slice in trouble does not take the page from everybody', async (t) => {
+test('one module in trouble does not take the page from everybody', async (t) => {
   const modules = [
     home,
     telling('broken', async () => {

@@ -12,7 +12,7 @@ import type {Found} from './written.ts'
 
 export type Seed = (deps: Deps) => Promise<void>
 
-/** With what every slice adds to it, and every record checked. */
+/** With what every module adds to it, and every record checked. */
 export const exampleProvince: Seed = writeExample
 
 /** Always the same, as what is sealed with them is kept. */

@@ -9,7 +9,7 @@ declare module '#core' {
   }
 }
 
-/** A slice with records `Paper` and `Note`, kept in the table of jobs. The account they belong to can read them. */
+/** A module with records `Paper` and `Note`, kept in the table of jobs. The account they belong to can read them. */
 export const papers = (more: Partial<RecordKind> = {}): Module => ({
   name: 'papers',
   abilities: ({actor, allow}) => {

@@ -1,4 +1,4 @@
-// A slice whose records are purchases, kept in memory, so that tests can propose papers of any agency and amount.
+// A module whose records are purchases, kept in memory, so that tests can propose papers of any agency and amount.
 
 import type {Module} from '#core'
 import {newId} from '#lib'

@@ -1,4 +1,4 @@
-// What the units of work write into an embedded database, compared with what their events tell of it.
+// What the transactions write into an embedded database, compared with what their events tell of it.
 import {sql} from 'kysely'
 import type {Deps, Listener, Payload} from '#core'
 import {housekeeping} from '#core/transaction.ts'
@@ -24,7 +24,7 @@ function partsOf(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(partsOf) : [String(value)]
 }
 
-/** Triggers that keep every row as it is written, until the end of the unit of work. */
+/** Triggers that keep every row as it is written, until the end of the transaction. */
 async function keepRows({db}: Pick<Deps, 'db'>): Promise<void> {
   const {rows} = await sql<{table: string; name: string}>`select t.name as "table", c.name
     from sqlite_schema t, pragma_table_info(t.name) c where t.type = 'table' and t.name not like 'sqlite%'

@@ -16,7 +16,7 @@ import type {Message} from '#lib'
 import {modules} from '../modules.ts'
 import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse} from './command.ts'
 
-/** The rules as shipped, for the subjects of every slice. They need no database. */
+/** The rules as shipped, for the subjects of every module. They need no database. */
 const shippedCatalogue = (): Catalogue =>
   loadCatalogue(
     fileURLToPath(new URL('../../../rules/', import.meta.url)),

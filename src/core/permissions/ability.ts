@@ -1,4 +1,4 @@
-// What an actor may do, as CASL rules: slices define them with `allow` and `forbid`; everybody else only asks, with
+// What an actor may do, as CASL rules: modules define them with `allow` and `forbid`; everybody else only asks, with
 // `can`.
 import {
   AbilityBuilder,
@@ -43,7 +43,7 @@ type Define = <S extends Subject>(
 ) => void
 
 /**
- * What a slice's `abilities.ts` is given. `units(role...)`: ids of the units reached by the actor's grants of these
+ * What a module's `abilities.ts` is given. `units(role...)`: ids of the units reached by the actor's grants of these
  * roles.
  */
 export type Abilities = {
@@ -93,7 +93,7 @@ export function buildAbility(parts: DefineAbilities[], actor: Actor, reach: Reac
   // whoever can start a command here holds the database and its keys anyway; the trail says it was the console
   if (actor.kind === 'console' || actor.kind === 'system') can('manage', 'all')
   else for (const part of parts) part(define)
-  // a prohibition holds whatever another slice allows: in CASL the last rule decides
+  // a prohibition holds whatever another module allows: in CASL the last rule decides
   const last = rules.toSorted((one, other) => Number(one.inverted ?? false) - Number(other.inverted ?? false))
   return createMongoAbility<Untyped>(last, {conditionsMatcher})
 }

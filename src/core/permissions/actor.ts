@@ -30,7 +30,7 @@ export const roles = [
 export type Role = (typeof roles)[number]
 
 /**
- * A role over a scope, from a day to a day, both included. `scopeKind` names the kind, which one slice owns and
+ * A role over a scope, from a day to a day, both included. `scopeKind` names the kind, which one module owns and
  * resolves.
  */
 export type Grant = {id: string; role: Role; scopeKind: string; scopeId: string | null; from: string; to: string | null}

@@ -1,4 +1,4 @@
-// How a slice gives its records to the rules.
+// How a module gives its records to the rules.
 import type {Expression} from 'kysely'
 import type {Deps, Hearing, Permissions, Reader, Recorded, Role} from '#core'
 import type {Day} from '#thai'

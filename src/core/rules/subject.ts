@@ -1,4 +1,4 @@
-// What the rules may look at. Slices declare their subjects and facts in this form, as plain data.
+// What the rules may look at. Modules declare their subjects and facts in this form, as plain data.
 import type {Calendar} from '#thai'
 
 /** The same words in both languages. */

@@ -1,4 +1,4 @@
-// Values that conditions can compute: a later day, the day before, a sum. A slice adds its own to its subject.
+// Values that conditions can compute: a later day, the day before, a sum. A module adds its own to its subject.
 import {addDays, addMonths, addWorkingDays, addYears, type Day, firstWorkingDay as rolled} from '#thai'
 import {sumOf} from './decimal.ts'
 import type {Term} from './subject.ts'

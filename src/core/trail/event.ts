@@ -1,8 +1,8 @@
 // An event, as it is kept in the trail for ever.
 
-/** What an action records about its deed. Who did it, when and from where is added by the unit of work. */
+/** What an action records about its deed. Who did it, when and from where is added by the transaction. */
 export type Happening = {
-  /** `slice.noun.verb`, past tense: `personnel.official.corrected`. */
+  /** `module.entity.verb`, past tense: `personnel.official.corrected`. */
   type: string
   /** The subject's name in abilities: `Official`. */
   subject: string

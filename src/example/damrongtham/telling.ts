@@ -67,7 +67,7 @@ const close = (
     version: matter.version,
   })
 
-/** Takes these steps with a matter, in one unit of work on that day. `head`: of the centre. */
+/** Takes these steps with a matter, in one transaction on that day. `head`: of the centre. */
 export function tellingDemo(deps: Deps, head: Caller, id: string, day: Day, steps: readonly DemoAct[]) {
   const then = {...deps, clock: clockOn(day)}
   return transact(then, head, async (tx) => {

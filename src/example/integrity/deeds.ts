@@ -23,7 +23,7 @@ import {addDays, type Day, formatDay} from '#thai'
 import type {State} from '#web'
 import {readForm} from '#web/fields'
 
-/** `parts` are those of the deed's day; `docketId` is set by the first deed of a story. */
+/** `deps` are those of the deed's day; `docketId` is set by the first deed of a story. */
 export type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string}
 export type Deed = (scene: Scene) => Promise<unknown>
 

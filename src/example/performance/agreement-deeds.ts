@@ -56,7 +56,7 @@ export async function signedBy(deps: Deps, day: Day, id: string, signers: readon
   }
 }
 
-/** Records the results that are known for a period and, with `sends`, the report on it. */
+/** Records the results that are known for a period and, with `issuedDocuments`, the report on it. */
 export async function reported(
   deps: Deps,
   account: string,

@@ -1,4 +1,4 @@
-// What a slice declares of a table. Finding, reading and asking are the same for all of them.
+// What a module declares of a table. Finding, reading and asking are the same for all of them.
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import type {Choice} from './reading.ts'

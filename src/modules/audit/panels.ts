@@ -5,7 +5,7 @@ import {matrixPanels} from './matrix/matrix-panels.page.ts'
 import {lateAnswerPanels} from './report/report-since.page.ts'
 import {tortPanels} from './tort/tort-standing.page.ts'
 
-/** What the slice shows beside a record. */
+/** What the module shows beside a record. */
 export const panels: NonNullable<Module['panels']> = async (...args) => [
   ...(await letterPanels(...args)),
   ...(await followUpPanels(...args)),

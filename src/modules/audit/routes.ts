@@ -44,7 +44,7 @@ import {officeDutyRoutes} from './universe/office-duties.routes.ts'
 import {trackRecordRoutes} from './universe/track-record.routes.ts'
 import {universeImportRoutes} from './universe/universe-import.routes.ts'
 
-/** All pages of the slice. The first address that matches is used. */
+/** All pages of the module. The first address that matches is used. */
 export const routes: DefinePages = (router, deps) => {
   overviewRoutes(router, deps)
   draftDiscardRoutes(router, deps)

@@ -18,7 +18,7 @@ import {resolutionLetterRoutes} from './resolution/resolution-letter.routes.ts'
 import {roomRoutes} from './room/room.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 
-/** All pages of this slice, in the order in which addresses are matched. */
+/** All pages of this module, in the order in which addresses are matched. */
 export const routes: DefinePages = (router, deps) => {
   memberRoutes(router, deps)
   committeeRoutes(router, deps)

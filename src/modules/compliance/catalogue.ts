@@ -9,7 +9,7 @@ const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
 const known = new WeakMap<readonly Module[], Catalogue>()
 
 /**
- * The rules of law for the subjects that slices declare, read from `rules/` once.
+ * The rules of law for the subjects that modules declare, read from `rules/` once.
  * @throws CatalogueError naming every wrong file and property
  */
 export function catalogueOf({modules}: {modules: readonly Module[]}): Catalogue {

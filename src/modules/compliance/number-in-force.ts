@@ -53,7 +53,7 @@ export async function numberSources(deps: {modules: readonly Module[]}) {
   }
 }
 
-/** Numbers that a slice cannot do without, under names of its own. The answer throws when no rule has one. */
+/** Numbers that a module cannot do without, under names of its own. The answer throws when no rule has one. */
 export async function namedNumbers<Name extends string>(
   deps: {modules: readonly Module[]},
   db: Reader,
@@ -67,7 +67,7 @@ export async function namedNumbers<Name extends string>(
   }
 }
 
-/** All numbers of a rule over time, for a slice that knows no rules. @throws Error when there is no such rule */
+/** All numbers of a rule over time, for a module that knows no rules. @throws Error when there is no such rule */
 export async function lawNumbers(deps: Pick<Deps, 'modules'> & {db: Reader}, id: string): Promise<LawNumbers> {
   const rule = catalogueOf(deps).rules.get(id)
   if (!rule) throw new Error(`no rule ${id}`)

@@ -2,7 +2,7 @@ import {canSome, type RecordKind, translator} from '#core'
 import {paths} from './addresses.ts'
 import {parameterLabel} from './text.ts'
 
-/** The records of this slice in the trail: runs of the check, exported lists, and the office's own numbers. */
+/** The records of this module in the trail: runs of the check, exported lists, and the office's own numbers. */
 export const records: Record<string, RecordKind> = {
   Check: {
     label: 'compliance.check.record',

@@ -1,7 +1,7 @@
 import type {Ability, Module} from '#core'
 import type {RuleSubject} from '#core/rules'
 
-/** All subjects the rules judge, in the order of the slices. */
+/** All subjects the rules judge, in the order of the modules. */
 export const ruleSubjectsOf = (modules: readonly Module[]): RuleSubject[] =>
   modules.flatMap(({ruleSubjects}) => ruleSubjects ?? [])
 

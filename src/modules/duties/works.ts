@@ -1,4 +1,4 @@
-// The kinds whose work lies in this slice. Higher slices add to the page of a year through their `panels`.
+// The kinds whose work lies in this module. Higher modules add to the page of a year through their `panels`.
 import type {DutyKind} from './duty.ts'
 import {ethicsWork} from './ethics/ethics.work.ts'
 import {opennessWork} from './openness/openness.work.ts'

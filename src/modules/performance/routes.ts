@@ -22,7 +22,7 @@ import {agreementPaperRoutes} from './paper/paper.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {roundRoutes} from './round/round.routes.ts'
 
-/** Every page of this slice. The first route that fits an address answers it. */
+/** Every page of this module. The first route that fits an address answers it. */
 export const routes: DefinePages = (router, deps) => {
   // these come before the agreements, whose `:id` would take their addresses
   dashboardRoutes(router, deps)

@@ -22,7 +22,7 @@ import {recordRoutes} from './record/official-record.routes.ts'
 import {retirementRoutes} from './retirement/retirements.routes.ts'
 import {unitRoutes} from './unit/unit.routes.ts'
 
-/** All pages of this slice. The first route that matches an address is used. */
+/** All pages of this module. The first route that matches an address is used. */
 export const routes: DefinePages = (router, deps) => {
   officialRoutes(router, deps)
   retirementRoutes(router, deps)

@@ -67,7 +67,7 @@ export const signedIn = (): Middleware =>
     })
   }
 
-/** Builds abilities: the slice that owns a kind of scope resolves it, then every slice says who may do what. */
+/** Builds abilities: the module that owns a kind of scope resolves it, then every module says who may do what. */
 export function abilitiesOver(modules: Module[], deps: Pick<Deps, 'db' | 'clock'>): Deps['abilityOf'] {
   const resolvers = new Map(modules.flatMap((module) => Object.entries(module.scopes ?? {})))
   const define = modules.flatMap(({abilities, records = {}}) =>

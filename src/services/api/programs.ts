@@ -1,4 +1,4 @@
-// What a slice offers to programs. A token reaches nothing that no slice offers.
+// What a module offers to programs. A token reaches nothing that no module offers.
 import type {z} from 'zod'
 
 /** A list as the description tells of it. `before`: the name of its place in an address, where that is not `after`. */
@@ -10,7 +10,7 @@ export type DescribedList = {
 }
 
 export type Programs = {
-  /** The area of a token's scope to which the slice's pages belong. Its words are `token.areas.<area>`. */
+  /** The area of a token's scope to which the module's pages belong. Its words are `token.areas.<area>`. */
   area: string
   /** Addresses, in small letters, at which people sign or see what is sealed. */
   closed?: RegExp

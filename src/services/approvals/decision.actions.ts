@@ -24,7 +24,7 @@ type Proposal = {matter: string; subjectId: string; route: string | null; note: 
 
 /**
  * Submits a paper for decision and freezes its content. Offices that only give an opinion and have nobody to give it
- * are skipped, which the route shows. Whether the record may be proposed is for its slice to check beforehand. Returns
+ * are skipped, which the route shows. Whether the record may be proposed is for its module to check beforehand. Returns
  * the paper's id.
  * @throws Refusal invalid at `route` when nobody can decide; conflict when a paper of this record is on its way already
  */

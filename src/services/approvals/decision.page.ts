@@ -153,7 +153,7 @@ type DecisionPageData = {
   kindLabel: string
   subjectHref: string | null
   files: object[]
-  /** What other slices show beside the record while it waits, such as results of the rules. */
+  /** What other modules show beside the record while it waits, such as results of the rules. */
   panels: Panel[]
   since: Note[]
   history: {events: TimelineEvent[]; all: string | null}

@@ -11,7 +11,7 @@ const stepsAllowed = (db: Reader, ability: Ability, actions: readonly Action<'De
     .where((where) => where.or(actions.map((action) => visible(ability, action, 'DecisionStep', 'step') as never)))
 
 /**
- * Papers whose content the reader may read: his own, those that reach his office, and those that a slice lets him read.
+ * Papers whose content the reader may read: his own, those that reach his office, and those that a module lets him read.
  */
 export const readableIds = (db: Reader, ability: Ability) =>
   db
@@ -90,7 +90,7 @@ export const decisionsOf = (db: Reader, subject: string, subjectId: string): Pro
     .orderBy('id', 'desc')
     .execute()
 
-/** For `PaperForm.unkept`: the records whose paper of this matter went out. The matter is also the name of the form. */
+/** For `DocumentTemplate.unkept`: the records whose paper of this matter went out. The matter is also the name of the form. */
 export const unarchivedDecided =
   (matter: string) =>
   (db: Reader, after: string, most: number): Promise<{id: string; on: Day}[]> =>

@@ -58,7 +58,7 @@ export const countWaiting = (db: Reader, ability: Ability, action: 'decide' | 'r
 
 type Asker = {accountId: string; ability: Ability}
 
-/** A slice may close a paper even to whoever proposed it. */
+/** A module may close a paper even to whoever proposed it. */
 const stillOpenTo = (ability: Ability) => amongFew(visible(ability, 'read', 'Decision', 'decision'))
 
 /** Papers proposed by the account, latest first, with their present step. */

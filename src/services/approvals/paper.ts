@@ -1,4 +1,4 @@
-// A paper submitted for decision: what a slice provides for it, and the form that all papers share.
+// A paper submitted for decision: what a module provides for it, and the form that all papers share.
 import type {Deps, Office, Reader, Translate, Tx} from '#core'
 import type {DocumentTemplate, Note} from '#services/documents'
 import type {Day} from '#thai'
@@ -82,7 +82,7 @@ export type Ended = {
   signature?: string[]
 }
 
-/** One kind of paper, by its matter in `Slice.papers`. */
+/** One kind of paper, by its matter in `Module.approvalKinds`. */
 export type ApprovalKind = {
   /** A message key. */
   label: string

@@ -2,7 +2,7 @@ import type {Caller, Deps, Translate} from '#core'
 import {addDays} from '#thai'
 import {type BriefingNews, fitted} from './briefing.ts'
 
-/** Asks every slice, and knows none of them. */
+/** Asks every module, and knows none of them. */
 export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
   const from = deps.clock.today()
   const week = {from, to: addDays(from, 6)}

@@ -1,4 +1,4 @@
-// The governor's Monday page: what slices tell for it, and how much of that one sheet holds.
+// The governor's Monday page: what modules tell for it, and how much of that one sheet holds.
 import type {Caller, Deps, Translate} from '#core'
 import type {Message} from '#lib'
 import {lengthOf} from '#services/documents'

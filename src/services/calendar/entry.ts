@@ -29,7 +29,7 @@ export type CalendarEntry = {
 }
 
 export type CalendarSource = {
-  /** Words for one of the slice's tasks that has a day. Without this, or for null, the task stands in no calendar. */
+  /** Words for one of the module's tasks that has a day. Without this, or for null, the task stands in no calendar. */
   deadline?(task: Task): {label: Message; href?: string} | null
   /** Those outside the days are dropped afterwards. */
   entries?(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]>

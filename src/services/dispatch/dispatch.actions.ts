@@ -1,4 +1,4 @@
-// Sends a paper by mail. Whatever its slice offers, nothing with a mark of secrecy leaves here.
+// Sends a paper by mail. Whatever its module offers, nothing with a mark of secrecy leaves here.
 
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem} from '#lib'

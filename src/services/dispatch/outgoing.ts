@@ -1,7 +1,7 @@
 import type {Caller, Deps} from '#core'
 import type {Of, Outgoing} from './dispatch.ts'
 
-/** What the record's own slice says of it. */
+/** What the record's own module says of it. */
 export const dispatchingOf = ({modules}: Pick<Deps, 'modules'>, subject: string) =>
   modules
     .flatMap(({dispatches = {}}) => Object.entries(dispatches))

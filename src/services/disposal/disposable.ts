@@ -1,4 +1,4 @@
-// What a slice says of a kind of record, so that it can be put on a disposal list and destroyed.
+// What a module says of a kind of record, so that it can be put on a disposal list and destroyed.
 import type {Ability, Reader, Subject, Tx} from '#core'
 import type {Keys} from '#lib'
 import type {Day} from '#thai'

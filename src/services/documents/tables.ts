@@ -9,7 +9,7 @@ declare module '#core' {
 /** A paper as it went out. A corrected one is a further `edition`, with its reason. */
 export type IssuedDocumentTable = {
   id: string
-  /** The name of its `PaperForm`. */
+  /** The name of its `DocumentTemplate`. */
   kind: string
   subjectId: string
   edition: number

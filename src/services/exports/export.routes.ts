@@ -25,7 +25,7 @@ type ExportOf = {
   /** The name of the list, as a message key. */
   title: string
   forms: readonly [SheetForm, ...SheetForm[]]
-  /** The kind of job that writes it; the slice's jobs hold `exportJob(sheetOf)` under this name. */
+  /** The kind of job that writes it; the module's jobs hold `exportJob(sheetOf)` under this name. */
   job: string
   sheetOf: SheetOf
 }

@@ -12,5 +12,5 @@ export {exportJob} from './export-job.ts'
 export {mostDirect, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from './sheet.ts'
 export {takeSheet} from './take-sheet.ts'
 
-/** Each slice allows `read` of `Export` to the people for whom its jobs write files. */
+/** Each module allows `read` of `Export` to the people for whom its jobs write files. */
 export const exports: Module = {name: 'exports', records: {Export: exportRecord}}

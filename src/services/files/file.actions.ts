@@ -36,7 +36,7 @@ export type NewFile = {
 }
 
 /**
- * Stores an attachment with its trail record. Whether the caller may do so must be checked before, by the slice of the
+ * Stores an attachment with its trail record. Whether the caller may do so must be checked before, by the module of the
  * record. Returns its id.
  * @throws Refusal invalid when it is too large, not of the kind its name says, or of a kind that is not accepted
  */
@@ -152,7 +152,7 @@ export async function wholeFile(deps: FileReader, id: string): Promise<Uint8Arra
 
 /**
  * Deletes an attachment. Whether that is allowed, and what it means for its record, must be settled before by the
- * owning slice.
+ * owning module.
  */
 export async function removeFile(tx: Tx, id: string, reason?: string): Promise<void> {
   const file = await fileById(tx.db, id)

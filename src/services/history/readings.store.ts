@@ -4,7 +4,7 @@ import {type Ability, visible} from '#core'
 import {readingTypes} from './text.ts'
 
 /**
- * The events that this reader may see of a record that he may read. Slices name those who answer for their records with
+ * The events that this reader may see of a record that he may read. Modules name those who answer for their records with
  * `allow('read', 'Reading', …)`, a condition on the columns of the event. For a paper they are those who may recall it.
  */
 export const unlessOthersReading = (ability: Ability): Expression<SqlBool> =>

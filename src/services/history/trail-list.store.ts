@@ -70,7 +70,7 @@ export function firstIdAt(instant: string): string {
   return text.padEnd(26, '0')
 }
 
-/** A unit of work may take long before its events get their ids. */
+/** A transaction may take long before its events get their ids. */
 const dayLater = (instant: string) => new Date(Date.parse(instant) + 86_400_000).toISOString()
 
 /**

@@ -23,7 +23,7 @@ const tolerated = 1000
 
 /**
  * Recomputes the hash of every payload, and reports payloads that are missing without a record of their deletion, and
- * events whose id and instant contradict each other. Reports records of these slices that no event tells of. Uses the
+ * events whose id and instant contradict each other. Reports records of these modules that no event tells of. Uses the
  * same memory whatever the length.
  */
 export async function verifyTrail(db: Reader, modules: readonly Module[] = []): Promise<Verification> {

@@ -8,7 +8,7 @@ import {type JobResult, type JobRunner, mostAttempts, pauseAfter} from './job.ts
 
 export type Runners = Map<string, JobRunner>
 
-/** The runners of all slices, by the kind of job. */
+/** The runners of all modules, by the kind of job. */
 export const runnersOf = (deps: Pick<Deps, 'modules'>): Runners =>
   new Map(deps.modules.flatMap((module) => Object.entries(module.jobs ?? {})))
 

@@ -1,4 +1,4 @@
-// A live page: what a slice knows about a year, drawn whenever it is asked for, to serve as evidence or to be published.
+// A live page: what a module knows about a year, drawn whenever it is asked for, to serve as evidence or to be published.
 
 import type {Deps, Reader, Translate} from '#core'
 import {type RecordSource, unrecordedOf} from '#services/settings'

@@ -78,7 +78,7 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
 /** For each person, so that the digests also end on a morning when pages are asked for without a break. */
 const mostWaitMs = 40
 
-/** Null where a slice failed, which must not keep the others from being told. */
+/** Null where a module failed, which must not keep the others from being told. */
 async function lookAt(deps: Deps, person: Addressee): Promise<Waiting[] | null> {
   const between = pagesFirst(mostWaitMs)
   try {

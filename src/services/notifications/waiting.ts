@@ -1,4 +1,4 @@
-// What waits for somebody, asked of the slices as 'my work' asks them, and stripped of all that is personal.
+// What waits for somebody, asked of the modules as 'my work' asks them, and stripped of all that is personal.
 
 import type {Caller, Deps, Module} from '#core'
 import {blindIndex, once} from '#lib'
@@ -8,8 +8,8 @@ import {addWorkingDays, type Day} from '#thai'
 import type {Waiting} from './notice.ts'
 
 /**
- * `between` is awaited before each slice is asked.
- * @throws what a slice throws: half an answer would make the other half news later
+ * `between` is awaited before each module is asked.
+ * @throws what a module throws: half an answer would make the other half news later
  */
 export async function waitingFor(deps: Deps, caller: Caller, between?: () => Promise<void>): Promise<Waiting[]> {
   const found = new Map<string, Waiting>()

@@ -1,4 +1,4 @@
-// Registers of numbers, shared by all slices that issue papers or keep the numbers of other offices.
+// Registers of numbers, shared by all modules that issue papers or keep the numbers of other offices.
 import {canSome, type Module} from '#core'
 import {abilities} from './abilities.ts'
 import {registerNames, visibleRegisterIds} from './register.store.ts'

@@ -1,4 +1,4 @@
-// A number is given within the unit of work of its paper: no number without a paper, and no paper with two.
+// A number is given within the transaction of its paper: no number without a paper, and no paper with two.
 import {type Deps, isDuplicate, type Tx} from '#core'
 import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
@@ -29,7 +29,7 @@ export const eventOf = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | '
 
 /**
  * Gives a number from the province's register for the calendar year of the holder's day. Whether that is allowed is for
- * the paper's own slice to check.
+ * the paper's own module to check.
  * @throws Refusal invalid at `number`: it is taken (naming the paper to those who may see it), or was never skipped
  */
 export async function takeNumber(

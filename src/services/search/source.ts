@@ -1,4 +1,4 @@
-// What a slice tells the search about one sort of its records.
+// What a module tells the search about one sort of its records.
 import type {Ability, Reader, Recorded, Tx, Writer} from '#core'
 import type {Day, Lang} from '#thai'
 

@@ -1,4 +1,4 @@
-// Asks the sources of all slices, and keeps their index.
+// Asks the sources of all modules, and keeps their index.
 import {type Ability, type Deps, letOthersIn, type Module, transact} from '#core'
 import {cacheFor} from '#lib'
 import type {JobRunner} from '#services/jobs'

@@ -91,7 +91,7 @@ export function callerOf(ctx: Ctx): Caller {
 
 /**
  * Builds the `submit` of forms that change the record of their address. `of` finds the record as far as the reader may
- * see it; the change runs in one unit of work; `leadsTo` is the address afterwards; `words` is the prefix of the
+ * see it; the change runs in one transaction; `leadsTo` is the address afterwards; `words` is the prefix of the
  * message shown there.
  */
 export const changing =

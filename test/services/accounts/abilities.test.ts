@@ -40,7 +40,7 @@ test('nobody, whatever his roles, may grant to himself or confirm what he grante
   }
 })
 
-test('a prohibition holds whatever another slice allows', (t) => {
+test('a prohibition holds whatever another module allows', (t) => {
   const everything = modules.flatMap((module) => module.abilities ?? [])
   const guest = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: 'e', unitId: 'unit'}
   const givers = roles.filter((role) => {

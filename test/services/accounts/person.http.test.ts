@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import {account, office, unit} from './office.ts'
 
-/** Inserts an official as the personnel slice would. */
+/** Inserts an official as the personnel module would. */
 async function official(deps: Deps, firstName: string, surname: string, unitId: string): Promise<string> {
   const id = newId()
   const day = '2010-10-01'

@@ -26,7 +26,7 @@ const task = (href: string, more: Partial<Task> = {}): Task => ({
   ...more,
 })
 
-/** Somebody with three roles, and a slice that knows nothing of notices. */
+/** Somebody with three roles, and a module that knows nothing of notices. */
 async function desk(t: ExecutionContext) {
   const work = {tasks: [] as Task[], tiles: [] as Tile[], asked: [] as (string | null)[], fails: false}
   const module: Module = {
@@ -131,7 +131,7 @@ test('a change that fails tells nobody; one that holds asks only whom it may con
   t.true(work.asked.includes(bystander.accountId))
 })
 
-test('a slice that fails makes no old thing new, and a server that is down loses nothing', async (t) => {
+test('a module that fails makes no old thing new, and a server that is down loses nothing', async (t) => {
   const {deps, work, smtp, changed, soon} = await desk(t)
   work.tasks = [task('/t', {notice: 'asked'})]
   smtp.mode = 'down'

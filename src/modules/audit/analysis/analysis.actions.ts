@@ -104,7 +104,7 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
 }
 
 /**
- * Draws a sample and keeps it. The ledger is read before the unit of work begins, so that nobody waits to write.
+ * Draws a sample and keeps it. The ledger is read before the transaction begins, so that nobody waits to write.
  * @returns its address @throws Refusal as `testedEngagement`; invalid: the ledger allows no such sample
  */
 export async function sampleLedger(

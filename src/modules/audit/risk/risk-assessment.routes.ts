@@ -66,7 +66,7 @@ export async function requestedYear(ctx: Ctx, deps: Deps) {
   return {unit, year, basis: await basisOfYear(deps.db, unit.id, year)}
 }
 
-/** What other slices know of the risks of all agencies, or of one. */
+/** What other modules know of the risks of all agencies, or of one. */
 export const riskPanels = (ctx: Ctx, deps: Deps, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
   panelsOf(deps, ctx.state.caller, {subject, id}, ctx.state.lang)
 

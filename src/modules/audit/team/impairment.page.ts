@@ -55,7 +55,7 @@ function lineOf(impairment: Impairment, {engagement, address: path, open, ownId}
   }
 }
 
-/** A private tie that another slice knows of. */
+/** A private tie that another module knows of. */
 export const tiedLine = (t: PageReader['t']) => ({
   kind: t('team.kind.personal'),
   text: t('interest.tied.declare'),

@@ -11,7 +11,7 @@ export const resolutionsAtOnce = 50
  */
 export type Wanted = {committeeId?: string; kind?: string; day?: string; id?: string}
 
-/** `parts`: the texts searched for. `days`: the only days to be searched. */
+/** `deps`: the texts searched for. `days`: the only days to be searched. */
 type Question = Wanted & {parts?: readonly string[]; days?: string[]; limit?: number}
 
 /** Capitals count in one of the two databases, so both compare small letters. */

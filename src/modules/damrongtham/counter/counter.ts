@@ -1,4 +1,4 @@
-// What consumers' disputes and requests for permissions add to the slice.
+// What consumers' disputes and requests for permissions add to the module.
 
 import type {Module} from '#core'
 import {lazy} from '#lib'

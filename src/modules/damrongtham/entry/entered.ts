@@ -1,4 +1,4 @@
-// What other nouns do when the desk has registered a matter, in the same unit of work.
+// What other nouns do when the desk has registered a matter, in the same transaction.
 
 import type {Tx} from '#core'
 import type {State} from '#web'

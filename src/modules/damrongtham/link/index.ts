@@ -1,4 +1,4 @@
-// What Service Link adds to the slice.
+// What Service Link adds to the module.
 
 import type {Listener} from '#core'
 import {lazy} from '#lib'

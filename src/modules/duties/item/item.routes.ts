@@ -61,7 +61,7 @@ async function evidenceShown({deps, caller, duty, may, t, item}: Opened, rows: r
   })
 }
 
-/** Which record has finished the item, or will. A name that no slice knows finishes nothing. */
+/** Which record has finished the item, or will. A name that no module knows finishes nothing. */
 function recordNotice({item: {doneBy, recordOn, state}, deps, t}: Opened) {
   if (!completionsOf(deps.modules).some(([name]) => name === doneBy)) return null
   if (!recordOn && state !== 'open') return null

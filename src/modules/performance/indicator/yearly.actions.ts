@@ -3,7 +3,7 @@ import {invalidField} from '#lib'
 import {recordResult} from './result.actions.ts'
 import {wholeYear, type Yearly, yearlyIndicators} from './yearly.store.ts'
 
-/** Records a score that another slice measured as the result of the year. @returns the indicator's name */
+/** Records a score that another module measured as the result of the year. @returns the indicator's name */
 export async function reportYearlyResult(
   tx: Tx,
   year: Yearly,

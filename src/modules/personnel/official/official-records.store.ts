@@ -1,4 +1,4 @@
-// Officials for the trail, for files and for other slices: which of them a reader may see, and their names.
+// Officials for the trail, for files and for other modules: which of them a reader may see, and their names.
 import {sql} from 'kysely'
 import {type Ability, inBatches, type Reader, visible} from '#core'
 import {cleanText, type Day, fullName, writingsOf} from '#thai'

@@ -1,4 +1,4 @@
-// The holders of numbered posts on a day, for slices whose records belong to a post rather than a person.
+// The holders of numbered posts on a day, for modules whose records belong to a post rather than a person.
 import {sql} from 'kysely'
 import {type Ability, type Action, contains, inBatches, type Reader, visible} from '#core'
 import {type Day, searchText} from '#thai'

@@ -130,7 +130,7 @@ function listIn(value: unknown): unknown {
   }
 }
 
-/** The columns that only their own slice can put into words, and those words. */
+/** The columns that only their own module can put into words, and those words. */
 async function valuesByModule({db}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
   if (table === 'officialEntry') return [['kind'], await entryInWords(String(row.kind), String(row.details))]
   if (table !== 'difference') return [[], []]

@@ -5,7 +5,7 @@ import type {Lang} from '#thai'
 
 /**
  * `monthsBefore`: how many months before the assessment is due the step has to be done. `documents`: what has to be
- * ready. `work`: the page on which the step is worked at, 'self-assessment' or 'readiness'.
+ * ready. `tx`: the page on which the step is worked at, 'self-assessment' or 'readiness'.
  */
 export type KindStep = {
   monthsBefore: number

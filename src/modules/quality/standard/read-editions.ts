@@ -106,7 +106,7 @@ function known(code: string, codes: readonly string[], property: string, report:
 /**
  * Makes the crosswalk readable from both editions, although only one file contains it. A standard without practices is
  * scored as a whole, so that every standard has at least one practice. `groups`: principles, or standards numbered in
- * the same hundreds; `parts`: domains or series. A code is unique only within its edition.
+ * the same hundreds; `deps`: domains or series. A code is unique only within its edition.
  */
 function editionOf({crosswalkTo, standards, ...file}: EditionFile, all: readonly EditionContext[]) {
   const pointing = all.map((each) => each.file).find((each) => each.crosswalkTo === file.edition)

@@ -10,7 +10,7 @@ declare module '#core' {
   }
 }
 
-/** Whose answers hold. `area` is a slice: the auditors' words are not those of HR. */
+/** Whose answers hold. `area` is a module: the auditors' words are not those of HR. */
 export type Office = {area: string; unitId: string | null}
 
 /** `written` is a word under `heading`, or a heading itself where that is null. `choices` are JSON. */
@@ -36,7 +36,7 @@ export const optionsOf = (choices: readonly Choice[], t: Translate) =>
 export const meaningOf = ({answer, choices}: AnswerTable, t: Translate): string =>
   optionsOf(JSON.parse(choices), t).find(({value}) => value === answer)?.label ?? answer
 
-/** Each slice allows `read` and `keep` for its own area. */
+/** Each module allows `read` and `keep` for its own area. */
 export const tableAnswers = entity('tableAnswer', {
   subject: 'TableAnswer',
   event: 'table.answer',

@@ -20,7 +20,7 @@ import {answersOf, isLasting, remember} from '../answer/answer.ts'
 import type {Intake, Led} from './sent.intake.ts'
 import {type About, type Sent, sealContent, sentOf, sentPath, sentTables} from './sent.ts'
 
-/** @throws Refusal as the slice does when the caller may not send such a table now */
+/** @throws Refusal as the module does when the caller may not send such a table now */
 export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, 'kind' | 'about'>): Promise<Intake> {
   const open = deps.modules.map(({imports: tables}) => tables?.[kind]).find(Boolean)
   if (!open) throw notFound()
@@ -34,7 +34,7 @@ export async function retainedUntil({db, now, today}: Pick<Tx, 'db' | 'now' | 't
 }
 
 /**
- * Takes the table in the field `file`. It leads to the slice's preview, or to its reading if somebody has to look at that
+ * Takes the table in the field `file`. It leads to the module's preview, or to its reading if somebody has to look at that
  * first. A program is refused instead. @throws Refusal invalid at `file`
  */
 export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: About = {}): Promise<Done> {

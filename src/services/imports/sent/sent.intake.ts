@@ -1,4 +1,4 @@
-// What a slice does with the tables that it takes.
+// What a module does with the tables that it takes.
 
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'

@@ -35,7 +35,7 @@ export type Sent = SentTable & Content
 export const sentTablesPath = '/tables'
 export const sentPath = (id: string): string => `${sentTablesPath}/${id}`
 
-/** Each slice lets senders `read` their own in its area, for as long as they may send such tables. */
+/** Each module lets senders `read` their own in its area, for as long as they may send such tables. */
 export const sentTables = entity('sentTable', {
   subject: 'SentTable',
   event: 'table.sent',

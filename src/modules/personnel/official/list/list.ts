@@ -18,7 +18,7 @@ const scopes = new WeakMap<Ability, Map<string, Scope>>()
 let lastKey = 0
 
 /**
- * The officials on whom an ability allows an action, as units and the id of one official. The rules of this slice
+ * The officials on whom an ability allows an action, as units and the id of one official. The rules of this module
  * have no other form.
  * @throws Error for any other rule, because a list could not apply it
  */

@@ -4,7 +4,7 @@ import type {OfficialTable} from '../../tables.ts'
 type Bucketed = Pick<OfficialTable, 'shelf' | 'searchText'>
 
 /**
- * `shelvesFor` finds the shelves with somebody whose searched text may contain a part; `writeShelves` must run at the
+ * `bucketsFor` finds the shelves with somebody whose searched text may contain a part; `writeBuckets` must run at the
  * end of a transaction.
  */
 const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = bucketsIn('officialTrigram')
@@ -12,7 +12,7 @@ const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = bu
 export {bucketsFor, bucketsForAll, writeBuckets}
 
 /**
- * Notes the officials that a transaction writes, so that the search finds them. `writeShelves` must follow. `before`
+ * Notes the officials that a transaction writes, so that the search finds them. `writeBuckets` must follow. `before`
  * are their old rows.
  */
 export async function noteBucketed(

@@ -1,4 +1,4 @@
-// Where people work, and until when those who left did. For slices that must know whether somebody belongs to the
+// Where people work, and until when those who left did. For modules that must know whether somebody belongs to the
 // province.
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
