@@ -20,7 +20,7 @@ declare module '#core' {
   }
 }
 
-/** `inquire`: the steps of a committee. `keep`: all others. `assign`: who works on it, and who may not know of it. */
+/** `inquire`: the steps of a committee. `edit`: all others. `assign`: who works on it, and who may not know of it. */
 const ofDuty = {officer: ['read', 'inquire', 'edit'], investigator: ['read', 'inquire'], reader: ['read']} as const
 
 /**

@@ -25,7 +25,7 @@ const isOwed = (clock: Clock, today: Day) =>
   clock.name !== 'askReview' &&
   isOpen(clockState(clock, clock.dueOn, today))
 
-const isHis = ({edit, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : keep) === 1
+const isHis = ({edit, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : edit) === 1
 
 export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const today = deps.clock.today()

@@ -66,5 +66,5 @@ export async function knownDocket(db: Reader, ability: Ability, id: string) {
     .executeTakeFirst()
   if (!row) return undefined
   const {inquire, edit, assign, ...docket} = row as typeof row & Record<keyof Allowed, number>
-  return {docket, allowed: {inquire: inquire === 1, edit: keep === 1, assign: assign === 1} satisfies Allowed}
+  return {docket, allowed: {inquire: inquire === 1, edit: edit === 1, assign: assign === 1} satisfies Allowed}
 }
